@@ -3,6 +3,7 @@ package io.raftd;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.raftd.files.TypedPath;
 import io.raftd.storage.Identity;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.TerminalText;
@@ -16,7 +17,6 @@ import java.nio.file.Path;
  * cannot encode is rejected, because the JVM would silently use a different file.
  */
 final class FileNames {
-    private static final String FULL_PATH = "write the full path, starting with /";
     private static final String BEYOND_ASCII = "[^\\x00-\\x7f]";
 
     /**
@@ -31,7 +31,7 @@ final class FileNames {
         if (text.isEmpty() || text.equals("-")) {
             throw new InvalidInputException(
                     text.isEmpty() ? "the path is empty" : "'-' is a stream, not a path",
-                    FULL_PATH);
+                    TypedPath.FULL_PATH);
         }
         String whole = text.startsWith("/") ? text : System.getProperty("user.dir") + "/" + text;
         boolean isUtf8 = "UTF-8".equals(System.getProperty("sun.jnu.encoding"));
@@ -46,7 +46,7 @@ final class FileNames {
                     "rename it, or use a symbolic link with a UTF-8 name");
         }
         try {
-            Path path = Path.of(text);
+            Path path = TypedPath.parse(text, "raftd");
             // Check only the parts of the path that do not exist yet, so that a node can still use
             // an existing directory with an odd name.
             for (Path part = path; part != null && !Files.exists(part); part = part.getParent()) {
@@ -55,7 +55,7 @@ final class FileNames {
             return path;
         } catch (InvalidPathException e) {
             throw new InvalidInputException(
-                    "'" + text + "' is not a path: " + e.getReason(), FULL_PATH);
+                    "'" + text + "' is not a path: " + e.getReason(), TypedPath.FULL_PATH);
         }
     }
 
@@ -67,12 +67,9 @@ final class FileNames {
             throw new InvalidInputException(
                     quoted + " has a stray blank or an invisible character", "remove it");
         }
-        if ((first && name.startsWith("~")) || name.matches(".*\\$[{(A-Za-z_].*")) {
-            throw new InvalidInputException(
-                    quoted + " has a ~ or a $VARIABLE, which raftd does not expand", FULL_PATH);
-        }
         if (first && path.matches("[A-Za-z]+:[/\\\\].*")) {
-            throw new InvalidInputException(quoted + " is a URL or a Windows path", FULL_PATH);
+            throw new InvalidInputException(
+                    quoted + " is a URL or a Windows path", TypedPath.FULL_PATH);
         }
     }
 

@@ -59,6 +59,11 @@ public final class TypedText {
         return items;
     }
 
+    /** Like {@link #items}, but a separator at the end yields an empty last item. */
+    public static List<String> strictItems(String text) {
+        return items(text + ",");
+    }
+
     private static boolean isInWord(char c) {
         return ",;:=".indexOf(c) < 0;
     }

@@ -1,6 +1,7 @@
 package io.raftd.units;
 
 import static java.time.temporal.ChronoUnit.DAYS;
+import static java.time.temporal.ChronoUnit.YEARS;
 
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.TypedText;
@@ -10,6 +11,8 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.Locale;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +36,13 @@ public final class Times {
                     + " ?(?<offset>[-+]\\d\\d(?::?\\d\\d){0,2})?)?"
                     + "(?: ?(?:Z|UTC|GMT))?");
 
+    private static final int LEAP_CYCLE = 4;
+
     private Times() {}
 
     /** Returns the time that the text means at {@code now}, or throws InvalidInputException. */
     public static Instant parse(String text, Instant now) {
-        String time = TypedText.strip(text).replaceAll("\\h+", " ").toUpperCase(Locale.ROOT);
+        String time = normalize(text);
         if (time.matches("\\d{1,4}") && !time.equals("0")) {
             throw new InvalidInputException("'" + text + "' has no unit", time + "m");
         }
@@ -47,6 +52,50 @@ public final class Times {
             throw new InvalidInputException(
                     "'" + text + "' is not a time", "24h or " + now.truncatedTo(DAYS));
         }
+    }
+
+    /** Parses the start of a range. An omitted day or year selects the latest past occurrence. */
+    public static Instant parseStart(String text, Instant now) {
+        Instant time = occurrences(text, now).floor(now);
+        return time != null ? time : parse(text, now);
+    }
+
+    /**
+     * Parses the end of a range. If the start is a date or a time of day, an omitted day or year
+     * selects the first occurrence from that start.
+     */
+    public static Instant parseEnd(String text, String start, Instant now) {
+        Instant from = parseStart(start, now);
+        Instant time = CALENDAR.matcher(normalize(start)).matches()
+                ? occurrences(text, from).ceiling(from)
+                : null;
+        return time != null ? time : parse(text, now);
+    }
+
+    /**
+     * Returns the nearby times that a text without a day or year can mean; none for other texts.
+     */
+    private static NavigableSet<Instant> occurrences(String text, Instant near) {
+        NavigableSet<Instant> times = new TreeSet<>();
+        String time = normalize(text);
+        boolean daily = time.matches("T?\\d\\d?:.*");
+        if (daily || time.matches("\\d\\d-.*")) {
+            for (int shift = -LEAP_CYCLE; shift <= LEAP_CYCLE; shift++) {
+                Instant base = near.atOffset(ZoneOffset.UTC)
+                        .plus(shift, daily ? DAYS : YEARS)
+                        .toInstant();
+                try {
+                    times.add(parse(text, base));
+                } catch (InvalidInputException ignored) {
+                    // February 29 does not occur in every year.
+                }
+            }
+        }
+        return times;
+    }
+
+    private static String normalize(String text) {
+        return TypedText.strip(text).replaceAll("\\h+", " ").toUpperCase(Locale.ROOT);
     }
 
     private static Instant parseNormalized(String time, Instant now) {

@@ -56,4 +56,21 @@ class TimesTest {
     void smallNumberNeedsUnit() {
         assertThatThrownBy(() -> Times.parse("5", NOW)).hasMessage("'5' has no unit");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "23:50, 00:10, 2027-01-01T23:50:00Z, 2027-01-02T00:10:00Z",
+        "22:00, 23:00, 2027-01-01T22:00:00Z, 2027-01-01T23:00:00Z",
+        "02:50, 00:10, 2027-01-02T02:50:00Z, 2027-01-03T00:10:00Z",
+        "03:30+01, now, 2027-01-02T02:30:00Z, 2027-01-02T03:00:00Z",
+        "12-31 21:40:02Z, 01-01, 2026-12-31T21:40:02Z, 2027-01-01T00:00:00Z",
+        "02-29, 03-01, 2024-02-29T00:00:00Z, 2024-03-01T00:00:00Z",
+        "today 23:50, 23:55, 2027-01-02T23:50:00Z, 2027-01-02T23:55:00Z",
+        "2d, 02:00, 2026-12-31T03:00:00Z, 2027-01-02T02:00:00Z"
+    })
+    void completesTheEndsOfARange(String since, String until, Instant from, Instant to) {
+        Instant now = Instant.parse("2027-01-02T03:00:00Z");
+        assertThat(Times.parseStart(since, now)).isEqualTo(from);
+        assertThat(Times.parseEnd(until, since, now)).isEqualTo(to);
+    }
 }

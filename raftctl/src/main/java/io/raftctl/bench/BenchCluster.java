@@ -160,7 +160,11 @@ final class BenchCluster implements Closeable {
 
     /** Returns a node's resident memory in KiB. */
     static long residentKiB(LocalNode node) {
-        Path status = Path.of("/proc/" + process(node).pid() + "/status");
+        return residentKiB(Path.of("/proc/" + process(node).pid() + "/status"));
+    }
+
+    /** Reads the resident memory in KiB from the status file of a process. */
+    static long residentKiB(Path status) {
         try {
             for (String line : Files.readAllLines(status)) {
                 if (line.startsWith("VmRSS:")) {
@@ -169,9 +173,11 @@ final class BenchCluster implements Closeable {
             }
         } catch (IOException e) {
             throw new Failure(
-                    ErrorCode.FAILED, "cannot read " + status + ": " + FileProblem.reason(e));
+                            ErrorCode.FAILED,
+                            "cannot read " + status + ": " + FileProblem.reason(e))
+                    .withNext("run this benchmark on Linux, with /proc mounted");
         }
-        throw new Failure(ErrorCode.FAILED, status + " has no VmRSS");
+        throw new Failure(ErrorCode.FAILED, status + " has no VmRSS").withNext(RETRY);
     }
 
     /** Waits for the condition. Fails with the message {@code failure} after the timeout. */

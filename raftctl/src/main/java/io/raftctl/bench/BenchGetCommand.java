@@ -37,7 +37,7 @@ final class BenchGetCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         Duration every = intervals.check(globals());
         LoadPlan plan = options.plan("get", 100, stale);
-        session.run(plan.keys(), () -> {
+        session.run(plan, () -> {
             LoadRun load = session.newRun(plan.keys(), plan.size());
             load.fill(plan.keys(), plan.size());
             load.measure(plan, every);

@@ -41,7 +41,7 @@ final class BenchMixedCommand extends Verb implements Callable<Integer> {
         LoadOptions.check("--reads", reads, 0, 100);
         Duration every = intervals.check(globals());
         LoadPlan plan = options.plan("mixed", reads, false);
-        session.run(plan.keys(), () -> {
+        session.run(plan, () -> {
             LoadRun load = session.newRun(plan.keys(), plan.size());
             load.fill(plan.keys(), plan.size());
             load.measure(plan, every);

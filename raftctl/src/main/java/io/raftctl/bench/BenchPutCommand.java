@@ -36,8 +36,7 @@ final class BenchPutCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         Duration every = intervals.check(globals());
         LoadPlan plan = options.plan("put", 0, false);
-        session.run(
-                plan.keys(), () -> session.newRun(plan.keys(), plan.size()).measure(plan, every));
+        session.run(plan, () -> session.newRun(plan.keys(), plan.size()).measure(plan, every));
         return 0;
     }
 }

@@ -4,6 +4,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
@@ -26,6 +27,7 @@ final class BenchSession {
     private @Nullable UUID cluster;
     private int keys;
     private boolean keep;
+    private boolean emptyValues;
 
     BenchSession(Supplier<Globals> globals) {
         this.globals = globals;
@@ -54,7 +56,7 @@ final class BenchSession {
         try (ClusterClient client = client()) {
             Failure.check(client.barrier());
             cluster = client.cluster();
-            new StoredKeys(client, keys).checkUnused();
+            new StoredKeys(client, keys).checkUnused(emptyValues);
         }
         if (keep) {
             globals.get().changed();
@@ -66,6 +68,12 @@ final class BenchSession {
             throw cleanUpAfter(Thread.interrupted() ? interrupted(e) : e);
         }
         cleanUp(false);
+    }
+
+    /** Like {@link #run(int, Runnable)}, for a plan whose value size the user has chosen. */
+    void run(LoadPlan plan, Runnable benchmark) {
+        emptyValues = plan.size() == 0;
+        run(plan.keys(), benchmark);
     }
 
     private Failure interrupted(RuntimeException cause) {
@@ -105,7 +113,8 @@ final class BenchSession {
             // Another benchmark is using the same keys. Keep them, because that benchmark would
             // report each deleted key as a lost write.
             globals.get().say("The keys stay below bench/, because another bench is using them");
-            globals.get().say("  next: " + deleteAdvice());
+            globals.get()
+                    .say("  next: " + SuggestedCommands.of(globals.get()).address(deleteAdvice()));
             return;
         }
         long deleted = delete(aborted);
@@ -141,17 +150,8 @@ final class BenchSession {
      * overwrites all these keys and deletes them in its own cleanup.
      */
     private String deleteAdvice() {
-        String endpoints = globals.get().hasEndpoints()
-                ? "-e "
-                        + String.join(
-                                ",",
-                                reach().endpoints().stream()
-                                        .map(Object::toString)
-                                        .toList())
-                        + " "
-                : "";
-        return "to delete them later: raftctl " + endpoints + "bench get --keys " + keys
-                + " --duration 1ms";
+        return "to delete them later: raftctl bench get --keys " + keys
+                + (emptyValues ? " --size 0" : "") + " --duration 1ms";
     }
 
     private ClientOptions reach() {

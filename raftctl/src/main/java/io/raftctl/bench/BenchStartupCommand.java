@@ -126,7 +126,7 @@ final class BenchStartupCommand extends Verb implements Callable<Integer> {
     }
 
     /** Runs a command and returns its duration in microseconds. Fails unless the exit code is 0. */
-    private static long micros(List<String> command) {
+    static long micros(List<String> command) {
         long start = System.nanoTime();
         try {
             Process process = new ProcessBuilder(command)
@@ -150,8 +150,9 @@ final class BenchStartupCommand extends Verb implements Callable<Integer> {
             return micros;
         } catch (IOException e) {
             throw new Failure(
-                    ErrorCode.FAILED,
-                    "cannot run " + command.get(0) + ": " + FileProblem.reason(e));
+                            ErrorCode.FAILED,
+                            "cannot run " + command.get(0) + ": " + FileProblem.reason(e))
+                    .withNext("check that the file exists and is executable");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Failure(ErrorCode.INTERRUPTED, "interrupted");

@@ -36,15 +36,20 @@ final class StoredKeys {
         this.count = count;
     }
 
-    /** Fails if one of the keys has a value that no benchmark wrote. */
-    void checkUnused() {
-        scan(value -> !ValueGenerator.isFromAnyRun(value), keys -> {
-            String key = keys.get(0).toStringUtf8();
-            throw new Failure(
-                            ErrorCode.REFUSED,
-                            "bench would overwrite your key '" + key + "'; nothing changed")
-                    .withNext("if you do not need it: raftctl kv del " + key);
-        });
+    /**
+     * Fails if one of the keys has a value that no benchmark wrote. An empty value has no mark, so
+     * it counts as the user's unless this run writes empty values.
+     */
+    void checkUnused(boolean emptyValues) {
+        scan(
+                value -> value.isEmpty() ? !emptyValues : !ValueGenerator.isFromAnyRun(value),
+                keys -> {
+                    String key = keys.get(0).toStringUtf8();
+                    throw new Failure(
+                                    ErrorCode.REFUSED,
+                                    "bench would overwrite your key '" + key + "'; nothing changed")
+                            .withNext("if you do not need it: raftctl kv del " + key);
+                });
     }
 
     /** Waits until the leader has applied the writes that it has received so far. */

@@ -77,7 +77,7 @@ final class ValueGenerator {
 
     /** Returns whether the value starts with the mark that all runs share. */
     static boolean isFromAnyRun(ByteString value) {
-        return startsWith(value, MARK, Short.BYTES);
+        return !value.isEmpty() && startsWith(value, MARK, Short.BYTES);
     }
 
     /**

@@ -65,10 +65,31 @@ record ErrorReporter(Globals globals) {
 
     int report(Failure failure) {
         if (failure.code() != ErrorCode.OK) {
-            Failure located = failure.at(globals.origin());
+            Failure located =
+                    withConnectionOptions(afterEarlierLines(failure)).at(globals.origin());
             globals.console().err().println(globals.wantsJson() ? located.json() : located.text());
             globals.reported();
         }
         return failure.code().exit();
+    }
+
+    /** Corrects "nothing changed" in a script whose earlier lines have changed something. */
+    private Failure afterEarlierLines(Failure failure) {
+        if (!globals.hasScriptChanged()) {
+            return failure;
+        }
+        return failure.withMessage(String.valueOf(failure.getMessage())
+                .replace(
+                        "nothing changed",
+                        "this line had no effect, but the earlier lines have run"));
+    }
+
+    private Failure withConnectionOptions(Failure failure) {
+        if (failure.code() == ErrorCode.USAGE) {
+            return failure;
+        }
+        SuggestedCommands commands = SuggestedCommands.of(globals);
+        return failure.withNext(
+                failure.next().stream().map(commands::address).toArray(String[]::new));
     }
 }

@@ -175,14 +175,16 @@ public final class Failure extends CodedException {
         }
         if (e instanceof OutputException output) {
             return new Failure(
-                    output.isClosedPipe() ? ErrorCode.OK : ErrorCode.FAILED, output.text());
+                            output.isClosedPipe() ? ErrorCode.OK : ErrorCode.FAILED, output.text())
+                    .withNext("check the file or pipe that receives the output");
         }
         if (e instanceof UncheckedIOException unchecked) {
             return of(Objects.requireNonNull(unchecked.getCause()));
         }
         if (e instanceof IOException io) {
             return new Failure(
-                    ErrorCode.FAILED, "I/O error: " + FileProblem.reason(Path.of(""), io));
+                            ErrorCode.FAILED, "I/O error: " + FileProblem.reason(Path.of(""), io))
+                    .withNext("check the path, its permissions and the free disk space");
         }
         throw new IllegalStateException("internal error in raftctl", e);
     }

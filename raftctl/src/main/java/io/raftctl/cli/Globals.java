@@ -51,9 +51,10 @@ public final class Globals {
     private final String origin;
     private final String[] args;
     private final TlsOptions tls;
-    private boolean nested;
+    private @Nullable Globals parent;
     private boolean reported;
     private volatile boolean changed;
+    private volatile boolean nestedLineChanged;
 
     private @Nullable String endpoints;
     private @Nullable UUID cluster;
@@ -151,7 +152,7 @@ public final class Globals {
      */
     Globals nested(Console lineConsole, String lineOrigin, String... words) {
         Globals line = new Globals(lineConsole, runner, lineOrigin, words);
-        line.nested = true;
+        line.parent = this;
         line.endpoints = endpoints;
         line.cluster = cluster;
         line.tls.inherit(tls);
@@ -179,6 +180,14 @@ public final class Globals {
      */
     public void changed() {
         changed = true;
+        if (parent != null) {
+            parent.nestedLineChanged = true;
+        }
+    }
+
+    /** Returns whether this line belongs to a script that has changed something. */
+    boolean hasScriptChanged() {
+        return !origin.isEmpty() && parent != null && parent.nestedLineChanged;
     }
 
     boolean hasChanged() {
@@ -197,7 +206,7 @@ public final class Globals {
 
     /** Returns whether another verb, such as {@code raftctl shell}, runs this command line. */
     public boolean isNested() {
-        return nested;
+        return parent != null;
     }
 
     /** Returns the runner of this command line, for verbs that parse or run other verbs. */
@@ -289,7 +298,19 @@ public final class Globals {
         // cluster. Such a command must not use the shared cache.
         boolean same = Objects.equals(endpoints, memoryEndpoints);
         ClusterMemory known = same ? memory : new ClusterMemory();
-        ClusterClient client = new ClusterClient(reach(fallback), cluster(), known);
+        return watchedClient(reach(fallback), known);
+    }
+
+    /** Creates a client that contacts these addresses instead of the user's endpoints. */
+    public ClusterClient clientAt(List<Endpoint> addresses) {
+        return watchedClient(
+                new ClientOptions(
+                        addresses, timeout(REQUEST_TIMEOUT), dialTimeout(), tls.credentials()),
+                new ClusterMemory());
+    }
+
+    private ClusterClient watchedClient(ClientOptions options, ClusterMemory known) {
+        ClusterClient client = new ClusterClient(options, cluster(), known);
         interruptNotice.watch(client, this);
         return client;
     }

@@ -1,5 +1,6 @@
 package io.raftctl.cli;
 
+import io.raftd.files.TypedPath;
 import io.raftd.units.Quantities;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -295,7 +296,7 @@ public final class Syntax {
         }
 
         private Object parse(String text) {
-            if (type == Path.class) return Path.of(text);
+            if (type == Path.class) return TypedPath.parse(text, "raftctl");
             if (type == Duration.class) return OptionValues.duration(text);
             if (type == Long.class) return Quantities.integer(text);
             if (type == Integer.class) return OptionValues.smallInteger(text);

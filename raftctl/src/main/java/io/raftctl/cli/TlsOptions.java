@@ -1,5 +1,6 @@
 package io.raftctl.cli;
 
+import io.raftd.files.TypedPath;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.ShellWord;
 import io.raftd.tls.TlsCredentials;
@@ -79,7 +80,7 @@ public final class TlsOptions {
         }
         Path chosen = named.equalsIgnoreCase(OFF)
                 ? null
-                : named.isEmpty() ? defaultDirectory() : Path.of(named);
+                : named.isEmpty() ? defaultDirectory() : TypedPath.parse(named, "raftctl");
         boolean plain = OFF.equalsIgnoreCase(directory) || chosen == null && !isOnCommandLine();
         return plain ? null : TlsFiles.of(chosen, ca, certificate, key);
     }

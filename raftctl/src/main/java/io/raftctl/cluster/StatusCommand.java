@@ -2,6 +2,7 @@ package io.raftctl.cluster;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Output;

@@ -1,5 +1,6 @@
 package io.raftctl.cluster;
 
+import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.output.Column;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;

@@ -116,6 +116,6 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
         }
         return new Failure(ErrorCode.WAIT_TIMED_OUT, message)
                 .withDetails(details)
-                .withNext(SuggestedCommands.of(globals()).address(next));
+                .withNext(next);
     }
 }

@@ -1,7 +1,7 @@
 package io.raftctl.doctor;
 
+import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cluster.ClusterSummary;
-import io.raftctl.cluster.SuggestedCommands;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
@@ -95,7 +95,7 @@ record DiagnosisDocument(Diagnosis diagnosis, SuggestedCommands commands) implem
                 .object(
                         "evidence",
                         () -> finding.evidence().forEach((name, value) -> put(json, name, value)))
-                .put("next", finding.command(commands.endpoints()))
+                .put("next", finding.command(commands))
                 .strings("advice", advice(finding));
     }
 

@@ -1,12 +1,11 @@
 package io.raftctl.doctor;
 
-import io.raftctl.cluster.SuggestedCommands;
+import io.raftctl.cli.SuggestedCommands;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A problem or note reported by {@code raftctl doctor}.
@@ -75,12 +74,8 @@ record Finding(
         return new Finding(code, nodes, message, next, advice, more);
     }
 
-    /**
-     * Returns the full command line to suggest.
-     *
-     * @param endpoints the user's {@code --endpoints} value, or null if none was given
-     */
-    String command(@Nullable String endpoints) {
-        return new SuggestedCommands(endpoints).address("raftctl " + next);
+    /** Returns the full command line to suggest. */
+    String command(SuggestedCommands commands) {
+        return commands.address("raftctl " + next);
     }
 }

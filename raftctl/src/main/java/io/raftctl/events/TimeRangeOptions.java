@@ -5,6 +5,7 @@ import io.raftctl.cli.Syntax;
 import io.raftd.text.InvalidInputException;
 import io.raftd.units.Times;
 import java.time.Instant;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code --since} and {@code --until} options, which limit events to a time range. */
@@ -44,8 +45,11 @@ final class TimeRangeOptions {
      * {@code nowMs}.
      */
     Span span(long nowMs) {
-        long from = since == null ? Long.MIN_VALUE : parse("--since", since, nowMs);
-        long to = until == null ? Long.MAX_VALUE : parse("--until", until, nowMs);
+        Instant now = Instant.ofEpochMilli(nowMs);
+        long from = since == null
+                ? Long.MIN_VALUE
+                : parse("--since", since, text -> Times.parseStart(text, now));
+        long to = until == null ? Long.MAX_VALUE : parse("--until", until, text -> end(text, now));
         if (from > to) {
             throw Failure.usage("--since '" + since + "' is later than --until '" + until + "'")
                     .withNext("swap the two values");
@@ -53,9 +57,13 @@ final class TimeRangeOptions {
         return new Span(from, to);
     }
 
-    private static long parse(String option, String text, long nowMs) {
+    private Instant end(String text, Instant now) {
+        return since == null ? Times.parse(text, now) : Times.parseEnd(text, since, now);
+    }
+
+    private static long parse(String option, String text, Function<String, Instant> parser) {
         try {
-            return Times.parse(text, Instant.ofEpochMilli(nowMs)).toEpochMilli();
+            return parser.apply(text).toEpochMilli();
         } catch (InvalidInputException e) {
             throw e.at(option);
         }

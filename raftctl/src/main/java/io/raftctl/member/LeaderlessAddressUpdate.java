@@ -1,7 +1,7 @@
 package io.raftctl.member;
 
 import io.raftctl.cli.Globals;
-import io.raftd.client.ClientOptions;
+import io.raftctl.cli.SuggestedCommands;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
@@ -51,11 +51,7 @@ final class LeaderlessAddressUpdate implements Closeable {
                 places.add(new Place(member, Endpoint.parse(status.getAddress())));
             }
         }
-        client = new ClusterClient(new ClientOptions(
-                places.stream().map(Place::address).toList(),
-                globals.timeout(Globals.REQUEST_TIMEOUT),
-                globals.dialTimeout(),
-                globals.tls().credentials()));
+        client = globals.clientAt(places.stream().map(Place::address).toList());
     }
 
     /** Returns a client that uses the members' actual addresses. */
@@ -91,7 +87,9 @@ final class LeaderlessAddressUpdate implements Closeable {
                 Request.newBuilder()
                         .setMemberMoved(MemberMoved.newBuilder().setMember(member))
                         .build());
-        if (!outcome.ok()) {
+        if (outcome.ok()) {
+            globals.changed();
+        } else {
             globals.say(to.member.name() + " did not accept the address of " + other.member.name()
                     + ": " + outcome.message());
         }
@@ -104,8 +102,9 @@ final class LeaderlessAddressUpdate implements Closeable {
         for (Place place : places) {
             if (place.isMoved() && !place.member.equals(done)) {
                 globals.say(place.member.name() + " has moved too");
-                globals.say("  next: raftctl member update " + place.member.name() + " "
-                        + place.address);
+                String update =
+                        "raftctl member update " + place.member.name() + " " + place.address;
+                globals.say("  next: " + SuggestedCommands.of(globals).address(update));
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.raftctl.member;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.view.NodeView;
@@ -120,7 +121,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
         }
         if (!member.isReachable()) {
             globals().say(member.id() + " is a member, but does not answer: " + member.error());
-            globals().say("  next: raftctl doctor");
+            globals().say(SuggestedCommands.of(globals()).address("  next: raftctl doctor"));
         }
         if (member.isVoter() || noWait) {
             return changes.unchanged();

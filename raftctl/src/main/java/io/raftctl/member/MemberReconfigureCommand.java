@@ -13,6 +13,7 @@ import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.ChangeMembers.Seat;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Phrases;
+import io.raftd.text.TypedText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -86,15 +87,14 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
     private static Map<String, Endpoint> parse(String list) {
         Map<String, Endpoint> wanted = new LinkedHashMap<>();
         // An empty item may be an unset shell variable. Skipping it would remove a member.
-        for (String part : list.split(",", -1)) {
+        for (String part : TypedText.strictItems(list)) {
             int equals = part.indexOf('=');
             if (equals < 0) {
                 throw Failure.usage("'" + part + "' is not ID=HOST:PORT")
                         .withNext("list all voters, such as n1=10.0.0.1:7001,n2=10.0.0.2:7001");
             }
-            String id = NodeId.parse(part.substring(0, equals).strip());
-            Endpoint address =
-                    MemberArguments.address(part.substring(equals + 1).strip());
+            String id = NodeId.parse(part.substring(0, equals));
+            Endpoint address = MemberArguments.address(part.substring(equals + 1));
             if (wanted.containsValue(address)) {
                 throw Failure.usage(address + " is named twice")
                         .withNext("give each voter its own address");

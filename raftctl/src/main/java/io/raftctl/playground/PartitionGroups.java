@@ -2,6 +2,7 @@ package io.raftctl.playground;
 
 import io.raftctl.cli.Failure;
 import io.raftd.protocol.wire.Faults;
+import io.raftd.text.TypedText;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,7 +21,8 @@ public record PartitionGroups(List<Set<String>> all) {
         List<Set<String>> groups = new ArrayList<>();
         for (String word : words) {
             Set<String> group = new LinkedHashSet<>();
-            for (String name : word.split(",", -1)) {
+            // A comma at the end comes from an unquoted "n1, n2", which was meant as one group.
+            for (String name : TypedText.strictItems(word)) {
                 if (name.isEmpty()) {
                     throw Failure.usage("group '" + word + "' has an empty node id")
                             .withNext("write each group without blanks, such as n1,n2");

@@ -125,4 +125,21 @@ class BenchSessionTest {
         assertThat(result.exit()).isEqualTo(9);
         assertThat(result.err()).contains(KEY + " is missing", "bench leaves up to 5 keys");
     }
+
+    @Test
+    void emptyValueIsTheUsersUnlessTheRunWritesEmptyValues() {
+        store.put(KEY, new byte[0]);
+        assertThat(bench("put").exit()).isEqualTo(6);
+        assertThat(store.keys()).containsExactly(KEY);
+        assertThat(bench("get --keys 5 --size 0").exit()).isZero();
+        assertThat(store.keys()).isEmpty();
+    }
+
+    @Test
+    void cleanupAdviceRepeatsTheOptionsThatItNeeds() {
+        cluster.on(OpCase.DELETE, (node, request, body) -> Answer.failed(ErrorCode.FAILED, "no"));
+        String options = "-e " + cluster.endpoints() + " --tls off";
+        assertThat(bench("get --keys 5 --size 0 " + options).err())
+                .contains("raftctl " + options + " bench get --keys 5 --size 0");
+    }
 }

@@ -176,8 +176,10 @@ class GlobalsTest {
     @Test
     void ignoresClosedPipeButReportsOtherOutputErrors() {
         assertThat(runWithFailingOutput("Broken pipe")).isEqualTo("0 ");
-        assertThat(runWithFailingOutput("No space left on device"))
-                .isEqualTo("1 raftctl: cannot write to standard output: No space left on device\n");
+        assertThat(runWithFailingOutput("No space left on device")).isEqualTo("""
+                        1 raftctl: cannot write to standard output: No space left on device
+                          next: check the file or pipe that receives the output
+                        """);
     }
 
     /**

@@ -67,6 +67,21 @@ class VerbExecutionTest {
     void explainsIoErrorWithoutClassNames() {
         assertThat(Failure.of(new UncheckedIOException(new AccessDeniedException("/a")))
                         .text())
-                .isEqualTo("raftctl: I/O error: /a: Permission denied");
+                .isEqualTo("raftctl: I/O error: /a: Permission denied\n"
+                        + "  next: check the path, its permissions and the free disk space");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "playground heal --dir=~/pg",
+                "log verify --data-dir=~/d",
+                "snapshot verify $HOME/x",
+                "kv get k --tls=~/pki"
+            })
+    void refusesUnexpandedPath(String line) {
+        Cli.Result result = cluster.cli().run(line.split(" "));
+        assertThat(result.exit()).isEqualTo(2);
+        assertThat(result.err()).contains("raftctl does not expand", "next: write the full path");
     }
 }

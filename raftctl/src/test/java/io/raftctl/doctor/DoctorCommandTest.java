@@ -251,4 +251,12 @@ class DoctorCommandTest {
                     .doesNotContain("\033", "\u009b");
         }
     }
+
+    @Test
+    void jsonNextCarriesTheConnectionOptions() {
+        change("n2", status -> status.setForceP99Us(152_000));
+        String options = "-e " + cluster.endpoints() + " --tls off";
+        assertThat(cli().run((options + " doctor -o json").split(" ")).out())
+                .contains("\"next\":\"raftctl " + options + " status");
+    }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.CommandSpecs;
+import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.events.CollectedEvents;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.client.view.ClusterView;
@@ -242,7 +243,7 @@ final class FactsFixture {
     List<Finding> findings() {
         List<Finding> findings = Diagnosis.of(facts()).findings();
         for (Finding finding : findings) {
-            String command = finding.command(null);
+            String command = finding.command(new SuggestedCommands(null, ""));
             assertThat(command).as(finding.toString()).startsWith("raftctl ");
             CommandSpecs.parse(List.of(command.substring("raftctl ".length()).split(" ", -1)));
             for (String line : finding.advice()) {

@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.wire.Status;
@@ -52,7 +53,8 @@ class HealthCheckTest {
                 .containsEntry("address", "127.0.0.1:7003")
                 .containsEntry("voter", true)
                 .containsEntry("unreachableFrom", List.of("n2"));
-        assertThat(finding.command(null)).isEqualTo("raftctl wait caught-up=n3 --timeout 10m");
+        assertThat(finding.command(new SuggestedCommands(null, "")))
+                .isEqualTo("raftctl wait caught-up=n3 --timeout 10m");
         assertThat(fixture.codes()).containsExactly(FindingCode.UNREACHABLE, FindingCode.NO_SPARE);
     }
 
@@ -73,7 +75,8 @@ class HealthCheckTest {
                 .peer("n2", peer -> peer.setRecentlyActive(false).setLastContactMs(4000));
         Finding finding = fixture.finding(FindingCode.CUT_OFF);
         assertThat(finding.evidence()).containsEntry("lastContactMs", 4000L);
-        assertThat(finding.command("x:1")).isEqualTo("raftctl -e 127.0.0.1:7002 health --local");
+        assertThat(finding.command(new SuggestedCommands("x:1", "")))
+                .isEqualTo("raftctl -e 127.0.0.1:7002 health --local");
         assertThat(fixture.codes()).containsExactly(FindingCode.CUT_OFF, FindingCode.NO_SPARE);
     }
 

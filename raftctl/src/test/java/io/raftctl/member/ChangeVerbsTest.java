@@ -319,4 +319,17 @@ class ChangeVerbsTest {
                 .isZero();
         assertThat(cluster.members(true)).containsExactly("n1", "n2");
     }
+
+    @Test
+    void announcedAddressCountsAsAChange() {
+        cluster.leader("").on(OpCase.MEMBER_MOVED, (node, request, body) -> {
+            cluster.leader("n1");
+            return Answer.of(Response.newBuilder());
+        });
+        cluster.on(
+                OpCase.CHANGE_MEMBERS,
+                (node, request, body) -> Answer.failed(ErrorCode.REFUSED, "no; nothing changed"));
+        String address = "localhost:" + cluster.node(3).address().split(":", 2)[1];
+        refused(member("update", "n3", address), 6, "the earlier steps have taken effect");
+    }
 }

@@ -110,4 +110,14 @@ class LeaderCommandTest {
         assertThat(result.exit()).isEqualTo(6);
         assertThat(result.err()).contains("n2 lags", "next: raftctl status");
     }
+
+    @Test
+    void failedTakeoverHasAdvice() {
+        cluster.on(
+                OpCase.TRANSFER,
+                (node, request, body) ->
+                        Answer.failed(ErrorCode.REFUSED, "n3 did not take over; n1 still leads"));
+        assertThat(cluster.cli().run("leader", "transfer", "n3").err())
+                .contains("n3 did not take over", "next: raftctl status");
+    }
 }

@@ -161,6 +161,9 @@ class MemberReconfigureCommandTest {
             delimiter = '|',
             value = {
                 "n1|is not ID=HOST:PORT",
+                "n1=h:1,,n2=h:2|is not ID=HOST:PORT",
+                "n1=h:1;|is not ID=HOST:PORT",
+                "n1=h:1;n2=h:2 n1=h:3|n1 is named twice",
                 "n1=h:1,|is not ID=HOST:PORT",
                 "n1=h:1,n1=h:2|n1 is named twice",
                 "n1=h:1,n2=h:1|h:1 is named twice",

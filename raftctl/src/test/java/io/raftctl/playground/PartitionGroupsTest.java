@@ -78,6 +78,7 @@ class PartitionGroupsTest {
             value = {
                 "2 | partition | GROUP is missing",
                 "2 | partition n1,n2 n2 | n2 is named twice",
+                "2 | partition n1, n2 | has an empty node id",
                 "2 | partition n1,,n2 | has an empty node id",
                 "2 | partition n1,n2,n3,n4 | all nodes are in one group",
                 "7 | partition n1 n5 | no node 'n5'",
@@ -96,5 +97,10 @@ class PartitionGroupsTest {
         Result result = run(words.split(" ", -1));
         assertThat(result.err()).contains(reason);
         assertThat(result.exit()).isEqualTo(exit);
+    }
+
+    @Test
+    void acceptsBlanksAndSemicolonsInAGroup() {
+        assertThat(groups("n1, n2;n3")).hasToString("n1,n2,n3 | n4");
     }
 }

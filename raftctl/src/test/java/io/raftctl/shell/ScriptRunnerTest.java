@@ -275,4 +275,14 @@ class ScriptRunnerTest {
                 .contains("stdin:1: the line has no-break spaces");
         assertThat(stdin("kv put a 1\u00a0kg\nkv get a\n").out()).isEqualTo("1\n1\u00a0kg\n");
     }
+
+    @Test
+    void failureAfterAWriteSaysThatEarlierLinesHaveRun() {
+        Result result = stdin("kv put a 1\nmember remove n3\n");
+        assertThat(result.exit()).isEqualTo(2);
+        assertThat(result.err())
+                .contains("the earlier lines have run")
+                .doesNotContain("nothing changed");
+        assertThat(stdin("kv get a\nmember remove n3\n").err()).contains("nothing changed");
+    }
 }

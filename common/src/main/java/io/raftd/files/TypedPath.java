@@ -1,0 +1,32 @@
+package io.raftd.files;
+
+import io.raftd.text.InvalidInputException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Parses a path that a user typed, and rejects a ~ or a $VARIABLE that no shell has expanded. */
+public final class TypedPath {
+    /** The advice for a path that cannot be used as typed. */
+    public static final String FULL_PATH = "write the full path, starting with /";
+
+    private TypedPath() {}
+
+    /**
+     * Returns the path, or throws an InvalidInputException that names {@code program}. A name that
+     * exists is taken literally.
+     */
+    public static Path parse(String text, String program) {
+        Path path = Path.of(text);
+        for (Path part = path; part != null && !Files.exists(part); part = part.getParent()) {
+            String name = String.valueOf(part.getFileName());
+            if ((part.getParent() == null && name.startsWith("~"))
+                    || name.matches(".*\\$[{(A-Za-z_].*")) {
+                throw new InvalidInputException(
+                        "'" + text + "' has a ~ or a $VARIABLE, which " + program
+                                + " does not expand",
+                        FULL_PATH);
+            }
+        }
+        return path;
+    }
+}

@@ -1,0 +1,49 @@
+package io.raftctl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that suggested commands carry the user's connection options. */
+class SuggestedCommandsTest {
+
+    private final SuggestedCommands commands = new SuggestedCommands("a:1", " --tls 'p$1'");
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "raftctl help recovery",
+                "raftctl tls init pki",
+                "raftctl playground --detach",
+                "raftctl recover plan",
+                "raftctl log verify --data-dir d",
+                "raftctl snapshot verify f",
+                "raftctl kv --help",
+                "run raftctl with --tls off"
+            })
+    void leavesOfflineCommandsAndProseAlone(String line) {
+        assertThat(commands.address(line)).isEqualTo(line);
+    }
+
+    @Test
+    void commandKeepsItsOwnEndpoints() {
+        assertThat(commands.address("raftctl -e b:2 health; raftctl status"))
+                .isEqualTo("raftctl -e b:2 --tls 'p$1' health; raftctl -e a:1 --tls 'p$1' status");
+    }
+
+    @Test
+    void errorsCarryTheOptionsUnlessTheyAreUsageErrors() {
+        try (FakeCluster cluster = new FakeCluster()) {
+            String options = "-e " + cluster.endpoints() + " --tls off";
+            assertThat(cluster.cli()
+                            .run((options + " leader transfer n9").split(" "))
+                            .err())
+                    .contains("next: raftctl " + options + " member list");
+            assertThat(cluster.cli().run((options + " kv get").split(" ")).err())
+                    .contains("next:")
+                    .doesNotContain(options);
+        }
+    }
+}
