@@ -206,8 +206,8 @@ record DaemonConfig(
     }
 
     /**
-     * Allows fault injection only on the loopback interface, because requests are not
-     * authenticated.
+     * Allows fault injection only on the loopback interface, because it is meant for test clusters,
+     * which usually run without TLS.
      */
     private static boolean faultInjection(SettingValues options, Endpoint listen) {
         boolean on = options.isOn(Setting.ENABLE_FAULT_INJECTION);

@@ -84,7 +84,7 @@ class ConfigFileTest {
             ; node one               | must start with #              | # node one
             join = ["a:1" "b:2"]     | invalid TOML                   | join = ["a:1", "b:2"]
             insecure = yes           | 'yes' is not true or false     | insecure = true
-            [raftd]                  | no tables                      | remove this line
+            [raftd]                  | no table [raftd]               | remove this line
             electionTimeout = "2s"   | no setting 'electionTimeout'   | election-timeout
             election.timeout = "2s"  | no setting 'election.timeout'  | election-timeout
             name = "n1"              | no setting 'name'              | id

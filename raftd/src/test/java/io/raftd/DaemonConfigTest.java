@@ -176,7 +176,7 @@ class DaemonConfigTest {
         file("id = \"n1\nlisten = 3\n");
         assertThat(refusal(file)).contains("raftd.toml:1");
         file("id = \"n1\"\n[log]\nlevel = \"info\"\n");
-        assertThat(refusal(file)).contains("raftd.toml:2: raftd has no tables");
+        assertThat(refusal(file)).contains("raftd.toml:2: raftd has no table [");
         file("id = 1.5\n");
         assertThat(refusal(file)).contains("raftd.toml:1: id must be one string");
         file("id = \"n1\"\nlisten = \"127.0.0.1:7001\"\ndata = \"/d\"\nmax-request = \"huge\"\n");
@@ -241,8 +241,8 @@ class DaemonConfigTest {
                 "--id n/1 --listen 127.0.0.1:7001 --data /d | 'n/1' is not a valid node id",
                 "--id n1 --listen 7001 --data /d | --listen: '7001' has no host",
                 "--id n1 --listen nobody.invalid:7001 --data /d | unknown host nobody.invalid",
-                "--id n1 --listen 192.0.2.1:7001 --data /d | next: --insecure",
-                "--id n1 --listen 0.0.0.0:7001 --data /d | next: --insecure",
+                "--id n1 --listen 192.0.2.1:7001 --data /d | --insecure allows it",
+                "--id n1 --listen 0.0.0.0:7001 --data /d | --insecure allows it",
                 "--id n1 --listen 0.0.0.0:7001 --data /d --insecure | add --advertise",
                 "--id n1 check --id n2 | --id is given twice"
             })

@@ -23,7 +23,8 @@ class StartErrorsTranscriptTest {
                         .text())
                 .isEqualTo("""
                 raftd: 0.0.0.0:7001 would be unencrypted
-                  next: --insecure allows it""");
+                  next: create certificates with raftctl tls init, and add --tls DIR
+                        on a trusted network, --insecure allows it""");
     }
 
     @Test

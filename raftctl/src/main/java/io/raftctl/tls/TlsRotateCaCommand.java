@@ -107,8 +107,8 @@ final class TlsRotateCaCommand extends IssuingVerb {
             if (ca.has(id) && view.member(id) == null) {
                 throw new Failure(
                                 ErrorCode.REFUSED,
-                                id
-                                        + " is not a member, but would get a new certificate; nothing changed")
+                                id + " is not a member, but would get a new certificate;"
+                                        + " nothing changed")
                         .withNext("delete " + ca.holder(id) + ", or add the node to the cluster");
             }
         }

@@ -193,8 +193,8 @@ final class ServerFixture {
 
     private static final class FixedGauges implements Gauges {
         @Override
-        public @Nullable TlsStatus tls() {
-            return null;
+        public TlsStatus tls() {
+            return TlsStatus.newBuilder().setValidUntilMs(Long.MAX_VALUE).build();
         }
 
         @Override
