@@ -137,7 +137,8 @@ public record CertificateAuthority(CertifiedKey signer) {
         }
     }
 
-    private static KeyPair newKeys() {
+    /** Generates a P-256 key pair. */
+    public static KeyPair newKeys() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec("secp256r1"));
