@@ -52,7 +52,8 @@ final class HelpCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Explain a verb or the exit codes",
-                "The topic recovery lists symptoms and the command that repairs each.");
+                "Run 'raftctl help recovery' to see a list of failures and the command that"
+                        + " repairs each one.");
         syntax.parameters("VERB", 0)
                 .about("a verb, or a topic: exit-codes or recovery")
                 .takesAll(String.class, values -> words = values);

@@ -11,33 +11,40 @@ import org.jspecify.annotations.Nullable;
 /** The daemon's settings. Each has a flag, and a key of the same name in the configuration file. */
 enum Setting {
     ID("NAME", null, "The name of this node in the cluster."),
-    LISTEN("HOST:PORT", null, "The address to listen on for other nodes and for clients."),
-    ADVERTISE("HOST:PORT", null, "The address that others connect to, if it is not --listen."),
+    LISTEN("HOST:PORT", null, "The address at which this node accepts connections from other"
+            + " nodes and clients."),
+    ADVERTISE("HOST:PORT", null, "The address that other nodes and clients use to reach this"
+            + " node. Set it if that address differs from the --listen address."),
     DATA("DIR", null, "The data directory of this node. It is created if it is missing."),
     BOOTSTRAP(
             "ID=HOST:PORT,...",
             null,
-            "All nodes of a new cluster, including this one. Ignored once the node has data."),
+            "All nodes of a new cluster, including this one. This setting is ignored once"
+                    + " the node has data."),
     JOIN(
             "HOST:PORT,...",
             null,
-            "Nodes of an existing cluster. This node waits until `raftctl member add` adds it."
-                    + " Ignored once the node has data."),
+            "Nodes of an existing cluster. This node waits until you add it with `raftctl"
+                    + " member add`. This setting is ignored once the node has data."),
     TLS(
             "DIR",
             null,
-            "Require TLS, with the files ca.crt, tls.crt and tls.key in DIR."
-                    + " They are reread every 10s and on SIGHUP."),
-    CACERT("FILE", null, "The trusted CAs, instead of ca.crt in the --tls directory."),
-    CERT("FILE", null, "The node's certificate, instead of tls.crt in the --tls directory."),
-    KEY("FILE", null, "The node's private key, instead of tls.key in the --tls directory."),
+            "Require TLS, with the files ca.crt, tls.crt and tls.key in DIR. The node"
+                    + " rereads these files every 10s and on SIGHUP."),
+    CACERT("FILE", null, "Read the trusted certificate authorities from FILE instead of from"
+            + " ca.crt in the --tls directory."),
+    CERT("FILE", null, "Read the node's certificate from FILE instead of from tls.crt in the"
+            + " --tls directory."),
+    KEY("FILE", null, "Read the node's private key from FILE instead of from tls.key in the"
+            + " --tls directory."),
     ACCEPT_PLAIN(
             null,
             null,
             "Also accept connections without TLS. Such connections have full"
                     + " access, so use this setting only while you move a running cluster to"
                     + " TLS."),
-    INSECURE(null, null, "Allow unencrypted connections on an address other than loopback."),
+    INSECURE(null, null, "Let a node that has no TLS files listen on an address other than"
+            + " loopback. Its connections are not encrypted."),
     ELECTION_TIMEOUT(
             "DURATION",
             "1s",
@@ -49,7 +56,8 @@ enum Setting {
     HEARTBEAT(
             "DURATION",
             "100ms",
-            "The time between heartbeats of a leader, at most a third of the election timeout."),
+            "The time between heartbeats of a leader. It must be at most a third of the"
+                    + " election timeout."),
     SEGMENT_SIZE("SIZE", "64MiB", "64KiB", "1GiB", "The size of each file of the Raft log."),
     SNAPSHOT_LOG_SIZE(
             "SIZE",
@@ -57,18 +65,22 @@ enum Setting {
             "64KiB",
             "1024GiB",
             "Take a snapshot after the log has grown by this size."),
-    SNAPSHOT_ENTRIES("NUMBER", "1000000", "Take a snapshot after this many entries."),
+    SNAPSHOT_ENTRIES("NUMBER", "1000000", "Take a snapshot after the log has grown by this many"
+            + " entries."),
     MAX_REQUEST("SIZE", "1MiB", "1KiB", "7MiB", "The size limit for a key plus its value."),
     MAX_STATE(
             "SIZE",
             null,
             "1MiB",
             "1024GiB",
-            "The memory limit for keys, values and sessions. If the members have"
-                    + " different limits, the smallest applies. By default, the limit is"
-                    + " (Java heap - 24MiB) * 3/8. This leaves room for a second copy of the"
-                    + " data. A node may need that copy for a snapshot or a restore."),
-    LOG_LEVEL("LEVEL", "info", "One of error, warn, info, debug or trace. SIGHUP reloads it."),
+            "The memory limit for keys, values and sessions. A session is the cluster's"
+                    + " record of one client's writes. If the members have different"
+                    + " limits, the smallest applies. By default, the limit is (Java heap -"
+                    + " 24MiB) * 3/8. The default leaves room in the heap for a second copy"
+                    + " of the data, which a node may need while it takes or restores a"
+                    + " snapshot."),
+    LOG_LEVEL("LEVEL", "info", "One of error, warn, info, debug or trace. The node reloads this"
+            + " setting on SIGHUP."),
     LOG_FORMAT("FORMAT", "text", "The format of the messages on stderr: text or json."),
     PID_FILE("FILE", null, "Write the process id to this file. The file is removed on exit."),
     READY_FILE(
@@ -79,8 +91,9 @@ enum Setting {
     ENABLE_FAULT_INJECTION(
             null,
             null,
-            "Let clients inject faults such as partitions, as raftctl playground"
-                    + " and raftctl drill do. The node must listen on a loopback address.");
+            "Let clients inject faults such as network partitions. The test clusters of"
+                    + " 'raftctl playground' and 'raftctl drill' use this setting. The node"
+                    + " must listen on a loopback address.");
 
     /** The names that etcd and Consul use for the same settings. */
     private static final Map<String, Setting> FOREIGN_NAMES = Map.of(

@@ -19,8 +19,9 @@ public final class BenchCommand extends VerbGroup {
                         + " such a key already holds your own data. At the end it deletes the"
                         + " keys that it wrote, even after an error or Ctrl-C. If it cannot"
                         + " delete them after a successful run, the exit code is 11.",
-                "--keep leaves the keys in the cluster. Use it when several benchmarks run at"
-                        + " once, because they share their keys.");
+                "--keep leaves the keys in the cluster. Use --keep when several benchmarks"
+                        + " run at once, so that one does not delete the keys that the"
+                        + " others still use.");
         syntax.examples(
                 "raftctl bench put",
                 "raftctl bench put --clients 8 --inflight 768 --duration 30s",

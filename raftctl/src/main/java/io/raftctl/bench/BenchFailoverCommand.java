@@ -51,8 +51,8 @@ final class BenchFailoverCommand extends Verb implements Callable<Integer> {
                 "Measure the outage after a leader dies",
                 "Starts a temporary cluster and sends 200 writes per second to its nodes in"
                         + " turn, over one connection per node. Then kills the leader"
-                        + " (SIGKILL). The outage lasts until a write sent after the kill"
-                        + " succeeds.",
+                        + " (SIGKILL). The outage ends with the first successful write that"
+                        + " was sent after the kill.",
                 "At the end, verifies the acknowledged writes and deletes the cluster.");
         syntax.option("--trials")
                 .label("N")

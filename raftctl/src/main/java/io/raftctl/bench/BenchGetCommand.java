@@ -21,9 +21,9 @@ final class BenchGetCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Measure reads",
-                "Writes keys below bench/, reads them repeatedly, and deletes them."
-                        + " Linearizable reads go to the leader, and each result is verified."
-                        + " Stale reads go to all nodes.");
+                "Writes keys that start with bench/, reads them repeatedly, and deletes"
+                        + " them. Linearizable reads go to the leader, and each result is"
+                        + " verified. Stale reads go to all nodes.");
         options.describe(syntax);
         intervals.describe(syntax);
         session.describe(syntax);

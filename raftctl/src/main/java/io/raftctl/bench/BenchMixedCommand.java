@@ -21,9 +21,10 @@ final class BenchMixedCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Measure reads and writes together",
-                "Writes keys below bench/, then reads and overwrites them. Checks that each"
-                        + " read sees the writes that were acknowledged before it started. At"
-                        + " the end, verifies the last write of each key and deletes the keys.");
+                "Writes keys that start with bench/, then reads and overwrites them. Checks"
+                        + " that each read sees the writes that were acknowledged before it"
+                        + " started. At the end, verifies the last write of each key and"
+                        + " deletes the keys.");
         options.describe(syntax);
         intervals.describe(syntax);
         session.describe(syntax);

@@ -19,9 +19,9 @@ final class BenchPutCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Measure writes",
-                "Writes keys below bench/ through the leader. At the end, verifies the last"
-                        + " acknowledged write of each key and deletes the keys. The exit code"
-                        + " is 9 if a value is wrong or missing.");
+                "Sends writes to the leader, for keys that start with bench/. At the end,"
+                        + " verifies the last acknowledged write of each key and deletes"
+                        + " the keys. The exit code is 9 if a value is wrong or missing.");
         options.describe(syntax);
         intervals.describe(syntax);
         session.describe(syntax);

@@ -71,7 +71,8 @@ final class BenchWorkloadCommand extends Verb implements Callable<Integer> {
                         plan.maxRequests() > 0
                                 ? "how long to measure; stops early after " + plan.maxRequests()
                                         + " writes (default 5s)"
-                                : "how long to measure, after a ramp-up of 1 s (default 6s)")
+                                : "how long to measure (default 6s). After the warm-up, the"
+                                        + " workload runs for 1 s before measuring starts")
                 .takes(Duration.class, value -> duration = value);
         intervals.describe(syntax);
         session.describe(syntax);

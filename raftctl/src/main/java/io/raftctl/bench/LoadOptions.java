@@ -45,8 +45,9 @@ final class LoadOptions {
                 .takes(Integer.class, value -> inflight = value);
         syntax.option("--rate")
                 .label("N")
-                .about("send N requests per second, and count latency from the time each was due"
-                        + " (default: send a request whenever another completes)")
+                .about("send N requests per second on a fixed schedule. If a request is sent"
+                        + " late, its latency includes that delay. Without --rate, a"
+                        + " request is sent whenever another completes")
                 .takes(Integer.class, value -> rate = value);
         syntax.option("--size")
                 .label("SIZE")

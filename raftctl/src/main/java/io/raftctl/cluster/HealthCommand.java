@@ -34,14 +34,15 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Check whether the cluster is healthy",
-                "In a healthy cluster, the leader serves linearizable reads and reaches every"
-                        + " member. No voter lags, and all nodes agree on the data."
-                        + " No node reports an alarm or is low on disk space or memory.",
+                "In a healthy cluster, the leader serves linearizable reads and reaches"
+                        + " every member. No voter lags, and all nodes agree on the data."
+                        + " Every node has enough disk space and memory, and none reports"
+                        + " an alarm.",
                 "",
                 "Exit codes:",
                 "  0  healthy",
                 "  3  no node answers",
-                "  4  unavailable: no quorum, no leader, or full disks block writes",
+                "  4  unavailable: there is no quorum or no leader, or disks are full",
                 "  5  degraded: the cluster works, but has a problem",
                 "  9  diverged: nodes have conflicting data");
         lagOption.describe(syntax);

@@ -36,12 +36,14 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
                 "",
                 "Conditions:",
                 "  leader           a leader is up and confirmed by a quorum",
-                "  healthy          raftctl health succeeds, ignoring low disk and memory",
+                "  healthy          raftctl health finds no problem, apart from warnings",
+                "                   about disk space, memory or TLS",
                 "  voter=ID         the node is a voter",
                 "  member-count=N   the cluster has exactly N members, including learners",
                 "  applied=N        the leader has applied index N (see --node and --all)",
-                "  caught-up=ID     the node has applied all entries that were committed",
-                "                   when it first answered this command");
+                "  caught-up=ID     the node has applied the log up to the leader's commit",
+                "                   index. raftctl reads that index only once, as soon as",
+                "                   both the leader and the node answer");
         syntax.parameters("COND", 1)
                 .about("one or more of the conditions above")
                 .takesAll(String.class, values -> texts = values);

@@ -49,10 +49,10 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
                 "Watch the cluster live",
                 "The first line says whether all is well and how many more voters can fail."
                         + " Six views show the nodes, elections, network, log, events and speed.",
-                "Press ? for the keys and q to quit. Four keys change the cluster: T"
-                        + " transfers leadership, S takes a snapshot, A adds a member, and R"
-                        + " removes one. Each change first shows its effect and asks for"
-                        + " confirmation.",
+                "Press ? to list the keyboard shortcuts, and q to quit. Four keys change"
+                        + " the cluster: T transfers leadership, S takes a snapshot, A adds"
+                        + " a member, and R removes one. Before each change, the dashboard"
+                        + " shows the expected effect and asks for confirmation.",
                 "A node counts as unreachable if it does not answer within --timeout (default 2s).",
                 "--once prints one screen and needs no terminal. The variables COLUMNS"
                         + " and LINES set the size of that screen (default 80 by 24). The exit"

@@ -40,7 +40,8 @@ record Drill(
                 new Drill(
                         "lagging-follower",
                         "A follower falls behind",
-                        "Cuts a follower off. Checks that it later catches up without an election.",
+                        "Cuts a follower off from the other nodes. Checks that the follower"
+                                + " later catches up without an election.",
                         threeNodes,
                         LaggingFollowerDrill::new),
                 new Drill(
@@ -59,7 +60,8 @@ record Drill(
                 new Drill(
                         "quorum-loss",
                         "Two of three nodes are killed",
-                        "Checks that no write succeeds until a second node is back.",
+                        "Checks that no write succeeds until one of the killed nodes is"
+                                + " back.",
                         threeNodes,
                         QuorumLossDrill::new));
     }

@@ -34,7 +34,8 @@ final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
                 "A row with 'none' in the LEADER column means that the cluster lost its"
                         + " quorum. JSON output leaves such rows out.",
                 "-o wide adds who voted, who refused, and why.",
-                "Reads the events of all nodes that answer, and warns about the other nodes.");
+                "Reads the events of all nodes that answer, and warns about each node that"
+                        + " does not answer.");
         source.describe(syntax);
         timeRange.describe(syntax);
         syntax.examples(

@@ -31,9 +31,12 @@ public final class EventsCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "List what happened on all nodes",
-                "Sorts the events by term, then by cause and effect, then by time (UTC).",
+                "Sorts the events by Raft term. Within a term, an event comes after the"
+                        + " events that caused it, even if the nodes' clocks disagree."
+                        + " Unrelated events are sorted by time (UTC).",
                 "-o wide adds the term and shows long details in full.",
-                "Reads the events of all nodes that answer, and warns about the other nodes.");
+                "Reads the events of all nodes that answer, and warns about each node that"
+                        + " does not answer.");
         source.describe(syntax);
         timeRange.describe(syntax);
         syntax.option("--type")

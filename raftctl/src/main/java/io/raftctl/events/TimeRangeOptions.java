@@ -17,7 +17,8 @@ final class TimeRangeOptions {
         syntax.option("--since")
                 .label("TIME")
                 .about("start at this time (UTC), such as 03:20, 2026-01-31 or"
-                        + " 2026-01-31T12:00:00Z, or this long ago, such as 10m or 1d")
+                        + " 2026-01-31T12:00:00Z. TIME can also be a duration: 10m means 10"
+                        + " minutes ago, and 1d means one day ago")
                 .takes(String.class, value -> since = value);
         syntax.option("--until")
                 .label("TIME")

@@ -25,15 +25,16 @@ final class KvGetCommand extends Verb implements Callable<Integer> {
                 "Print the value of a key",
                 "The read is linearizable: it sees every write that completed before it"
                         + " started. The exit code is 7 if the key does not exist.",
-                "A newline follows the value. On a terminal, control characters other"
-                        + " than line ends and tabs are shown as \\xNN. A pipe or a file gets the"
-                        + " exact bytes.");
+                "The command prints a newline after the value, unless you give --raw. On a"
+                        + " terminal, control characters other than line ends and tabs are"
+                        + " shown as \\xNN. In output to a pipe or a file, no characters"
+                        + " are escaped.");
         syntax.parameter("KEY").about("the key").takes(String.class, value -> key = value);
         syntax.option("--stale")
                 .about("read from any node; the result may be stale")
                 .flag(on -> stale = on);
         syntax.option("--raw")
-                .about("print the exact bytes without a newline, even on a terminal")
+                .about("add no newline, and escape no characters even on a terminal")
                 .flag(on -> raw = on);
         syntax.examples(
                 "raftctl kv get greeting",

@@ -27,9 +27,9 @@ final class KvIncrCommand extends Verb implements Callable<Integer>, ParserSetti
     public void describe(Syntax syntax) {
         syntax.about(
                 "Increment an integer value",
-                "Prints the result. A key that does not exist counts as 0. The value"
-                        + " must be a decimal 64-bit integer, without blanks, a newline, a plus"
-                        + " sign or leading zeros.");
+                "Prints the result. A key that does not exist counts as 0. The value must"
+                        + " be a decimal 64-bit integer. It must not contain blanks, a"
+                        + " newline, a plus sign or leading zeros.");
         syntax.parameter("KEY").about("the key").takes(String.class, value -> key = value);
         syntax.optionalParameter("N")
                 .about("the amount to add; may be negative (default 1)")

@@ -14,9 +14,10 @@ final class KvPutCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Set a key and print the revision",
-                "The revision is a counter of the whole store that grows with each"
-                        + " change. A value from a file or from standard input is stored exactly,"
-                        + " including a final newline.");
+                "The revision is a counter that grows whenever any key in the store"
+                        + " changes. A value from a file or from standard input is stored"
+                        + " byte for byte. If it ends with a newline, the newline is stored"
+                        + " too.");
         arguments.describe(syntax);
         syntax.examples(
                 "raftctl kv put greeting hello",

@@ -38,10 +38,11 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
                 "List keys by prefix",
                 "Keys are listed in byte order. The table shortens long values unless"
                         + " you use -o wide. It shows an empty value as \"\".",
-                "A long list takes several requests. Each request is linearizable, but"
-                        + " a write can happen between two requests. In JSON, the field"
-                        + " 'revision' of each key is the revision of the store when that key was"
-                        + " read.");
+                "raftctl fetches a long list in several requests. Each request is"
+                        + " linearizable, but a write can happen between two requests, so"
+                        + " the list may mix older and newer data. In JSON, the field"
+                        + " 'revision' of each key is the revision of the store when that"
+                        + " key was read.");
         syntax.optionalParameter("PREFIX")
                 .about("list only keys that start with this text (default: all keys)")
                 .takes(String.class, value -> prefix = value);

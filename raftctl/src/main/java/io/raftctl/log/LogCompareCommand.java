@@ -32,8 +32,10 @@ final class LogCompareCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Show where the logs of nodes differ",
-                "Each row is a range of entries in one term, with the nodes that have them.",
-                "Uncommitted entries may differ. The leader replaces them with its own.",
+                "Each row shows a range of entries from one term, and names the nodes that"
+                        + " have those entries.",
+                "Uncommitted entries may differ. That is harmless, because the leader"
+                        + " replaces conflicting entries with its own.",
                 "Exit code 9: two nodes have committed different entries.");
         syntax.parameters("ID", 0)
                 .about("ids or addresses of the nodes (default: all members that answer)")

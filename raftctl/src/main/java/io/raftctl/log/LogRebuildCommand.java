@@ -28,7 +28,7 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
                 "Run this on a stopped node. It asks for confirmation.",
                 "The node keeps its identity, its vote and its intact snapshots.",
                 "At its next start, the node fetches the log from the leader.",
-                "It takes no part in elections until it has caught up.",
+                "The node takes no part in elections until it has caught up.",
                 "Meanwhile the other voters must form a quorum, so rebuild one node at a time.",
                 "Exit code 6: nothing is damaged, or the other voters are too few for a quorum.",
                 "Exit code 9: the damage is not limited to the log; see 'raftctl member"

@@ -14,8 +14,8 @@ final class ChangeOptions {
     void describe(Syntax syntax) {
         syntax.option("--if-config")
                 .label("N")
-                .about("act only if the current configuration has index N (configIndex in"
-                        + " member list -o json)")
+                .about("act only if the cluster's configuration was last changed at log index"
+                        + " N. 'member list -o json' shows that index as configIndex")
                 .takes(Long.class, value -> ifConfig = value);
         syntax.option("--dry-run")
                 .about("show the plan and change nothing")

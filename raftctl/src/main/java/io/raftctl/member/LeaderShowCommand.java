@@ -15,8 +15,8 @@ final class LeaderShowCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Print the leader",
-                "Prints the id of the leader that a quorum confirms. The exit code is 4"
-                        + " if there is no leader.");
+                "Prints the leader's id after a quorum has confirmed that this node still"
+                        + " leads. The exit code is 4 if there is no leader.");
         syntax.examples("raftctl leader show", "raftctl leader show -o json");
     }
 

@@ -17,8 +17,8 @@ final class LeaderTransferCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Hand leadership to another voter",
-                "Prints the id of the new leader, or 'unchanged' if that voter leads"
-                        + " already.");
+                "Prints the id of the new leader, or 'unchanged' if the voter that you name"
+                        + " is already the leader.");
         syntax.optionalParameter("ID")
                 .about("id or address of the voter (default: the follower with the most"
                         + " entries)")

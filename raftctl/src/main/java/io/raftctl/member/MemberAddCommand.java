@@ -38,9 +38,10 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Add a node as a voter",
-                "Start the node first, with raftd --id ID --join HOST:PORT. This"
-                        + " command checks that the node answers, adds it as a learner, waits"
-                        + " until it has caught up, and then makes it a voter.",
+                "Start the node first, with raftd --id ID --join HOST:PORT. This command"
+                        + " checks that the node answers, adds it as a learner (a member"
+                        + " that does not vote), waits until it has caught up, and then"
+                        + " makes it a voter.",
                 "Prints 'unchanged' if the node is already a member with that address"
                         + " and role. Exit code 11 means that the node is a learner, but the"
                         + " change is not complete. Run the same command again to continue.");
@@ -51,10 +52,10 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
                 .about("HOST:PORT at which the other nodes reach it")
                 .takes(String.class, value -> addressText = value);
         syntax.option("--learner")
-                .about("wait until it has caught up, but keep it a learner")
+                .about("wait until the node has caught up, but do not make it a voter")
                 .flag(on -> learner = on);
         syntax.option("--no-wait")
-                .about("add it as a learner and return at once")
+                .about("add the node as a learner and return at once")
                 .flag(on -> noWait = on);
         timeouts.describe(syntax);
         options.describe(syntax);

@@ -26,9 +26,9 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Check whether a node can be stopped",
-                "The exit code is 0 if the cluster keeps its quorum without the node,"
-                        + " and 6 if it does not. A voter counts only if it is up, has caught up"
-                        + " and can write.");
+                "The exit code is 0 if the cluster keeps its quorum without the node, and 6"
+                        + " if it does not. A voter counts towards that quorum only if it"
+                        + " is up, has caught up and can write.");
         syntax.parameter("ID")
                 .about("id or address of the node")
                 .takes(String.class, value -> name = MemberArguments.normalize(value));

@@ -37,9 +37,9 @@ final class MemberListCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "List the members",
-                "MATCH is the last index that a member has confirmed to the leader. LAG"
-                        + " is the number of entries that it lacks. -o wide adds the disk id,"
-                        + " which identifies the member's data directory.");
+                "MATCH is the last index that a member has confirmed to the leader. LAG is"
+                        + " the number of entries that the member lacks. -o wide adds the"
+                        + " disk id, which identifies the member's data directory.");
         syntax.examples("raftctl member list", "raftctl member list -o json");
     }
 

@@ -15,8 +15,9 @@ final class MemberPromoteCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Turn a learner into a voter",
-                "The learner must answer the leader and have nearly caught up. Prints"
-                        + " 'unchanged' if the node is already a voter.");
+                "The leader must be able to reach the learner, and the learner's log must"
+                        + " be nearly up to date. Prints 'unchanged' if the node is already"
+                        + " a voter.");
         syntax.parameter("ID")
                 .about("id or address of the learner")
                 .takes(String.class, value -> name = MemberArguments.normalize(value));

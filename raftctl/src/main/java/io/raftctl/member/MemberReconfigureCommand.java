@@ -36,9 +36,9 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Set all voters in one step",
-                "New nodes first join as learners and catch up. Every member that you"
-                        + " do not list is removed for good, including learners. The command names"
-                        + " these members and asks for confirmation.",
+                "New nodes first join as learners and catch up. Every voter or learner that"
+                        + " you do not list is removed for good. The command names these"
+                        + " members and asks for confirmation.",
                 "Prints 'unchanged' if the members are already as listed. Exit code 11"
                         + " means that the new nodes are learners, but the change is not complete."
                         + " Run the same command again to continue.");

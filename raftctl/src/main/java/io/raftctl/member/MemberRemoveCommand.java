@@ -15,7 +15,7 @@ final class MemberRemoveCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Remove a member for good",
-                "The data directory of a removed member can never join again.",
+                "A removed node can never join again with its old data directory.",
                 "Asks for confirmation. Prints 'unchanged' if the member was already"
                         + " removed. The exit code is 7 if the node was never a member, and 6 if"
                         + " too few voters would stay up. Two members can have the same id while"

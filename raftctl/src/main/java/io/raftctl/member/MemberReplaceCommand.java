@@ -43,10 +43,11 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Put a new node in a voter's place",
-                "The new node joins as a learner and catches up. It then replaces the"
-                        + " old voter in one step. The old data directory can never join again.",
-                "If a node has lost its disk, start it with an empty data directory and"
-                        + " --join. Then give its id as both OLD and NEW.",
+                "The new node joins as a learner and catches up. It then replaces the old"
+                        + " voter in one step. The old voter can never join again with its"
+                        + " old data directory.",
+                "If a node has lost its disk, start the node with an empty data directory"
+                        + " and --join. Then give its id as both OLD and NEW.",
                 "Asks for confirmation. Prints 'unchanged' if the voter was already"
                         + " replaced. Exit code 11 means that the new node is a learner, but the"
                         + " change is not complete. Run the same command again to continue.");

@@ -28,21 +28,24 @@ final class ReadLeaseOnCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Answer reads without asking a quorum",
-                "After a voter hears from the leader, it refuses to vote for another"
-                        + " node until --duration has passed. The leader can therefore answer"
-                        + " linearizable reads alone for that time, minus the clock drift. Prints"
-                        + " 'unchanged' if these settings already apply.",
+                "After a voter hears from the leader, it refuses to vote for another node"
+                        + " until --duration has passed. No other node can become leader"
+                        + " during that time, so the leader can answer linearizable reads"
+                        + " without asking a quorum. To allow for clock drift, the leader"
+                        + " uses only part of that time. Prints 'unchanged' if these"
+                        + " settings already apply.",
                 "",
-                "Risk: the rates of the monotonic clocks must not differ by more than"
-                        + " --max-drift. A clock may stop while its machine is suspended, paused"
-                        + " as a virtual machine or migrated live. That machine can then serve a"
-                        + " stale read. Writes, and reads without a lease, never depend on clocks.",
+                "Risk: reads are safe only if the speeds of the nodes' monotonic clocks"
+                        + " differ by at most --max-drift. A clock may stop while a machine"
+                        + " is suspended, or while a virtual machine is paused or migrated."
+                        + " A leader on such a machine can then serve a stale read. Writes,"
+                        + " and reads without a lease, never depend on clocks.",
                 "",
                 "Cost: if the leader dies, no new leader is elected until the lease"
-                        + " expires, even if the voters see that its process is gone. Turning the"
-                        + " read lease on also prevents a downgrade to a version of raftd that"
-                        + " lacks this feature, because that version cannot read the log entry"
-                        + " with the setting.");
+                        + " expires, even if the voters see that the old leader's process"
+                        + " is gone. Turning the read lease on also prevents a downgrade to"
+                        + " a version of raftd that lacks this feature, because that"
+                        + " version cannot read the log entry with the setting.");
         syntax.option("--duration")
                 .label("DURATION")
                 .about("length of the lease, from 10ms to 10m (default 1s)")

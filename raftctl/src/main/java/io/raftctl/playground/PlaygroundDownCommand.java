@@ -20,7 +20,8 @@ final class PlaygroundDownCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Stop the nodes and keep their data",
-                "Stops one node at a time with SIGTERM. playground up starts them again.");
+                "Stops one node at a time with SIGTERM. To start the nodes again, run"
+                        + " 'playground up'.");
         syntax.parameters("ID", 0)
                 .about("nodes to stop (default: all)")
                 .takesAll(String.class, values -> ids = values);

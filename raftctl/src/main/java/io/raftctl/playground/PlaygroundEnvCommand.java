@@ -17,8 +17,10 @@ final class PlaygroundEnvCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Print the endpoints for your shell",
-                "Prints a command that sets RAFTCTL_ENDPOINTS to the playground's nodes."
-                        + " The command also sets RAFTCTL_TLS if that is needed.");
+                "Prints a command that sets RAFTCTL_ENDPOINTS to the playground's nodes. If"
+                        + " the playground uses TLS, the printed command also sets"
+                        + " RAFTCTL_TLS. If you have a certificate configured but the"
+                        + " playground does not use TLS, the variable is set to 'off'.");
         syntax.examples("raftctl playground env", "eval \"$(raftctl playground env)\"");
     }
 

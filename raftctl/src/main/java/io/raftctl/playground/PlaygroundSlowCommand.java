@@ -32,8 +32,8 @@ final class PlaygroundSlowCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Slow down a node's network or disk",
-                "The delay replaces any earlier delay of the same kind, and lasts until"
-                        + " playground heal. Partitions are not affected.");
+                "The delay replaces any earlier delay of the same kind, and lasts until you"
+                        + " run 'playground heal'. Partitions are not affected.");
         syntax.parameter("ID")
                 .about("id or address of the node")
                 .takes(String.class, value -> id = value);

@@ -23,15 +23,19 @@ final class RecoverApplyCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Create the new cluster from the plan",
-                "Run this on each survivor, first on the chosen one. It asks for confirmation.",
+                "A survivor is a node whose survey you gave to 'recover plan'. Run this"
+                        + " command first on the survivor that the plan chose, and then on"
+                        + " every other survivor. The command asks for confirmation.",
                 "The chosen node keeps its keys and becomes the only voter of a new cluster.",
                 "The other survivors can then join that cluster.",
-                "Each old data directory is renamed. Nothing is deleted.",
+                "The command keeps each node's old data directory under a new name, and"
+                        + " deletes nothing.",
                 "If the command is interrupted, run it again to continue.",
                 "It prints 'unchanged' if the plan has been applied already.",
                 "Exit code 6: the node is running, or DIR does not match its survey.",
                 "Exit code 7: PLAN or DIR does not exist.",
-                "Exit code 9: PLAN is incomplete or was edited, or DIR has new damage.");
+                "Exit code 9: PLAN is incomplete or was edited, or DIR has been damaged"
+                        + " since the survey.");
         syntax.parameter("PLAN")
                 .about("file from 'recover plan', or - for stdin")
                 .takes(Path.class, value -> file = value);

@@ -40,9 +40,11 @@ final class RecoverPlanCommand extends Verb implements Callable<Integer>, Parser
         syntax.about(
                 "Choose a survivor, show what is lost",
                 "Chooses the node with the newest log and writes a plan. No node is changed.",
-                "Give a survey of every node that is left, to lose as few writes as possible.",
-                "A damaged node helps too: the entries before the damage can be used.",
-                "A survey may be reformatted, but its values must not change.",
+                "To lose as few writes as possible, give a survey of every survivor (every"
+                        + " node that is left).",
+                "Include damaged nodes, because the log entries before the damage can be"
+                        + " used.",
+                "You may reformat the JSON of a survey, but you must not change its values.",
                 "Exit code 6: a quorum is still intact, or no node is usable, or the"
                         + " surveys come from different clusters.",
                 "Exit code 9: a survey is incomplete or was edited.");

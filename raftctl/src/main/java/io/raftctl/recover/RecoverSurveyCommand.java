@@ -20,7 +20,8 @@ final class RecoverSurveyCommand extends Verb implements Callable<Integer> {
                 "Record what a stopped node still has",
                 "Prints one JSON document with a checksum. Save it for 'raftctl recover plan'.",
                 "Verifies the whole data directory and changes nothing.",
-                "A damaged node is surveyed up to the damage, if its identity file is intact.",
+                "If the node's data is damaged, the survey covers the part before the"
+                        + " damage. The file DIR/identity must be intact.",
                 "Exit code 6: the node is running.",
                 "Exit code 7: DIR is not the data directory of a member.",
                 "Exit code 9: DIR is damaged.");

@@ -20,8 +20,8 @@ public final class CompletionCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Print the completion script for your shell",
-                "The script completes verbs, options and values. It asks the cluster"
-                        + " for the ids of members while you type.");
+                "The script completes verbs, options and values. To complete the id of a"
+                        + " member, the script asks the cluster.");
         syntax.parameter("SHELL")
                 .about("bash, zsh or fish")
                 .takes(String.class, value -> shell = value);

@@ -13,9 +13,9 @@ public final class SnapshotCommand extends VerbGroup {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Save all keys to a file and restore them",
-                "Use save and restore for backups.",
+                "Use the verbs 'save' and 'restore' for backups.",
                 "Nodes also keep snapshots of their own, so that they can shorten their logs.",
-                "Use take, list and install for the nodes' own snapshots.");
+                "Use 'take', 'list' and 'install' for the nodes' own snapshots.");
         syntax.examples(
                 "raftctl snapshot save backup.snap",
                 "raftctl snapshot verify backup.snap",

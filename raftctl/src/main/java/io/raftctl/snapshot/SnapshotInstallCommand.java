@@ -40,8 +40,8 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
                 "Send the leader's snapshot to a node",
                 "Waits until the node has all entries that the snapshot covers.",
                 "Prints 'unchanged' if the node has them already.",
-                "This is rarely needed. The leader sends a snapshot by itself when a node needs"
-                        + " entries that the log no longer has.");
+                "You rarely need this command. The leader sends a snapshot by itself when a"
+                        + " node needs entries that are no longer in the leader's log.");
         syntax.parameter("ID")
                 .about("id or address of the member")
                 .takes(String.class, value -> name = value);

@@ -30,9 +30,10 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 "Verifies the file, then asks for confirmation.",
                 "The file may come from another cluster.",
                 "All keys change in one write, on all nodes. Until that write, nothing changes.",
-                "The store's revision keeps growing and is not reset to the file's"
-                        + " revision. The restore does not change the members, the client"
-                        + " sessions, or the clock that expires sessions.",
+                "The store's revision (its counter of changes) keeps growing and is not"
+                        + " reset to the file's revision. The restore does not change the"
+                        + " members, the client sessions, or the clock that the cluster"
+                        + " uses to decide when a session expires.",
                 "With --data-dir, the command creates a new cluster instead and"
                         + " contacts no node.",
                 "That cluster has a new id, one voter, and the file's sessions and revisions.",

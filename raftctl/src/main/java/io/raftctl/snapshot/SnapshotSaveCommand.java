@@ -46,7 +46,8 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 "The file has every write that was committed before this command started.",
                 "The file appears only when it is complete, verified and on disk.",
                 "Only its owner can read it (mode 0600).",
-                "If FILE is -, check the exit code: a failure leaves incomplete output.");
+                "If FILE is -, the snapshot goes to stdout, where a failure can leave it"
+                        + " incomplete, so check the exit code.");
         syntax.parameter("FILE")
                 .about("file to write, or - for stdout")
                 .takes(Path.class, value -> file = value);

@@ -31,10 +31,10 @@ final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
                 "Take a snapshot on a node now",
                 "The snapshot stays on the node. For a backup, use 'raftctl snapshot save'.",
                 "Waits until the node has a snapshot of all entries that it has applied.",
-                "A node that already has such a snapshot keeps it.",
+                "A node that already has such a snapshot does not take another.",
                 "Exit code 11: with --all, only some of the nodes took a snapshot.");
         node.describe(syntax, "the leader");
-        syntax.option("--all").about("take one on each member in turn").flag(on -> all = on);
+        syntax.option("--all").about("take a snapshot on each member in turn").flag(on -> all = on);
         syntax.option("--dry-run")
                 .about("show the plan and change nothing")
                 .flag(on -> dryRun = on);

@@ -23,9 +23,10 @@ final class TlsClientCommand extends IssuingVerb {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Create the certificate of a person or a program",
-                "Writes DIR/NAME. A monitor sees status, health and events. A reader"
-                        + " can also read keys and save snapshots. A writer can also change"
-                        + " keys. An admin can do everything.");
+                "Writes DIR/NAME. The role determines what the client may do. A monitor"
+                        + " sees status, health and events. A reader can also read keys and"
+                        + " save snapshots. A writer can also change keys. An admin can do"
+                        + " everything.");
         describeDirectory(syntax, "the directory of the CA");
         syntax.parameter("NAME")
                 .about("the name that audit events will show")

@@ -23,7 +23,7 @@ final class TlsNodeCommand extends IssuingVerb {
                 .about("the node's id and address")
                 .takes(String.class, text -> listed = text);
         syntax.option("--overwrite")
-                .about("replace DIR/ID, for a node that has moved")
+                .about("replace DIR/ID. Use this option when a node's address has changed")
                 .flag(on -> overwrite = on);
         syntax.examples("raftctl tls node pki n4=10.0.0.4:7001");
     }

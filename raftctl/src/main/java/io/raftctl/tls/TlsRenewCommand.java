@@ -16,8 +16,8 @@ final class TlsRenewCommand extends IssuingVerb {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Replace certificates with new ones",
-                "Names and roles stay the same. Works offline, even when everything"
-                        + " has expired. Nodes use the new files without a restart.");
+                "Names and roles stay the same. Works offline, even when all certificates"
+                        + " have expired. Nodes use the new files without a restart.");
         describeDirectory(syntax, "the directory of the CA");
         syntax.parameters("NAME", 0)
                 .about("nodes or clients to renew (default: all)")

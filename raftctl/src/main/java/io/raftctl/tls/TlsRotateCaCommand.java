@@ -32,11 +32,12 @@ final class TlsRotateCaCommand extends IssuingVerb {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Replace the CA in three steps",
-                "Step 1 adds a new CA, step 2 renews all certificates with it, and step"
-                        + " 3 removes the old CA. After each step, copy the files to all nodes"
-                        + " and clients, and run this command again. It exits with 6 while a"
-                        + " member has not completed the previous step. It cannot check whether"
-                        + " the clients have the new files.");
+                "Step 1 adds a new CA, step 2 renews all certificates with it, and step 3"
+                        + " removes the old CA. After each step, copy the files to all"
+                        + " nodes and clients, and run this command again. If a member does"
+                        + " not yet use the files from the previous step, the command exits"
+                        + " with 6. The command cannot check whether the clients have the"
+                        + " new files.");
         describeDirectory(syntax, "the directory of the CA");
         syntax.option("--force")
                 .about("do not ask the members whether they are ready")

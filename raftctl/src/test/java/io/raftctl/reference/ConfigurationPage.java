@@ -26,11 +26,13 @@ final class ConfigurationPage {
     static String page() {
         Roff page = new Roff("raftd.toml", 5, "the configuration file of raftd");
         page.section("DESCRIPTION")
-                .paragraph("`raftd`(8) reads this file only if you name it with `--config`. "
-                        + "The format is TOML, with one key per line. Each key "
-                        + "has the name of an option. Options on the command line and "
-                        + "RAFTD_LOG_LEVEL override the file. If a key is unknown or a value "
-                        + "is invalid, raftd reports the line and exits with status 2.")
+                .paragraph("`raftd`(8) reads this file only if you name it with `--config`. The"
+                        + " format is TOML, with one key per line. Each key under KEYS is"
+                        + " named after a command-line option of raftd: for example,"
+                        + " `listen` stands for `--listen`. Both the options and the"
+                        + " environment variable RAFTD_LOG_LEVEL override the file. If a"
+                        + " key is unknown or a value is invalid, raftd reports the line"
+                        + " and exits with status 2.")
                 .paragraph("`raftd check --config FILE` checks the file without starting a "
                         + "node. On SIGHUP, a running node reloads `log-level`, "
                         + "the access rules and its TLS files.");
@@ -47,14 +49,15 @@ final class ConfigurationPage {
                         + " or its whole subject.")
                 .item(
                         Roff.bold("deny") + " = [\"NAME\", ...]",
-                        "Certificates that may not connect.")
+                        "The node refuses connections that use one of these certificates.")
                 .item(
                         Roff.bold("[roles]"),
-                        "The roles of certificates that `raftctl tls` did not issue. Put this "
-                                + "table last in the file, with lines such as "
-                                + "\"NAME\" = \"reader\". "
-                                + "The roles are monitor (the default), "
-                                + "reader, writer and admin.");
+                        "A role determines what a client may do. A certificate from"
+                                + " `raftctl tls` already contains a role. This table"
+                                + " assigns roles to other certificates. Put the table last"
+                                + " in the file. An example of a line is \"NAME\" ="
+                                + " \"reader\". The roles are monitor (the default),"
+                                + " reader, writer and admin.");
         page.section("UNITS")
                 .paragraph("A duration is a number with the unit "
                         + listed(DaemonFacts.timeUnits())
@@ -95,7 +98,8 @@ final class ConfigurationPage {
                 : "Default: " + key.fallback() + ".";
         String bounds = key.bounds() == null ? "" : " Range: " + key.bounds() + ".";
         boolean list = key.parameter() != null && key.parameter().endsWith(",...");
-        return fallback + bounds + (list ? "A single string with commas also works." : "");
+        return fallback + bounds + (list ? "Instead of an array, you can give one"
+                + " comma-separated string." : "");
     }
 
     private static String listed(List<String> units) {

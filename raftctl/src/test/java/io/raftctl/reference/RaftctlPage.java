@@ -17,8 +17,9 @@ final class RaftctlPage {
     static final Map<String, String> VARIABLES = new TreeMap<>(Map.ofEntries(
             Map.entry(
                     "RAFTCTL_ENDPOINTS",
-                    "The default for `--endpoints`. If neither is set, raftctl asks "
-                            + "127.0.0.1:7001 to 7003, the ports of `raftctl playground`."),
+                    "The default for `--endpoints`. If you set neither the variable nor the"
+                            + " option, raftctl asks 127.0.0.1:7001 to 7003, the ports of"
+                            + " `raftctl playground`."),
             Map.entry("RAFTCTL_CLUSTER", "The default for `--cluster`."),
             Map.entry("RAFTCTL_TLS", "The default for `--tls`."),
             Map.entry(
@@ -43,8 +44,9 @@ final class RaftctlPage {
                             + "default is ~/.local/state."),
             Map.entry(
                     "JAVA_HOME",
-                    "The Java installation to use. If it is unset or older than 17, the"
-                            + " newest installed Java is used.")));
+                    "The Java installation to use. If the variable is unset or names a"
+                            + " version older than Java 17, the newest installed Java is"
+                            + " used.")));
 
     private RaftctlPage() {}
 
@@ -53,29 +55,29 @@ final class RaftctlPage {
         Roff page = new Roff("raftctl", 1, CommandPage.summary(root));
         page.section("SYNOPSIS").synopsis("raftctl VERB [OPTIONS]");
         page.section("DESCRIPTION")
-                .paragraph("raftctl manages a cluster of `raftd`(8) nodes, which serve a "
-                        + "replicated key-value store. The address of one node is enough. "
-                        + "raftctl learns the other members from that node and finds the "
-                        + "leader. Some verbs can also read the data directory of a stopped "
-                        + "node.")
+                .paragraph("raftctl manages a cluster of `raftd`(8) nodes, which serve a"
+                        + " replicated key-value store. You only need to give the address"
+                        + " of one node. raftctl learns the other members from that node"
+                        + " and finds the leader. Some verbs can also read the data"
+                        + " directory of a stopped node.")
                 .paragraph("Results go to standard output. Questions, progress and errors go "
                         + "to standard error. In a script, use `-o json` or `-o jsonl` and "
                         + "check the exit status. With these formats, an error is one JSON "
                         + "object.");
-        page.paragraph("Many commands of etcdctl, Consul and kubectl work too, such as"
-                        + " `get`, `members` and `endpoint status`. Some of their"
-                        + " commands, such as `get nodes`, could mean more than one thing"
-                        + " here. raftctl does not run those. It prints an error that"
-                        + " suggests a raftctl command.")
+        page.paragraph("Many commands of etcdctl, Consul and kubectl work too, such as `get`,"
+                + " `members` and `endpoint status`. Some of their commands, such as `get"
+                + " nodes`, could mean more than one thing here. raftctl does not run an"
+                + " ambiguous command. It prints an error that suggests a raftctl command.")
                 .paragraph("When something is broken, start with `raftctl doctor` or `raftctl "
                         + "help recovery`.");
         page.section("OPTIONS")
-                .paragraph("These options work with every verb, before or after it. An option "
-                        + "overrides its environment variable.");
+                .paragraph("These options work with every verb (subcommand). You can put them"
+                        + " before or after the verb. An option overrides its environment"
+                        + " variable.");
         CommandPage.options(page, root.options().stream());
-        page.paragraph("The default of `--timeout` is 60s for `wait` and `playground up`. "
-                + "Verbs that wait for a node to catch up have no time limit by "
-                + "default.");
+        page.paragraph("For `wait` and `playground up`, the default of `--timeout` is 60s"
+                + " instead of 5s. Verbs that wait for a node to catch up have no time"
+                + " limit by default.");
         page.section("VERBS");
         root.subcommands().values().forEach(verb -> verb(page, verb));
         exits(page);

@@ -22,12 +22,14 @@ final class RaftdPage {
         description(page);
         page.section("OPTIONS")
                 .paragraph("Every option except `--config`, `--help` and `--version` is also a"
-                        + " key in `raftd.toml`(5). An option overrides the file.");
+                        + " key in `raftd.toml`(5). An option on the command line overrides"
+                        + " the key in that file.");
         CommandPage.options(page, root.options().stream());
         operation(page);
         page.section("EXIT STATUS")
-                .paragraph("After exit status 2, 64, 65, 66 or 68, a restart does not help"
-                        + " until you fix the cause. See `raftctl help recovery`.");
+                .paragraph("After exit status 2, 64, 65, 66 or 68, fix the cause before you"
+                        + " restart the node, or it will fail again. See `raftctl help"
+                        + " recovery`.");
         for (DaemonFacts.Exit exit : DaemonFacts.exits()) {
             page.item(Roff.bold(String.valueOf(exit.number())), exit.meaning() + ".");
         }
@@ -39,15 +41,15 @@ final class RaftdPage {
 
     private static void description(Roff page) {
         page.section("DESCRIPTION")
-                .paragraph("Each raftd process is one node, with one port and one data "
-                        + "directory. The nodes of a cluster use Raft to replicate a durable,"
-                        + " linearizable key-value store. Use `raftctl`(1) to access and "
-                        + "manage it.")
-                .paragraph("A new cluster forms when all nodes in the `--bootstrap` list have "
-                        + "reached each other. A node started with `--join` waits until you "
-                        + "run `raftctl member add` or `raftctl member replace`. Once a data "
-                        + "directory belongs to a cluster, neither option can move it to "
-                        + "another cluster.")
+                .paragraph("Each raftd process is one node, with one port and one data"
+                        + " directory. The nodes of a cluster use Raft to replicate a"
+                        + " durable, linearizable key-value store. Use `raftctl`(1) to"
+                        + " access the store and manage the cluster.")
+                .paragraph("A new cluster forms when all nodes in the `--bootstrap` list have"
+                        + " reached each other. A node started with `--join` waits until"
+                        + " you run `raftctl member add` or `raftctl member replace`. Once"
+                        + " a data directory belongs to a cluster, neither `--bootstrap`"
+                        + " nor `--join` can move the directory to another cluster.")
                 .paragraph("`raftd check` tests whether a node could start with the given "
                         + "options. It checks the configuration, the directory, the port, the"
                         + " clock and the disk. If it finds a problem, it exits with the same"
@@ -56,26 +58,32 @@ final class RaftdPage {
 
     private static void operation(Roff page) {
         page.section("OPERATION")
-                .paragraph("A node is ready when it has recovered its log and bound its port. "
-                        + "The cluster may not have a leader yet. The node then writes this "
-                        + "line to standard output and to the `--ready-file`:")
+                .paragraph("A node is ready when it has recovered its log and bound its port. A"
+                        + " node can be ready before the cluster has a leader. As soon as"
+                        + " it is ready, the node writes this line to standard output and"
+                        + " to the `--ready-file`:")
                 .verbatim(List.of(
                         "raftd ready id=ID listen=HOST:PORT state=STATE cluster=UUID version=V"))
-                .paragraph("STATE is `forming` while a new cluster forms, `waiting` until"
-                        + " a joining node is added, and `member` once the node belongs"
-                        + " to a cluster. Log messages go to standard error. raftd writes"
-                        + " the `--pid-file` as soon as it has locked the data directory,"
-                        + " so you can stop a node that is still starting.");
+                .paragraph("STATE has one of three values. The value `forming` means that the"
+                        + " node is creating a new cluster with the other `--bootstrap`"
+                        + " nodes. The value `waiting` means that the node was started with"
+                        + " `--join` and has not been added yet. The value `member` means"
+                        + " that the node belongs to a cluster. Log messages go to standard"
+                        + " error. raftd writes the `--pid-file` as soon as it has locked"
+                        + " the data directory, so you can stop a node that is still"
+                        + " starting.");
         page.section("SIGNALS")
                 .item(
                         Roff.bold("SIGTERM") + ", " + Roff.bold("SIGINT"),
-                        "The node hands leadership over, finishes acknowledged work, and "
-                                + "stops within five seconds. A second signal stops it at once.")
+                        "The node stops within five seconds. If it is the leader, it first"
+                                + " hands leadership to another node. Writes in progress"
+                                + " get a short time to complete. A second signal stops the"
+                                + " node at once.")
                 .item(
                         Roff.bold("SIGHUP"),
-                        "The node reloads the log level, its TLS files, and the access"
-                                + " rules in its configuration file. Other settings need a"
-                                + " restart.")
+                        "The node reloads its TLS files. It also rereads the log level and"
+                                + " the access rules (see `raftd.toml`(5)). To change any"
+                                + " other setting, restart the node.")
                 .item(
                         Roff.bold("SIGKILL"),
                         "The node stops at once. No acknowledged write is lost.");
@@ -86,23 +94,27 @@ final class RaftdPage {
         DaemonFacts.variables()
                 .forEach(name -> page.item(
                         Roff.bold(name),
-                        "The default for `--" + option(name) + "`. It overrides the file."));
+                        "The default for `--" + option(name) + "`. The variable overrides the"
+                                + " configuration file."));
         page.item(
                         Roff.bold("RAFTD_JAVA_OPTS"),
                         "Extra flags for the Java virtual machine. These flags and those in"
-                                + " JAVA_TOOL_OPTIONS override raftd's own. For example, `-Xmx2g` "
-                                + "raises the heap from 512 MiB, and `-XX:+UseZGC` replaces the "
-                                + "serial collector.")
+                                + " JAVA_TOOL_OPTIONS override the flags that raftd sets by"
+                                + " default. For example, `-Xmx2g` raises the heap limit"
+                                + " from 512 MiB to 2 GiB, and `-XX:+UseZGC` replaces the"
+                                + " default serial garbage collector.")
                 .item(
                         Roff.bold("RAFTD_BUILD"),
-                        "If you run raftd from a source checkout that is not built yet,"
-                                + " its start script compiles the project first. When standard"
-                                + " error is not a terminal, the script fails instead. Set this"
-                                + " variable to 1 to build in that case too.")
+                        "This variable matters only if you run raftd from a source checkout"
+                                + " that has not been built. By default, the start script"
+                                + " builds the project if standard error is a terminal, and"
+                                + " fails if it is not. Set the variable to 1 to allow the"
+                                + " build without a terminal.")
                 .item(
                         Roff.bold("JAVA_HOME"),
-                        "The Java installation to use. If it is unset or older than 17, the"
-                                + " newest installed Java is used.")
+                        "The Java installation to use. If the variable is unset or names a"
+                                + " version older than Java 17, the newest installed Java"
+                                + " is used.")
                 .item(
                         Roff.bold("LC_ALL") + ", " + Roff.bold("LANG"),
                         "Ignored. File names are always UTF-8, and messages are always "
@@ -118,17 +130,20 @@ final class RaftdPage {
                 .paragraph("Use local disks only. A network file system can lose file locks. "
                         + "Two processes could then use the same directory and vote as the "
                         + "same node.")
-                .paragraph("When its disk is full, a node refuses writes but still serves "
-                        + "reads. On ext4 and XFS, it reserves space for the writes in "
-                        + "progress. Copy-on-write file systems such as btrfs and ZFS cannot "
-                        + "reserve space, so the node refuses writes when only 4 MiB are "
-                        + "left. If other programs use up that space too, the node exits with"
-                        + " 69.")
+                .paragraph("When its disk is full, a node refuses writes but still serves"
+                        + " reads. On ext4 and XFS, the node reserves space in advance, so"
+                        + " that writes in progress can complete. Copy-on-write file"
+                        + " systems such as btrfs and ZFS cannot reserve space. On those"
+                        + " file systems, the node refuses writes as soon as free space"
+                        + " drops to 4 MiB. If other programs use up the last 4 MiB, the"
+                        + " node exits with status 69.")
                 .item(
                         Roff.italic("DIR/lock") + ", " + Roff.italic("DIR/.raftd"),
                         "Both files are locked while the node runs. This keeps a second "
                                 + "process out, even if one of the files is deleted.")
-                .item(Roff.italic("DIR/identity"), "The ids of the cluster, the node and the disk.")
+                .item(Roff.italic("DIR/identity"), "The cluster id, the node id and the disk"
+                        + " id. The disk id distinguishes this data directory from any"
+                        + " other that has the same node id.")
                 .item(Roff.italic("DIR/hardstate"), "Two copies of the current term and vote.")
                 .item(
                         Roff.italic("DIR/commit"),
@@ -136,7 +151,8 @@ final class RaftdPage {
                                 + "start without it.")
                 .item(
                         Roff.italic("DIR/log/"),
-                        "The Raft log. Each file is named after its first index.")
+                        "The Raft log. Each file is named after the index of its first"
+                                + " entry.")
                 .item(
                         Roff.italic("DIR/snapshots/"),
                         "The snapshots. Each is named after the index and term of its last "
