@@ -56,8 +56,8 @@ final class DataPathProblem {
         String owner = owner(file);
         String problem = "other users can read " + file + ", and raftd cannot change that: ";
         return owner.equals(user)
-                ? problem + "its file system has no permissions; next: mount it for " + user
-                        + " only"
+                ? problem + "its file system does not support file permissions; next: mount the"
+                        + " file system so that only " + user + " can read it"
                 : problem + "it belongs to " + owner + ", raftd runs as " + user
                         + "; next: chown -R " + user + " " + data;
     }

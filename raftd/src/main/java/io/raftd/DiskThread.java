@@ -42,7 +42,7 @@ final class DiskThread implements Executor {
                 jobs.addFirst(next);
             }
         } catch (InterruptedException e) {
-            throw new IllegalStateException("never interrupted", e);
+            throw new IllegalStateException("the disk thread was interrupted unexpectedly", e);
         }
     }
 

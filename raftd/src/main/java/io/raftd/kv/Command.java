@@ -86,7 +86,8 @@ public sealed interface Command
         record Revision(long revision) implements Expect {
             public Revision {
                 if (revision < 0) {
-                    throw new IllegalArgumentException("expected revision " + revision + " < 0");
+                    throw new IllegalArgumentException(
+                            "the expected revision " + revision + " is negative");
                 }
             }
         }

@@ -103,7 +103,7 @@ public final class CommandCodec {
         byte version = in.get();
         if (version != VERSION) {
             throw new IllegalArgumentException(
-                    "command version " + version + " is not known to this version");
+                    "this raftd does not know command version " + version);
         }
         byte kind = in.get();
         SessionStamp stamp = new SessionStamp(id(in), in.getLong(), in.getLong(), in.getLong());
@@ -134,7 +134,7 @@ public final class CommandCodec {
     private static List<Pair> pairs(ByteBuffer in) {
         int count = in.getInt();
         if (count < 0) {
-            throw new IllegalArgumentException("count " + count + " < 0");
+            throw new IllegalArgumentException("the command has a negative count: " + count);
         }
         if (count > in.remaining() / PAIR_FIXED) {
             throw new BufferUnderflowException();
@@ -160,7 +160,7 @@ public final class CommandCodec {
 
     private static byte[] bytes(ByteBuffer in, int length) {
         if (length < 0) {
-            throw new IllegalArgumentException("length " + length + " < 0");
+            throw new IllegalArgumentException("the command has a negative length: " + length);
         }
         if (length > in.remaining()) {
             throw new BufferUnderflowException();

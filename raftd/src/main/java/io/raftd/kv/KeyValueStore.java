@@ -73,8 +73,9 @@ public final class KeyValueStore implements StateMachine {
                     "index " + entry.index() + " does not follow appliedIndex " + appliedIndex);
         }
         if (entry.clusterTimeMs() < clusterTimeMs) {
-            throw new IllegalStateException("cluster time " + entry.clusterTimeMs()
-                    + " ms of entry " + entry + " < " + clusterTimeMs + " ms");
+            throw new IllegalStateException("entry " + entry
+                    + " would move the cluster time back from " + clusterTimeMs + " ms to "
+                    + entry.clusterTimeMs() + " ms");
         }
         appliedIndex = entry.index();
         clusterTimeMs = entry.clusterTimeMs();

@@ -22,7 +22,7 @@ public sealed interface Query extends StateMachine.Query {
 
         public Scan {
             if (limit < 0) {
-                throw new IllegalArgumentException("limit " + limit + " < 0");
+                throw new IllegalArgumentException("the limit " + limit + " is negative");
             }
             if (maxBytes < 1 || maxBytes > PAGE_BYTES) {
                 throw new IllegalArgumentException(

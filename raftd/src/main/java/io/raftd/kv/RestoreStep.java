@@ -58,7 +58,9 @@ public sealed interface RestoreStep extends Command {
     record Begin(UUID id, long items, long bytes, long digest) implements RestoreStep {
         public Begin {
             if (items < 0 || bytes < 0) {
-                throw new IllegalArgumentException(items + " items of " + bytes + " bytes");
+                throw new IllegalArgumentException(
+                        "the totals of a restore must not be negative, but are " + items
+                        + " items and " + bytes + " bytes");
             }
         }
 
@@ -78,8 +80,9 @@ public sealed interface RestoreStep extends Command {
             pairs = List.copyOf(pairs);
             long bytes = pairs.stream().mapToLong(Pair::bytes).sum();
             if (number < 0 || pairs.isEmpty() || pairs.size() > 1 && bytes > BATCH_BYTES) {
-                throw new IllegalArgumentException(
-                        "batch " + number + " of " + pairs.size() + " items, " + bytes + " bytes");
+                throw new IllegalArgumentException("restore batch " + number + " (" + pairs.size()
+                        + " items, " + bytes
+                        + " bytes) is empty, is too large, or has a negative number");
             }
         }
 
@@ -116,8 +119,8 @@ public sealed interface RestoreStep extends Command {
         public Pair {
             Command.checkKey(key);
             if (key.length + value.length > CommandCodec.MAX_PAIR_BYTES) {
-                throw new IllegalArgumentException("key and value of "
-                        + ((long) key.length + value.length) + " bytes > "
+                throw new IllegalArgumentException("the key and value have "
+                        + ((long) key.length + value.length) + " bytes together; the limit is "
                         + CommandCodec.MAX_PAIR_BYTES);
             }
         }

@@ -24,15 +24,17 @@ public record SessionStamp(UUID session, long sequence, long firstIncomplete, lo
 
     public SessionStamp {
         if (firstIncomplete < 1 || firstIncomplete > sequence) {
-            throw new IllegalArgumentException("first incomplete " + firstIncomplete
-                    + " is not within 1 to the sequence " + sequence);
+            throw new IllegalArgumentException("the first incomplete sequence number is "
+                    + firstIncomplete + ", but must be between 1 and the command's sequence number "
+                    + sequence);
         }
         if (sequence - firstIncomplete >= WINDOW) {
-            throw new IllegalArgumentException("sequence " + sequence + " is not within " + WINDOW
-                    + " of the first incomplete " + firstIncomplete);
+            throw new IllegalArgumentException("sequence number " + sequence + " is " + WINDOW
+                    + " or more ahead of the first incomplete sequence number " + firstIncomplete);
         }
         if (clusterTimeMs < 0) {
-            throw new IllegalArgumentException("cluster time " + clusterTimeMs + " ms < 0");
+            throw new IllegalArgumentException(
+                    "the cluster time " + clusterTimeMs + " ms is negative");
         }
     }
 }

@@ -38,7 +38,8 @@ public final class Histogram {
     /** Creates a histogram with windows of the given length. */
     public Histogram(long windowNs) {
         if (windowNs <= 0) {
-            throw new IllegalArgumentException("window of " + windowNs + " ns <= 0");
+            throw new IllegalArgumentException(
+                    "the window must be positive, but is " + windowNs + " ns");
         }
         this.windowNs = windowNs;
     }
@@ -46,7 +47,7 @@ public final class Histogram {
     /** Records a non-negative value. All calls must come from the same thread. */
     public void record(long now, long value) {
         if (value < 0) {
-            throw new IllegalArgumentException("value " + value + " < 0");
+            throw new IllegalArgumentException("cannot record the negative value " + value);
         }
         Window window = window(Math.floorDiv(now, windowNs));
         int i = indexOf(value);

@@ -54,7 +54,8 @@ final class AppliedState {
 
     Result apply(Entry e) {
         if (e.index() != applied + 1) {
-            throw new IllegalStateException("to apply " + e + " after " + applied);
+            throw new IllegalStateException(
+                    "cannot apply entry " + e + ", because the last applied index is " + applied);
         }
         Result result = machine.apply(e);
         applied = e.index();

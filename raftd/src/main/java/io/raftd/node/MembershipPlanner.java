@@ -86,7 +86,8 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     /** Plans a change. {@code force} skips only the check that a quorum is reachable. */
     static MembershipPlan plan(LeaderView view, MembershipChange change, boolean force) {
         if (view.configuration().isJoint()) {
-            throw new IllegalArgumentException("planned on a joint configuration");
+            throw new IllegalArgumentException(
+                    "cannot plan a membership change while the configuration is joint");
         }
         return change.accept(new MembershipPlanner(view, force));
     }

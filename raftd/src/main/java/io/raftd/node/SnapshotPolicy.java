@@ -12,8 +12,9 @@ public record SnapshotPolicy(long logBytes, long entries) {
 
     public SnapshotPolicy {
         if (logBytes < 1 || entries < 1) {
-            throw new IllegalArgumentException("a snapshot every " + logBytes + " bytes or "
-                    + entries + " entries: both must be above 0");
+            throw new IllegalArgumentException(
+                    "both snapshot thresholds must be positive, but they are " + logBytes
+                    + " bytes and " + entries + " entries");
         }
     }
 }

@@ -12,9 +12,9 @@ public enum ChangeOutcome {
     /** A leadership transfer is in progress. */
     HANDING_OVER,
     /**
-     * The leader has not yet committed an entry of its own term. Until it does, a configuration
-     * from an earlier term could still be committed, even if this leader has never seen that
-     * configuration. See Ongaro's July 2015 correction to section 4.1 of his dissertation.
+     * The leader has not yet committed an entry of its own term. Until it does, another node may
+     * hold a configuration from an earlier term that this leader has never seen and that could
+     * still be committed. See Ongaro's July 2015 correction to section 4.1 of his dissertation.
      */
     NO_OWN_COMMIT,
     /** Another change is uncommitted or still in its joint phase. */
@@ -22,7 +22,7 @@ public enum ChangeOutcome {
     /**
      * A learner that would become a voter has not yet stored the current configuration. A node
      * cannot vote until its own log lists it as a member. Promoting the learner now could therefore
-     * block a later election that needs its vote.
+     * block a later election that needs the promoted node's vote.
      */
     LEARNER_LACKS_CONFIGURATION
 }

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param current the members, or the new members if the configuration is joint
  * @param old the previous members if the configuration is joint, otherwise null
  * @param removed the replicas that were removed, oldest first. They can never rejoin.
- * @param lease the leader's read lease, or null if a quorum must confirm every read
+ * @param lease the read lease, which lets the leader serve reads without asking a quorum. It is
+ *     null if a quorum must confirm every read
  * @param featureLevel a version number that determines which kinds of entry the log may contain. A
  *     node must support this level to read the log. The level never decreases.
  */
@@ -40,7 +41,8 @@ public record Configuration(
     public Configuration {
         removed = List.copyOf(removed);
         if (featureLevel < FIRST_LEVEL) {
-            throw new IllegalArgumentException("feature level " + featureLevel);
+            throw new IllegalArgumentException(
+                    "feature level " + featureLevel + " is below the minimum of " + FIRST_LEVEL);
         }
     }
 

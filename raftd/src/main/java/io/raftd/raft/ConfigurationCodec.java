@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  *   text          = length(1 byte) ASCII
  * </pre>
  *
- * <p>A newer version is written only when it is needed, so that older nodes can read the log:
+ * <p>To keep the log readable for older nodes, the encoder uses a newer version only when the
+ * configuration needs it:
  *
  * <ul>
  *   <li>Version 1 ends before the removed replicas. It is read but never written.

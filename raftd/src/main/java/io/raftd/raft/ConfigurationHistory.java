@@ -87,8 +87,8 @@ final class ConfigurationHistory {
     }
 
     /**
-     * Returns whether the replica is a member of any configuration in this history. A replica may
-     * vote only if this is true.
+     * Returns whether the replica is a member of any configuration in this history. Only such a
+     * replica may vote.
      */
     boolean hasListed(ReplicaId replica) {
         for (At at : history) {

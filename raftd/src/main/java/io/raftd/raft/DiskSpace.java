@@ -49,7 +49,10 @@ public final class DiskSpace {
         return full.getOrDefault(replica, false);
     }
 
-    /** Returns whether the replica has reported free space. False if it has not reported. */
+    /**
+     * Returns whether the replica has reported free space. A replica that has sent no report counts
+     * as having no space.
+     */
     boolean hasRoom(ReplicaId replica) {
         return !full.getOrDefault(replica, true);
     }
@@ -64,8 +67,8 @@ public final class DiskSpace {
 
     /**
      * Returns the replicas whose full disks are blocking writes, or an empty list if writes are not
-     * blocked. Writes are blocked if the leader's disk is full. They are also blocked if too few
-     * voters respond and have space to form a quorum.
+     * blocked. Writes are blocked if the leader's disk is full. They are also blocked if there is
+     * no quorum of responsive voters with free space.
      */
     public List<ReplicaId> blocking() {
         boolean blocked = full.containsValue(true) && (isFull(raft.self()) || !isQuorumWithRoom());
@@ -73,7 +76,8 @@ public final class DiskSpace {
     }
 
     /**
-     * Returns whether a quorum of voters responds and has free space. False except on the leader.
+     * Returns whether a quorum of voters responds and has free space. Only the leader can know
+     * this, so all other replicas return false.
      */
     boolean isQuorumWithRoom() {
         return raft.role() instanceof Leader l

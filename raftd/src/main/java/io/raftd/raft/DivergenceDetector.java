@@ -119,7 +119,8 @@ final class DivergenceDetector {
     }
 
     /**
-     * Records a divergence at {@code index}, unless it is null. Returns whether it was recorded.
+     * Records a divergence at {@code index} and returns true. If {@code index} is null, records
+     * nothing and returns false.
      */
     private boolean report(Message m, @Nullable Long index) {
         if (index == null) {

@@ -75,8 +75,9 @@ final class Election {
     }
 
     /**
-     * Postpones any campaign until {@code end}, in ns. A follower must not campaign during the
-     * leader's read lease, and a new configuration can lengthen that lease.
+     * Postpones any campaign until {@code end}, in ns. A follower must not campaign during the read
+     * lease, the period in which the leader serves reads without asking a quorum. A new
+     * configuration can lengthen that period.
      */
     void postponeUntil(long end) {
         if (raft.role() instanceof PreCandidate && raft.now() - end < 0) {
@@ -115,11 +116,13 @@ final class Election {
 
     /**
      * Returns whether this replica is a voter in the current or the last committed configuration. A
-     * removed voter may thus campaign until its removal is committed. It may hold the only copy of
-     * the new configuration, and may then be the only replica that can win (4.2.2).
+     * removed voter may thus campaign until its removal is committed. This is necessary because
+     * that voter might hold the only copy of the new configuration, and might then be the only
+     * replica that can win (4.2.2).
      *
-     * <p>The second-newest configuration counts as committed, whatever the local commit index is.
-     * The reason is that a leader appends a configuration only after committing its predecessor.
+     * <p>A leader appends a configuration only after committing the previous one. So every
+     * configuration before the newest is committed, even if the local commit index has not reached
+     * it.
      */
     private boolean mayLead() {
         long committed = Math.max(raft.commit(), raft.configurationIndex() - 1);
@@ -153,7 +156,8 @@ final class Election {
     /** Increments the term, votes for this replica, and requests the other votes. */
     private void campaign(Tally preVotes) {
         if (!preVotes.transfer && raft.hearsLeader()) {
-            throw new IllegalStateException("campaigns while a leader is heard");
+            throw new IllegalStateException(
+                    "this replica must not campaign, because it has recently heard from a leader");
         }
         raft.setTerm(raft.term() + 1, raft.self());
         Tally tally =
@@ -242,8 +246,8 @@ final class Election {
     /**
      * Breaks the tie when two replicas request pre-votes at the same time and could split the vote.
      * Returns whether the sender has priority. The newer log has priority. If the logs are equal,
-     * the higher replica id has priority. This replica yields only briefly, because the sender may
-     * be unable to win.
+     * the higher replica id has priority. If the sender has priority, this replica postpones its
+     * own campaign. The delay is short, because the sender may be unable to win.
      *
      * @param m a pre-vote request that this replica has granted
      */
@@ -290,9 +294,9 @@ final class Election {
      *
      * <ul>
      *   <li>A replica votes once per term, for the first candidate with an up-to-date log (3.6.1).
-     *   <li>A replica that has recently heard from a leader refuses (4.2.3), except in a leadership
-     *       transfer.
-     *   <li>A replica that has lost its log refuses, even if it voted for this candidate before.
+     *   <li>A replica refuses if it has recently heard from a leader (4.2.3), except in a
+     *       leadership transfer.
+     *   <li>A replica refuses if it has lost its log, even if it voted for this candidate before.
      *   <li>A higher term is adopted only if the candidate is a member or has an up-to-date log.
      * </ul>
      */

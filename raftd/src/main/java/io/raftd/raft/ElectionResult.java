@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Replicas are encoded as in {@link ConfigurationCodec}.
  *
  * @param votes the votes that the winner had counted, including its own
- * @param refusals the refusals received before the win. They include refused pre-votes, unless the
- *     voter went on to answer the real vote request.
+ * @param refusals the refusals received before the win. A refused pre-vote is included if that
+ *     voter did not answer the real vote request.
  * @param hearing the winner's last contact with a leader before it campaigned
  * @param transfer whether the election was part of a leadership transfer
  * @param electionMs the time from the campaign's first request to the win
@@ -71,7 +71,8 @@ public record ElectionResult(
         Binary.Reader r = new Binary.Reader(payload, "election result");
         int version = r.unsignedByte();
         if (version != VERSION) {
-            throw new IllegalArgumentException("election result version " + version);
+            throw new IllegalArgumentException(
+                    "the election result has the unknown version " + version);
         }
         boolean transfer = r.flag();
         long electionMs = r.number();

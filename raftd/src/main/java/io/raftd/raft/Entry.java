@@ -57,7 +57,8 @@ public final class Entry {
     static Entry encode(EntryType type, Place place, byte[] payload) {
         int length = HEADER + payload.length;
         if (length > MAX_BYTES) {
-            throw new IllegalArgumentException("record of " + length + " bytes > " + MAX_BYTES);
+            throw new IllegalArgumentException(
+                    "the record has " + length + " bytes; the limit is " + MAX_BYTES);
         }
         byte[] b = new byte[length];
         Binary.putInt(b, 0, length);

@@ -129,7 +129,10 @@ public sealed interface Event {
      */
     record HandoverFailed(long term, ReplicaId target) implements Event {}
 
-    /** The uncommitted entries {@code from} through {@code to} were replaced by the leader's. */
+    /**
+     * The uncommitted entries {@code from} through {@code to} were replaced by entries from the
+     * leader.
+     */
     record LogTruncated(long term, long from, long to) implements Event {}
 
     /** This node installed a snapshot from the leader. */
@@ -163,8 +166,8 @@ public sealed interface Event {
     record Rebuilt(long term, long index) implements Event {}
 
     /**
-     * The configuration at {@code index} took effect. Either it is new, or a later configuration
-     * was truncated from the log.
+     * The configuration at {@code index} took effect. Either it was just added, or it applies again
+     * because a later configuration was truncated from the log.
      */
     record ConfigurationChanged(long term, long index, Configuration configuration)
             implements Event {}

@@ -82,7 +82,7 @@ final class Leader implements Role {
 
     /**
      * Updates the peers after a configuration change. A new member's log is probably short, so the
-     * leader probes for a matching index before sending it entries.
+     * leader first probes for the index at which the logs match, and only then sends entries.
      */
     void membersChanged() {
         Set<ReplicaId> others = others();
@@ -117,7 +117,10 @@ final class Leader implements Role {
         return peers.get(peer);
     }
 
-    /** Returns the clock for entry timestamps: its value at the election plus the elapsed time. */
+    /**
+     * Returns the cluster time, with which this leader stamps entries. It is the cluster time at
+     * the election plus the time that has elapsed since.
+     */
     long clusterTimeMs() {
         return clusterTimeAtStart + (raft.now() - electedAt) / 1_000_000;
     }
@@ -316,8 +319,8 @@ final class Leader implements Role {
     }
 
     /**
-     * Sends entries that were read from disk for a peer. Drops them if, during the read, the peer's
-     * next index changed or the entries were removed from the log.
+     * Sends entries that were read from disk for a peer. The entries are dropped if they are no
+     * longer in the log, or if the peer's next index changed during the read.
      */
     void fetched(ReplicaId peer, List<Entry> entries) {
         Progress p = peers.get(peer);
@@ -407,7 +410,8 @@ final class Leader implements Role {
     }
 
     /**
-     * Returns a replica's durable index. Even the leader's copy counts only once durable (10.2.1).
+     * Returns the index up to which a replica's log is durable. Only durable entries count towards
+     * a commit, even in the leader's own log (10.2.1).
      */
     private long durable(ReplicaId replica) {
         if (replica.equals(raft.self())) {

@@ -20,7 +20,10 @@ final class LeaderReads {
     private final Leader leader;
     private final Queue queue = new Queue();
     private long round;
-    /** The start of the last round that renewed the lease, in ns, or null if there is none. */
+    /**
+     * The start time, in ns, of the last round that renewed the read lease. It is null if there is
+     * no such round.
+     */
     private @Nullable Long leasedAt;
 
     private boolean leaseForgone;
@@ -106,9 +109,9 @@ final class LeaderReads {
     /**
      * Returns whether the round renews the lease. The lease is a setting in the cluster
      * configuration, and that configuration must be committed. In addition, a quorum of voters must
-     * have both answered the round and stored the configuration durably. Otherwise a follower could
-     * restart, forget the lease and vote too early. The leader's own copy of the configuration need
-     * not be durable, because a restarted leader no longer uses the lease.
+     * have both answered the round and stored the configuration durably. Without a durable copy, a
+     * follower could restart, forget the lease and vote too early. The leader's own copy of the
+     * configuration need not be durable, because a restarted leader no longer uses the lease.
      */
     private boolean isRenewal(long number) {
         return raft.configuration().lease() != null
@@ -152,7 +155,7 @@ final class LeaderReads {
 
         /**
          * Adds a read. If an older request from the same follower is still waiting for a round,
-         * that request is dropped. The reply to the new request covers both.
+         * that request is dropped. The reply to the new request answers the older request too.
          */
         void add(Reader reader) {
             ReplicaId peer = reader.peer();

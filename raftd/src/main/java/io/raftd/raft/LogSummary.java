@@ -28,8 +28,8 @@ public record LogSummary(
     public LogSummary {
         committed = Math.max(committed, Math.min(1, lastIndex));
         if (committed > lastIndex) {
-            throw new IllegalArgumentException(
-                    "committed up to " + committed + " > lastIndex " + lastIndex);
+            throw new IllegalArgumentException("the commit index " + committed
+                    + " is after the log's last index " + lastIndex);
         }
     }
 

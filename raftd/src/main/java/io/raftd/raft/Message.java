@@ -187,8 +187,8 @@ public sealed interface Message {
      * {@code term} matters.
      *
      * @param hintIndex the highest index at which the logs can still match (3.5, fast
-     *     backtracking). The follower searches back from prevIndex for an entry with a term of at
-     *     most prevTerm.
+     *     backtracking). To find this index, the follower searches back from prevIndex for an entry
+     *     whose term is at most prevTerm.
      * @param hintTerm the term of the entry at {@code hintIndex}
      * @param rebuilding whether the follower has lost its log. If so, it may reject entries that it
      *     acknowledged earlier.

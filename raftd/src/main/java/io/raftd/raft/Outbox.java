@@ -132,8 +132,9 @@ final class Outbox {
      */
     void persisted(long write, long term, long now) {
         if (write <= persisted || write >= nextWrite) {
-            throw new IllegalStateException(
-                    "write " + write + " done, not in " + (persisted + 1) + ".." + (nextWrite - 1));
+            throw new IllegalStateException("write " + write
+                    + " was reported as durable, but is not pending (last durable: " + persisted
+                    + ", last issued: " + (nextWrite - 1) + ")");
         }
         persisted = write;
         oldestUndoneSince = now;
@@ -146,7 +147,8 @@ final class Outbox {
     }
 
     /**
-     * Returns the time that the disk has been busy without completing a write, in ns. 0 if idle.
+     * Returns how long the disk has been busy without completing a write, in ns. Returns 0 if the
+     * disk is idle.
      */
     long diskLag(long now) {
         return persisted == nextWrite - 1 ? 0 : now - oldestUndoneSince;

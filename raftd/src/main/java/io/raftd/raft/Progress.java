@@ -28,7 +28,7 @@ final class Progress {
     private static final int REST_FACTOR = 9;
 
     /**
-     * For each entry appended to the log, a lagging peer may receive this many entries. Rest
+     * A lagging peer may receive entries this many times as fast as the leader's log grows. Rest
      * periods are shortened to allow this rate.
      */
     private static final int CATCH_UP_FACTOR = 4;
@@ -94,10 +94,10 @@ final class Progress {
     }
 
     /**
-     * Returns the highest index that the peer has acknowledged. Acknowledgements of committed
-     * entries carry over from the last time this replica was leader. Unlike {@link #match}, the
-     * index never decreases. The leader sends this index to the peer, so that the peer can detect
-     * entries missing from its own log.
+     * Returns the highest index that the peer has acknowledged. If this replica has been leader
+     * before, the index starts at the highest committed index that the peer acknowledged then.
+     * Unlike {@link #match}, the index never decreases. The leader sends this index to the peer, so
+     * that the peer can detect entries missing from its own log.
      */
     long acknowledged() {
         return acknowledged;
@@ -235,8 +235,8 @@ final class Progress {
      * Records a completed fetch and schedules a rest period before the next fetch.
      *
      * <p>Resting keeps a lagging peer from slowing down client writes. If the log did not grow
-     * during the fetch, there is no need to rest. Otherwise the rest period lasts
-     * {@value #REST_FACTOR} times as long as the fetch took.
+     * during the fetch, there is no need to rest. If the log grew, the rest period lasts {@value
+     * #REST_FACTOR} times as long as the fetch took.
      *
      * <p>The peer must still catch up. The period therefore ends early once the log has gained one
      * new entry for every {@value #CATCH_UP_FACTOR} entries fetched.
@@ -257,8 +257,8 @@ final class Progress {
      * message is lost, the leader asks for the offset again at a later heartbeat.
      *
      * <p>An operator can also request a transfer. Such a transfer runs alongside normal
-     * replication. It ends when the peer acknowledges the snapshot's index, even if the peer got
-     * there through log entries.
+     * replication. It ends when the peer acknowledges the snapshot's index, even if the peer
+     * reached that index through normal replication.
      */
     static final class Installation {
         private final Snapshot snapshot;

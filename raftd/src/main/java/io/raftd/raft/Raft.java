@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The caller drives it in turns. A turn calls {@link #advance} to set the time, then any number
  * of input methods, then {@link #ready} to collect the output. Times are monotonic and in ns unless
- * named otherwise. Section numbers refer to Ongaro's Raft dissertation.
+ * their name ends in "Ms". Section numbers refer to Ongaro's Raft dissertation.
  */
 public final class Raft {
     private final ReplicaId self;
@@ -46,7 +46,7 @@ public final class Raft {
     private @Nullable ReplicaId vote;
     private Role role;
     private @Nullable Snapshot snapshot;
-    /** The highest committed index acknowledged by each peer. Saved on stepping down. */
+    /** The highest committed index that each peer had acknowledged at the last step-down. */
     private Map<ReplicaId, Long> acknowledged = Map.of();
 
     /** The time of the last contact with a leader. A restart counts as contact (4.2.3). */
@@ -85,7 +85,8 @@ public final class Raft {
         this.clusterTime =
                 new ClusterTime(stored.log().lastClusterTimeMs(), now, settings.electionTimeout());
         if (log.lastTerm() > term) {
-            throw new IllegalStateException("lastTerm " + log.lastTerm() + " > term " + term);
+            throw new IllegalStateException(
+                    "the log's last term " + log.lastTerm() + " exceeds the stored term " + term);
         }
         this.rebuilding = new Rebuilding(this, stored.rebuilding(), randomness);
         this.recorder = new EventRecorder(this, now);
@@ -100,7 +101,8 @@ public final class Raft {
     /** Begins a turn. {@code nowNs} must never decrease. The wall time is for display only. */
     public void advance(long nowNs, long wallTimeMs) {
         if (nowNs - now < 0) {
-            throw new IllegalArgumentException("now " + nowNs + " < " + now);
+            throw new IllegalArgumentException(
+                    "time went back from " + now + " ns to " + nowNs + " ns");
         }
         this.now = nowNs;
         this.wallTimeMs = wallTimeMs;
@@ -134,8 +136,7 @@ public final class Raft {
     /** Appends commands and returns the index of the first. Requires {@link #canPropose}. */
     public long propose(List<byte[]> commands) {
         if (!canPropose() || !(role instanceof Leader l)) {
-            throw new IllegalStateException(
-                    "proposed to a " + role.name() + " that takes no proposals");
+            throw new IllegalStateException("this " + role.name() + " cannot accept proposals now");
         }
         long first = log.lastIndex() + 1;
         for (byte[] command : commands) {
@@ -400,7 +401,10 @@ public final class Raft {
         return log.durable();
     }
 
-    /** Returns the size of non-durable entries. Callers of {@link #propose} must bound it. */
+    /**
+     * Returns the size of the entries that are not yet durable. Callers of {@link #propose} must
+     * limit this size.
+     */
     public long undurableBytes() {
         return log.undurableBytes();
     }
@@ -424,7 +428,10 @@ public final class Raft {
         return configurations.pointAt(applied);
     }
 
-    /** Returns the time with which the leader stamps entries, or a non-leader's estimate. */
+    /**
+     * Returns the cluster time, with which the leader stamps entries. A replica that is not the
+     * leader returns an estimate.
+     */
     public long clusterTimeMs() {
         return role instanceof Leader l ? l.clusterTimeMs() : clusterTime.at(now);
     }
@@ -483,8 +490,8 @@ public final class Raft {
     /** Sets the term and vote. Until both are durable, the outbox holds messages back. */
     void setTerm(long newTerm, @Nullable ReplicaId newVote) {
         if (newTerm < term || newTerm == term && vote != null && !vote.equals(newVote)) {
-            throw new IllegalStateException("term " + newTerm + " vote " + newVote + " after term "
-                    + term + " vote " + vote);
+            throw new IllegalStateException("cannot go from term " + term + " (vote: " + vote
+                    + ") to term " + newTerm + " (vote: " + newVote + ")");
         }
         if (newTerm != term || vote == null && newVote != null) {
             term = newTerm;

@@ -60,7 +60,8 @@ final class RaftLog {
 
     /**
      * A pending write that makes the log durable up to {@code last}. Truncating the log lowers
-     * {@code last}. Otherwise this write would mark the replacement entries as durable.
+     * {@code last}. If {@code last} stayed unchanged, completing this write would wrongly mark the
+     * entries appended after the truncation as durable.
      */
     private record InFlight(long write, long last, long bytes) {}
 
@@ -120,8 +121,8 @@ final class RaftLog {
     /** Returns the term at {@code index}, which must be in [firstIndex - 1, lastIndex]. */
     long term(long index) {
         if (index < firstIndex - 1 || index > lastIndex) {
-            throw new IllegalStateException(
-                    "index " + index + " not in " + (firstIndex - 1) + ".." + lastIndex);
+            throw new IllegalStateException("the log knows the terms of indexes " + (firstIndex - 1)
+                    + " to " + lastIndex + ", but not of index " + index);
         }
         int run = run(index);
         return run < 0 ? previousTerm : terms.get(run).term();
@@ -174,12 +175,13 @@ final class RaftLog {
                     "entry " + e + " does not follow lastIndex " + lastIndex);
         }
         if (e.previousCrc() != lastCrc) {
-            throw new IllegalStateException("entry %s chains to %08x, the log ends with %08x"
-                    .formatted(e, e.previousCrc(), lastCrc));
+            throw new IllegalStateException(
+                    "entry %s expects the previous CRC %08x, but the log's last CRC is %08x"
+                            .formatted(e, e.previousCrc(), lastCrc));
         }
         if (e.term() < lastTerm()) {
             throw new IllegalStateException(
-                    "entry " + e + " is of a term < lastTerm " + lastTerm());
+                    "the term of entry " + e + " is lower than the log's last term " + lastTerm());
         }
         if (terms.isEmpty() || e.term() > lastTerm()) {
             terms.add(new TermStart(e.index(), e.term()));
@@ -232,7 +234,8 @@ final class RaftLog {
             return;
         }
         if (first > durable + 1) {
-            throw new IllegalStateException("compacted to " + first + " > durable " + durable);
+            throw new IllegalStateException("cannot drop the entries before index " + first
+                    + ", because the log is durable only up to index " + durable);
         }
         previousTerm = term(first - 1);
         while (samples.size() > 1 && samples.get(1).index <= first) {
@@ -326,7 +329,7 @@ final class RaftLog {
 
     /**
      * Returns as many entries in [from, to] as fit in {@code maxBytes}. The first entry is included
-     * whatever its size. Returns an empty list if that entry is no longer in memory.
+     * whatever its size. Returns an empty list if the first entry is no longer in memory.
      */
     List<Entry> inMemory(long from, long to, int maxBytes) {
         if (from < tailFirst) {

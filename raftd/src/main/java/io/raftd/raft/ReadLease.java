@@ -6,8 +6,8 @@ package io.raftd.raft;
  *
  * <p>A voter that hears from the leader refuses to elect another leader for {@code durationMs},
  * even if the connection breaks. Once a quorum has answered a heartbeat, no other leader can
- * therefore arise within {@code durationMs} of that heartbeat. The leader relies on a shorter
- * period, to allow for clock drift.
+ * therefore arise within {@code durationMs} of that heartbeat. To allow for clock drift, the leader
+ * uses the lease for less than {@code durationMs}.
  *
  * <p>Read leases are the only feature whose safety depends on clocks. Reads can be stale if the
  * leader's machine is suspended and its monotonic clock stops.

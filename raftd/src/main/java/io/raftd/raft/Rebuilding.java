@@ -12,9 +12,9 @@ import java.util.function.LongUnaryOperator;
  * recovered every entry that it may have acknowledged before the loss.
  *
  * <p>Rebuilding starts in two cases. In the first, an operator has discarded a damaged log and
- * thereby set the rebuilding flag on disk. In the second, the leader reports that this replica
- * acknowledged an entry, but the local log lacks the entry. This happens if the disk lost fsynced
- * data or the data directory was restored from an older copy.
+ * thereby set the rebuilding flag on disk. In the second, the local log lacks an entry that,
+ * according to the leader, this replica has acknowledged. The second case arises if the disk lost
+ * fsynced data or the data directory was restored from an older copy.
  *
  * <p>The replica reports the loss to each leader that it follows, and the leader replies with its
  * own last index, the <i>target</i>. Rebuilding is complete when the local log is durable and

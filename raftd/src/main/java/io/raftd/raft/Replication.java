@@ -34,9 +34,9 @@ final class Replication {
      * Handles an AppendEntries and returns whether it was accepted.
      *
      * <p>The leader gives its heartbeats round numbers, which start again in each term. A reply
-     * normally echoes the round. But a message from an old term is rejected without a round. The
-     * rejection carries the current term, and the message's sender may have become the leader of
-     * that term. That leader would mistake the old round for a current round.
+     * normally echoes the round. But the rejection of a message from an old term carries round 0.
+     * The reason is that the sender may since have become the leader of the current term. It would
+     * then mistake an echo of its old round for an answer to a current round.
      */
     boolean receive(AppendEntries m) {
         if (m.term() < raft.term()) {
@@ -82,10 +82,10 @@ final class Replication {
     }
 
     /**
-     * Returns whether the entries waiting for the disk are smaller in total than
-     * {@link Settings#windowBytes}. Each leader limits its unacknowledged entries to that size, but
-     * entries from successive leaders can add up to more. Without room, the follower drops new
-     * entries, and the leader resends them later.
+     * Returns whether the entries waiting for the disk are smaller in total than {@link
+     * Settings#windowBytes}. Each leader limits its unacknowledged entries to that size, but
+     * entries from successive leaders can add up to more. If this method returns false, the
+     * follower drops new entries, and the leader resends them later.
      */
     private boolean hasRoom() {
         return raft.log().undurableBytes() < raft.settings().windowBytes();
@@ -101,7 +101,8 @@ final class Replication {
     /**
      * Treats a partly received message from the leader as a heartbeat. While the message is
      * arriving, the follower replies once per heartbeat interval, so that the leader keeps its
-     * quorum on a slow link. These replies only repeat the last heartbeat round received.
+     * quorum on a slow link. These replies echo the round number of the last complete heartbeat, so
+     * they confirm no newer round.
      */
     void receiving(ReplicaId peer) {
         if (raft.role() instanceof Follower f && peer.equals(f.leader())) {
@@ -154,8 +155,8 @@ final class Replication {
      * snapshot whose index is already committed here is simply acknowledged.
      *
      * <p>Chunks are dropped while an earlier chunk is being stored. They are also dropped while the
-     * current term is not yet durable, because a stored snapshot's term must never exceed the
-     * stored current term.
+     * current term is not yet durable, because a snapshot on disk must never have a higher term
+     * than the replica's own term on disk.
      */
     boolean receive(InstallSnapshot m) {
         if (m.term() < raft.term()) {

@@ -27,8 +27,8 @@ public record Settings(
         int keptEntries) {
     public Settings {
         if (heartbeat <= 0 || heartbeat > electionTimeout / 3) {
-            throw new IllegalArgumentException("heartbeat of " + heartbeat
-                    + " ns is not above 0 and at most a third of the election timeout of "
+            throw new IllegalArgumentException("the heartbeat interval is " + heartbeat
+                    + " ns, but must be between 1 ns and a third of the election timeout of "
                     + electionTimeout + " ns");
         }
     }

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class SnapshotTransfers {
     /**
-     * A limit on a peer's lag, as a multiple of {@link Settings#windowBytes}. Compaction keeps the
-     * entries that a peer needs if its lag is within the limit.
+     * A limit on a peer's lag, as a multiple of {@link Settings#windowBytes}. While a peer's lag is
+     * within the limit, compaction keeps the entries that the peer needs.
      */
     private static final int MAX_LAG_WINDOWS = 8;
 
@@ -84,8 +84,8 @@ final class SnapshotTransfers {
     }
 
     /**
-     * Retries a stuck transfer, once per heartbeat. If the peer is unresponsive, the transfer is
-     * normally kept, to be resumed later. It is dropped if {@link #isOutdated} is true.
+     * Retries a stuck transfer, once per heartbeat. A transfer to an unresponsive peer is dropped
+     * only if {@link #isOutdated} is true. Any other transfer is kept, so that it can resume later.
      */
     void tick(ReplicaId peer, Progress p) {
         Installation i = p.installation();

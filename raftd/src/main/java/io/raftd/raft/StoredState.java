@@ -20,8 +20,8 @@ public record StoredState(
     public StoredState {
         long index = snapshot == null ? 0 : snapshot.index();
         if (log.firstIndex() > index + 1 || log.lastIndex() < index) {
-            throw new IllegalArgumentException("a log of " + log.firstIndex() + " to "
-                    + log.lastIndex() + " with a snapshot at " + index);
+            throw new IllegalArgumentException("the log (indexes " + log.firstIndex() + " to "
+                    + log.lastIndex() + ") does not continue from the snapshot at index " + index);
         }
     }
 }

@@ -17,7 +17,7 @@ public enum VoteReason {
     LEADER_ALIVE(4),
     /** The candidate's term is out of date. */
     STALE_TERM(5),
-    /** The replica that was asked to vote does not find itself in any known configuration. */
+    /** The replica that was asked to vote is not a member of any configuration that it knows. */
     NOT_A_MEMBER(6),
     /** A write to the voter's disk has been pending for a whole election timeout. */
     DISK_STALLED(7),

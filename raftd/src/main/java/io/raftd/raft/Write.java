@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param hardState the new term and vote, or null if they are unchanged
  * @param reset a snapshot that is already durable, or null. If a snapshot is given, the whole log
  *     is discarded before the entries are appended.
- * @param entries consecutive entries to append. If the log already has an entry at the first
- *     entry's index, the log is truncated from that index beforehand.
+ * @param entries consecutive entries to append. If they overlap the stored log, storage first
+ *     truncates the log from the index of the first new entry.
  * @param rebuilding true to record that the replica has lost acknowledged entries, false to record
  *     that it has them again, or null for no change
  */

@@ -16,7 +16,7 @@ import javax.security.auth.x500.X500Principal;
  * by their whole subject such as {@code CN=backup,O=Example}.
  *
  * @param roles the roles of certificates that do not state a role themselves
- * @param denied the certificates that may not connect
+ * @param denied the rules that select the certificates to refuse
  */
 public record AccessPolicy(Map<String, AccessRole> roles, List<String> denied) {
     public boolean isEmpty() {

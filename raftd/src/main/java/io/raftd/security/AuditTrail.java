@@ -12,18 +12,22 @@ import org.jspecify.annotations.Nullable;
  * Turns refusals and administrative requests into {@code access} events. This class is thread-safe
  * and does no I/O.
  *
- * <p>The event journal has a fixed size, so a flood of events would displace older ones. Between
- * two calls of {@link #flush}, the trail therefore records an event at once and only counts its
- * repetitions. It also records at most {@value #MAX_DISTINCT} different events before it starts to
- * drop refusals. It never drops a permitted request.
+ * <p>The event journal has a fixed size, so a flood of events would displace older ones. The trail
+ * therefore limits what it records between two calls of {@link #flush}. It records the first
+ * occurrence of an event at once, and only counts the repetitions. After {@value #MAX_DISTINCT}
+ * different events, it drops new events that report a refusal. It never drops the event of a
+ * permitted request.
  */
 public final class AuditTrail {
     static final int MAX_DISTINCT = 64;
 
-    /** The action of a refused connection. */
+    /** The value of the {@code action} field in the event for a refused connection. */
     static final String CONNECT = "connect";
 
-    /** Refused connections are dropped earlier, because any stranger can cause them. */
+    /**
+     * After this many different events, the trail drops new events for refused connections. The
+     * limit is lower than {@link #MAX_DISTINCT}, because anyone can cause such events.
+     */
     static final int MAX_CONNECTS = 16;
 
     private final BiConsumer<String, Map<String, ?>> journal;

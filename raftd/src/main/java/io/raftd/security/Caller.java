@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The authenticated party at the other end of a connection.
  *
  * @param certificate the verified certificate, or null on a plain connection
- * @param prefix the prefix of the keys that the caller may use; empty for all keys
+ * @param prefix the prefix of the keys that the caller may use. An empty prefix allows all keys.
  * @param host the caller's IP address
  * @param audit the node's audit trail, or null if the node does not use TLS
  */
@@ -22,7 +22,10 @@ public record Caller(
         ByteString prefix,
         String host,
         @Nullable AuditTrail audit) {
-    /** The caller of a node without TLS. Such a node allows everything and audits nothing. */
+    /**
+     * Stands for every caller on a node that does not use TLS. Such a node allows everything and
+     * audits nothing.
+     */
     public static final Caller ANYONE =
             new Caller(null, AccessRole.ADMIN, ByteString.EMPTY, "", null);
 

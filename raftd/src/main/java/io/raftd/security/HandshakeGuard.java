@@ -13,8 +13,10 @@ import javax.net.ssl.SSLException;
  * handshake in two cases that Netty's SslHandler does not handle:
  *
  * <ul>
- *   <li>The other side sends too much. SslHandler buffers without limit while it waits for a task.
- *   <li>A node answers without TLS. SslHandler takes a frame for the start of SSL 2, and waits.
+ *   <li>The other side sends more than {@link #MAX_BYTES} bytes. SslHandler would buffer the input
+ *       without limit while it waits for another thread to do the handshake's cryptography.
+ *   <li>A node answers without TLS. SslHandler would mistake the unencrypted raftd frame for the
+ *       start of an SSL 2 record, and would wait for the rest of that record.
  * </ul>
  */
 final class HandshakeGuard extends ChannelInboundHandlerAdapter {

@@ -6,12 +6,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 
 /**
- * Runs the cryptography of TLS handshakes on one thread. The tasks of a host that floods the node
- * go into the ordinary queue, and all others into the urgent queue. The two queues take turns, so a
- * long queue cannot hold up the other one.
+ * Runs the cryptography of TLS handshakes on one thread. Tasks normally go into the urgent queue.
+ * If a host floods the node with connections, that host's tasks go into the ordinary queue instead.
+ * The thread alternates between the two queues, so a flood cannot block the handshakes of other
+ * hosts.
  *
- * <p>The limits on connections bound the queue, because a connection has few tasks at a time and
- * the tasks of a closed connection are skipped.
+ * <p>The queues need no size limit of their own. The node limits the number of connections, each
+ * connection has only a few tasks at a time, and the tasks of a closed connection are skipped.
  */
 final class HandshakeQueue {
     private final Queue<Runnable> urgent = new ConcurrentLinkedQueue<>();

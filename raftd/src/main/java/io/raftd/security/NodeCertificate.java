@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the certificate, key and CAs that a node uses. New files replace the current ones only if
- * the node's peers could accept them. This class is thread-safe.
+ * Holds the certificate, key and CAs that a node uses. When the files change, the node switches to
+ * the new certificate only if it passes the checks that the node's peers would make. This class is
+ * thread-safe.
  */
 public final class NodeCertificate {
     private static final Logger log = LoggerFactory.getLogger(NodeCertificate.class);
@@ -27,7 +28,10 @@ public final class NodeCertificate {
     private volatile TlsCredentials credentials;
     private volatile TlsStatus status;
 
-    /** Loads and checks the files of the node that has this id and is reached at this host. */
+    /**
+     * Loads the TLS files, and checks that the certificate is valid for the node id {@code node}
+     * and for {@code host}, where peers reach the node.
+     */
     public NodeCertificate(TlsFiles files, String node, String host) throws TlsException {
         this.node = node;
         this.host = host;
@@ -40,12 +44,12 @@ public final class NodeCertificate {
         return credentials;
     }
 
-    /** Describes the certificate in use, and the problem with newer files if there is one. */
+    /** Describes the certificate in use. If the last reload failed, the status also says why. */
     public TlsStatus status() {
         return status;
     }
 
-    /** Rereads the files, which may block. Returns whether new files were put into service. */
+    /** Rereads the files and returns whether the node switched to new ones. This call may block. */
     synchronized boolean reload() {
         try {
             TlsCredentials loaded = credentials.reload();

@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adds TLS to a node's connections and authenticates the other side. When the CAs or the access
- * policy change, it closes the connections that are no longer allowed. This class is thread-safe.
+ * policy change, this class closes the connections that are no longer allowed. This class is
+ * thread-safe.
  */
 public final class NodeTls {
     private static final Logger log = LoggerFactory.getLogger(NodeTls.class);
@@ -43,7 +44,7 @@ public final class NodeTls {
     private final Map<Channel, Admitted> admitted = new ConcurrentHashMap<>();
     private volatile AccessPolicy policy;
 
-    /** The facts on which an open connection was admitted. */
+    /** The inputs and the result of the certificate check that admitted an open connection. */
     private record Admitted(List<X509Certificate> chain, Side side, Instant at, AccessRole role) {}
 
     /**
@@ -72,7 +73,9 @@ public final class NodeTls {
         return acceptsPlain;
     }
 
-    /** Throws unless the caller is the node whose id and host it claims to have. */
+    /**
+     * Checks the caller's claim to be node {@code id} at {@code host}. Throws if the check fails.
+     */
     public void checkPeer(
             Caller caller, String id, String host, ReplicaId self, @Nullable Configuration members)
             throws TlsException {
@@ -110,8 +113,8 @@ public final class NodeTls {
     }
 
     /**
-     * Starts TLS on an accepted connection. The caller must not act on any input until the future
-     * has succeeded. The future may never complete if the connection closes.
+     * Starts TLS on an accepted connection. Do not act on any input from the connection until the
+     * future has succeeded. The future may never complete if the connection closes.
      *
      * @param protocols the supported ALPN names, preferred first
      * @param urgent whether this handshake may overtake others
@@ -188,7 +191,7 @@ public final class NodeTls {
 
     private AccessRole verify(List<X509Certificate> chain, Side side, Instant at)
             throws TlsException {
-        // Strangers read the refusal, so it must not reveal the file's path.
+        // Unauthenticated callers see the refusal, so it must not reveal the CA file's path.
         new TrustedAuthorities(
                         certificate.credentials().authorities().certificates(),
                         "the node's CA file")
@@ -207,7 +210,7 @@ public final class NodeTls {
         return refusal;
     }
 
-    /** Rereads the certificate files, which may block. */
+    /** Rereads the certificate files. This call may block. */
     public void reloadFiles() {
         if (certificate.reload()) {
             recheckAll();
@@ -223,7 +226,8 @@ public final class NodeTls {
     }
 
     /**
-     * Starts on the handshake thread, so that it also sees a connection being admitted right now.
+     * Checks all admitted connections again. The connections are listed on the handshake thread, so
+     * the list includes any connection that the thread is admitting at the time of this call.
      */
     private void recheckAll() {
         thread.execute(() -> admitted.forEach((channel, facts) ->
@@ -231,9 +235,11 @@ public final class NodeTls {
     }
 
     /**
-     * Closes a connection whose rights have changed. It sends no refusal, because the other side
-     * may have a new certificate and should reconnect. Dates are checked as of the handshake, so
-     * that renewing one node does not cut it off from peers whose certificates have just expired.
+     * Closes a connection whose rights have changed. The node sends no refusal, because the other
+     * side may have a new certificate and should reconnect. A certificate's validity period is
+     * compared with the time of the handshake, not with the current time. A node that reloads its
+     * own certificate therefore stays connected to peers whose certificates have expired since the
+     * handshake.
      */
     private void recheck(Channel channel, Admitted facts) {
         boolean unchanged = false;

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Decides whether a caller may send Raft messages under the node id that it claims.
  *
  * <p>A certificate from {@code raftctl tls} states the node id. An external certificate (one from
- * another PKI) states only hosts, so it must list a host that this node already expects. The
- * address that the caller claims is not enough: any machine of the same PKI could then pose as a
- * new leader.
+ * another PKI) states only hosts, so it must list a host that this node already expects. If this
+ * node trusted the address that the caller claims, any machine with a certificate from that PKI
+ * could pose as a new leader.
  *
  * @param bootstrap the hosts in {@code --bootstrap}, by node id
  * @param join the hosts in {@code --join}
@@ -29,7 +29,7 @@ public record PeerAdmission(Map<String, String> bootstrap, List<String> join) {
      * Throws unless the caller is the node that it claims to be.
      *
      * @param claimedHost the host at which the caller says that it listens
-     * @param configuration this node's view of the members, or null if it has no cluster yet
+     * @param configuration this node's view of the members, or null if this node has no cluster yet
      */
     void check(
             Caller caller,

@@ -12,7 +12,10 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Defines the role that each kind of client request needs, and checks requests against it. */
+/**
+ * Defines the role that each kind of client request needs, and checks that the caller has that
+ * role.
+ */
 public final class Permissions {
     private Permissions() {}
 
@@ -21,10 +24,10 @@ public final class Permissions {
         return switch (request.getOpCase()) {
             case STATUS, BARRIER, EVENTS_READ, LOG_STATS, SNAPSHOT_LIST, OP_NOT_SET ->
                 AccessRole.MONITOR;
-            // Saving a snapshot starts by taking one.
+            // A reader may take a snapshot, because that is the first step of saving one.
             case GET, SCAN, SNAPSHOT_TAKE, SNAPSHOT_READ -> AccessRole.READER;
             case PUT, DELETE, COMPARE_AND_SET, INCREMENT -> AccessRole.WRITER;
-            // The log needs more than a reader's rights, because it holds deleted values.
+            // Only an admin may read the log, because the log still holds deleted values.
             case LOG_READ,
                     LOG_VERIFY,
                     TRANSFER,
@@ -36,7 +39,7 @@ public final class Permissions {
         };
     }
 
-    /** Returns why the caller may not send the request, or null if the caller may. */
+    /** Returns the reason for refusing the request, or null if the request is allowed. */
     public static @Nullable String refusal(Caller caller, Request request) {
         X509Certificate certificate = caller.certificate();
         if (certificate == null) {
@@ -73,7 +76,8 @@ public final class Permissions {
     }
 
     /**
-     * Describes a request for the audit trail, such as "member remove n2". Names no key or value.
+     * Describes a request for the audit trail, such as "member remove n2". The description never
+     * contains a key or a value.
      */
     public static String action(Request request) {
         String action = switch (request.getOpCase()) {

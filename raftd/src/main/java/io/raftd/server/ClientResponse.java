@@ -128,7 +128,7 @@ record ClientResponse(Response.Builder header, byte[] body) {
         if (result instanceof CommandResult.NotRestored r) {
             return notRestored(r);
         }
-        throw new IllegalStateException("a command ended with " + result);
+        throw new IllegalStateException("a command had the unexpected result " + result);
     }
 
     private static ClientResponse notRestored(CommandResult.NotRestored r) {

@@ -35,7 +35,8 @@ final class FaultRequests {
 
     private static Faults faults(io.raftd.protocol.wire.Faults wire, String self) {
         if (wire.getLinksCount() > MAX_LINKS) {
-            throw new IllegalArgumentException(wire.getLinksCount() + " links > " + MAX_LINKS);
+            throw new IllegalArgumentException("the request lists " + wire.getLinksCount()
+                    + " links; the limit is " + MAX_LINKS);
         }
         Map<String, Link> links = new HashMap<>();
         for (io.raftd.protocol.wire.Faults.Link link : wire.getLinksList()) {
@@ -46,16 +47,17 @@ final class FaultRequests {
             Link fault = new Link(
                     link.getDropSent(), link.getDropReceived(), delay(link.getDelayMs(), peer));
             if (links.put(peer, fault) != null) {
-                throw new IllegalArgumentException("two faults of the link to " + peer);
+                throw new IllegalArgumentException(
+                        "the request lists the link to " + peer + " twice");
             }
         }
-        return new Faults(links, delay(wire.getForceDelayMs(), "forces"));
+        return new Faults(links, delay(wire.getForceDelayMs(), "fsyncs"));
     }
 
     private static long delay(int ms, String what) {
         if (ms < 0 || ms > MAX_DELAY_MS) {
-            throw new IllegalArgumentException("a delay of " + what + " of "
-                    + Integer.toUnsignedString(ms) + "ms > " + MAX_DELAY_MS + "ms");
+            throw new IllegalArgumentException("the delay of " + what + " is "
+                    + Integer.toUnsignedString(ms) + "ms; the limit is " + MAX_DELAY_MS + "ms");
         }
         return ms;
     }

@@ -60,8 +60,8 @@ final class RestoreRequests {
     private static List<RestoreStep.Pair> pairs(
             io.raftd.protocol.wire.Restore.Batch batch, byte[] body) {
         if (batch.getKeysCount() != batch.getValueBytesCount()) {
-            throw new IllegalArgumentException(
-                    batch.getKeysCount() + " keys, " + batch.getValueBytesCount() + " values");
+            throw new IllegalArgumentException("the batch has " + batch.getKeysCount()
+                    + " keys, but " + batch.getValueBytesCount() + " values");
         }
         List<RestoreStep.Pair> pairs = new ArrayList<>(batch.getKeysCount());
         int at = 0;

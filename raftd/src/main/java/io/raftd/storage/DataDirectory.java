@@ -394,8 +394,8 @@ public final class DataDirectory implements Storage {
     public void form(UUID cluster, @Nullable Entry genesis) {
         disk.check();
         if (log != null) {
-            throw new IllegalStateException("cluster " + cluster + " cannot take a node of "
-                    + identity.get().cluster());
+            throw new IllegalStateException("this node cannot join cluster " + cluster
+                    + ", because it already belongs to cluster " + identity.get().cluster());
         }
         SegmentedLog newLog =
                 SegmentedLog.create(disk, cluster, genesis, options.segmentSize, uuids);
@@ -467,7 +467,7 @@ public final class DataDirectory implements Storage {
 
     private SegmentedLog formed() {
         if (log == null) {
-            throw new IllegalStateException("a write before the cluster is formed");
+            throw new IllegalStateException("cannot write before the cluster is formed");
         }
         return log;
     }
@@ -476,14 +476,15 @@ public final class DataDirectory implements Storage {
         long stored = Objects.requireNonNull(hardState).state().term();
         if (term > stored) {
             throw new IllegalStateException(
-                    "term " + term + " of " + of + " > stored term " + stored);
+                    of + " has term " + term + ", which exceeds the stored term " + stored);
         }
     }
 
     /** Checks that a stored snapshot covers the entries that the log is about to drop. */
     private void checkStored(long index, Object what) {
         if (index > snapshots.newestIndex()) {
-            throw new IllegalStateException(what + " is after the newest stored snapshot, of index "
+            throw new IllegalStateException(what
+                    + " is after the newest stored snapshot, which ends at index "
                     + snapshots.newestIndex());
         }
     }
@@ -512,7 +513,8 @@ public final class DataDirectory implements Storage {
     public List<Entry> read(long from, int maxBytes) {
         disk.check();
         if (log == null) {
-            throw new IllegalArgumentException("index " + from + " of a log that is not there");
+            throw new IllegalArgumentException(
+                    "cannot read index " + from + ", because this node has no log yet");
         }
         return log.read(from, maxBytes);
     }

@@ -107,11 +107,11 @@ final class HardStateFile {
         HardState last = current.state;
         if (next.term() < last.term()) {
             throw new IllegalStateException(
-                    "term " + next.term() + " < stored term " + last.term());
+                    "cannot lower the stored term from " + last.term() + " to " + next.term());
         }
         if (next.term() == last.term() && last.vote() != null && !last.vote().equals(next.vote())) {
-            throw new IllegalStateException("vote for " + next.vote() + " after one for "
-                    + last.vote() + " in term " + next.term());
+            throw new IllegalStateException("cannot change the vote in term " + next.term()
+                    + " from " + last.vote() + " to " + next.vote());
         }
         current = new Copy(current.sequence + 1, next);
         put(0, current);

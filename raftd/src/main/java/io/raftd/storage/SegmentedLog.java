@@ -141,16 +141,17 @@ final class SegmentedLog {
         for (Entry entry : entries) {
             Segment segment = active();
             if (entry.index() != segment.nextIndex()) {
-                throw new IllegalStateException("index " + entry.index()
-                        + " appended to a log that ends with " + (segment.nextIndex() - 1));
+                throw new IllegalStateException("cannot append index " + entry.index()
+                        + " to a log that ends at index " + (segment.nextIndex() - 1));
             }
             if (entry.previousCrc() != segment.chain()) {
-                throw new IllegalStateException("index %d chains to %08x, but index %d is %08x"
-                        .formatted(
-                                entry.index(),
-                                entry.previousCrc(),
-                                entry.index() - 1,
-                                segment.chain()));
+                throw new IllegalStateException(
+                        "entry %d expects the previous CRC %08x, but entry %d has CRC %08x"
+                                .formatted(
+                                        entry.index(),
+                                        entry.previousCrc(),
+                                        entry.index() - 1,
+                                        segment.chain()));
             }
             if (segment.tail() + entry.length() > segmentSize && !segment.isEmpty() && !full) {
                 segment = roll();
@@ -255,8 +256,8 @@ final class SegmentedLog {
     private void cut(long from) {
         long least = Math.max(2, segments.get(0).firstIndex());
         if (from < least) {
-            throw new IllegalStateException(
-                    "cut at index " + from + " < " + least + ", the first that may go");
+            throw new IllegalStateException("cannot truncate the log from index " + from
+                    + ", because the entries before index " + least + " must be kept");
         }
         deleteAfter(from);
         Segment segment = active();

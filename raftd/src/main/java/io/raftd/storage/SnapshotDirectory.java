@@ -323,7 +323,7 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private UUID cluster() {
         UUID id = cluster;
         if (id == null) {
-            throw new IllegalStateException("a snapshot before the cluster is formed");
+            throw new IllegalStateException("cannot store a snapshot before the cluster is formed");
         }
         return id;
     }

@@ -79,7 +79,7 @@ final class MessageCodec {
             boolean mayHaveBody = wire.getKindCase() == PeerMessage.KindCase.APPEND_ENTRIES
                     || wire.getKindCase() == PeerMessage.KindCase.INSTALL_SNAPSHOT;
             if (!mayHaveBody && frame.body().length > 0) {
-                throw new IllegalArgumentException(wire.getKindCase() + " with a body");
+                throw new IllegalArgumentException(wire.getKindCase() + " must not have a body");
             }
             return new FromWire(from, to, number("term", wire.getTerm()))
                     .message(wire, frame.body());
@@ -296,8 +296,9 @@ final class MessageCodec {
                             "entry " + e.index() + " in the place of " + expected);
                 }
                 if (e.term() < lastTerm || e.term() > term) {
-                    throw new IllegalArgumentException("entry " + e.index() + " of term " + e.term()
-                            + " is not within " + lastTerm + " to " + term);
+                    throw new IllegalArgumentException("entry " + e.index() + " has term "
+                            + e.term() + ", but the term must be between " + lastTerm + " and "
+                            + term);
                 }
                 if (previous != null && e.previousCrc() != previous.crc()) {
                     throw new IllegalArgumentException(
@@ -336,11 +337,13 @@ final class MessageCodec {
             Snapshot snapshot = SnapshotCodec.decode(m);
             long offset = number("offset", m.getOffset());
             if (offset > snapshot.bytes() - body.length) {
-                throw new IllegalArgumentException(
-                        body.length + " bytes at " + offset + " of " + snapshot.bytes());
+                throw new IllegalArgumentException("a chunk of " + body.length + " bytes at offset "
+                        + offset + " does not fit into a snapshot of " + snapshot.bytes()
+                        + " bytes");
             }
             if (snapshot.term() > term) {
-                throw new IllegalArgumentException(snapshot + " in a message of term " + term);
+                throw new IllegalArgumentException(
+                        "the term of " + snapshot + " exceeds the message's term " + term);
             }
             return new Message.InstallSnapshot(from, to, term, snapshot, offset, body);
         }

@@ -42,7 +42,7 @@ final class SnapshotCodec {
         ByteString digest = wire.getDigest();
         if (digest.size() != DIGEST_BYTES) {
             throw new IllegalArgumentException(
-                    "digest of " + digest.size() + " bytes, not " + DIGEST_BYTES);
+                    "the digest has " + digest.size() + " bytes, but must have " + DIGEST_BYTES);
         }
         Configuration configuration =
                 ConfigurationCodec.decode(wire.getConfiguration().toByteArray());

@@ -141,17 +141,20 @@ class CommandCodecTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "0 00 command version 0 is not known to this version",
-                "0 02 command version 2 is not known to this version",
+                "0 00 this raftd does not know command version 0",
+                "0 02 this raftd does not know command version 2",
                 "1 00 command kind 0 is not known to this version",
                 "1 09 command kind 9 is not known to this version",
-                "25 00 first incomplete 258 is not within 1 to the sequence 256",
-                "18 80 first incomplete 258 is not within 1 to the sequence -9223372036854775547",
-                "24 09 sequence 2309 is not within 1024 of the first incomplete 258",
-                "34 80 cluster time -9223372032559808505 ms < 0",
+                "25 00 the first incomplete sequence number is 258, but must be between 1"
+                        + " and the command's sequence number 256",
+                "18 80 the first incomplete sequence number is 258, but must be between 1"
+                        + " and the command's sequence number -9223372036854775547",
+                "24 09 sequence number 2309 is 1024 or more ahead of the first incomplete"
+                        + " sequence number 258",
+                "34 80 the cluster time -9223372032559808505 ms is negative",
                 "42 11 the key has 4353 bytes; it must have 1 to 4096",
                 "45 03 expectation 3 is not known to this version",
-                "46 ff length -16777213 < 0",
+                "46 ff the command has a negative length: -16777213",
             })
     void errorNamesInvalidField(String patch) {
         byte[] b = Arrays.copyOf(
@@ -179,15 +182,15 @@ class CommandCodecTest {
     void constructorsRejectValuesOutOfRange() {
         assertThatThrownBy(() -> new Put(new byte[0], bytes("v"))).hasMessageContaining("0 bytes");
         assertThatThrownBy(() -> new Delete(new byte[4097])).hasMessageContaining("4097 bytes");
-        assertThatThrownBy(() -> new Expect.Revision(-1)).hasMessageContaining("-1 < 0");
+        assertThatThrownBy(() -> new Expect.Revision(-1)).hasMessageContaining("-1 is negative");
         assertThatThrownBy(() -> new SessionStamp(SESSION, 0, 0, 0))
-                .hasMessageContaining("within 1 to");
+                .hasMessageContaining("between 1 and");
         assertThatThrownBy(() -> new SessionStamp(SESSION, 1, 2, 0))
-                .hasMessageContaining("sequence 1");
+                .hasMessageContaining("sequence number 1");
         assertThatThrownBy(() -> new SessionStamp(SESSION, 1025, 1, 0))
                 .hasMessageContaining("1024");
         assertThatThrownBy(() -> new SessionStamp(SESSION, 1, 1, -1))
-                .hasMessageContaining("-1 ms < 0");
+                .hasMessageContaining("-1 ms is negative");
         assertThat(new SessionStamp(SESSION, 1024, 1, 0).sequence()).isEqualTo(1024);
         assertThat(new Put(new byte[4096], new byte[0]).key()).hasSize(4096);
     }

@@ -238,7 +238,7 @@ class KeyValueStoreTest {
     @Test
     void rejectsInvalidScanLimits() {
         assertThatThrownBy(() -> new Scan(bytes(""), bytes(""), -1, 1))
-                .hasMessageContaining("-1 < 0");
+                .hasMessageContaining("-1 is negative");
         assertThatThrownBy(() -> new Scan(bytes(""), bytes(""), 0, 0))
                 .hasMessageContaining("0 bytes");
         assertThatThrownBy(() -> new Scan(bytes(""), bytes(""), 0, Scan.PAGE_BYTES + 1))
@@ -282,7 +282,7 @@ class KeyValueStoreTest {
         log.timeMs = 4;
         assertThatThrownBy(() -> store.apply(log.noop()))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("cluster time 4 ms of entry (2,1) < 5 ms");
+                .hasMessage("entry (2,1) would move the cluster time back from 5 ms to 4 ms");
     }
 
     @Test

@@ -105,7 +105,9 @@ class HistogramTest {
 
     @Test
     void badValuesAreRefused() {
-        assertThatThrownBy(() -> histogram.record(0, -1)).hasMessage("value -1 < 0");
-        assertThatThrownBy(() -> new Histogram(0)).hasMessage("window of 0 ns <= 0");
+        assertThatThrownBy(() -> histogram.record(0, -1))
+                .hasMessage("cannot record the negative value -1");
+        assertThatThrownBy(() -> new Histogram(0))
+                .hasMessage("the window must be positive, but is 0 ns");
     }
 }

@@ -123,7 +123,7 @@ class EntryTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(
                         () -> Entry.encode(EntryType.COMMAND, place, new byte[payload.length + 1]))
-                .withMessage("record of 16777217 bytes > 16777216");
+                .withMessage("the record has 16777217 bytes; the limit is 16777216");
     }
 
     @Test

@@ -106,7 +106,8 @@ class OutboxTest {
     void rejectsCompletionOfWriteThatIsNotPending() {
         assertThatIllegalStateException()
                 .isThrownBy(() -> outbox.persisted(1, 0, 0))
-                .withMessage("write 1 done, not in 1..0");
+                .withMessage("write 1 was reported as durable, but is not pending (last durable: 0,"
+                        + " last issued: 0)");
         outbox.hardState(new HardState(1, null));
         take(0);
         outbox.persisted(1, 1, 0);

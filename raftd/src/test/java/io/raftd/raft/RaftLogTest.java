@@ -57,7 +57,7 @@ class RaftLogTest {
         assertThat(log.inMemory(1, 6, 1000)).isEmpty();
         assertThatIllegalStateException()
                 .isThrownBy(() -> log.term(7))
-                .withMessage("index 7 not in 0..6");
+                .withMessage("the log knows the terms of indexes 0 to 6, but not of index 7");
     }
 
     @Test
@@ -87,10 +87,10 @@ class RaftLogTest {
                 .withMessage("entry (4,2) does not follow lastIndex 2");
         assertThatIllegalStateException()
                 .isThrownBy(() -> log.append(terms(3, 3).entries().get(2)))
-                .withMessageContaining("entry (3,3) chains to");
+                .withMessageContaining("entry (3,3) expects the previous CRC");
         assertThatIllegalStateException()
                 .isThrownBy(() -> log.append(terms(2, 1).entries().get(2)))
-                .withMessage("entry (3,1) is of a term < lastTerm 2");
+                .withMessage("the term of entry (3,1) is lower than the log's last term 2");
     }
 
     @ParameterizedTest

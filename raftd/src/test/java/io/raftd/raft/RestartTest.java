@@ -137,7 +137,7 @@ class RestartTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new LogSummary(
                         1, 0, 3, all.lastCrc(), 0, all.terms(), all.configurations(), 4))
-                .withMessage("committed up to 4 > lastIndex 3");
+                .withMessage("the commit index 4 is after the log's last index 3");
     }
 
     /** The replica may have heard from a leader just before the crash (dissertation 4.2.3). */
@@ -169,7 +169,7 @@ class RestartTest {
     void rejectsLogWithTermAboveStoredTerm() {
         assertThatIllegalStateException()
                 .isThrownBy(() -> TestCluster.of("n1@2: 1 3"))
-                .withMessage("lastTerm 3 > term 2");
+                .withMessage("the log's last term 3 exceeds the stored term 2");
     }
 
     @Test

@@ -78,10 +78,10 @@ class FaultRequestsTest {
         Faults.Builder twice = cutOff("n2");
         twice.addLinksBuilder().setNode("n2").setDelayMs(1);
         assertThat(put(server, twice, ErrorCode.INVALID).getMessage())
-                .isEqualTo("two faults of the link to n2");
+                .isEqualTo("the request lists the link to n2 twice");
         assertThat(put(server, cutOff("n2").setForceDelayMs(-1), ErrorCode.INVALID)
                         .getMessage())
-                .isEqualTo("a delay of forces of 4294967295ms > 60000ms");
+                .isEqualTo("the delay of fsyncs is 4294967295ms; the limit is 60000ms");
         assertThat(server.injected).isNull();
     }
 

@@ -121,7 +121,7 @@ class CompactionTest {
         fill();
         assertThatThrownBy(() -> d.storage().compact(2))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("index 1 is after the newest stored snapshot, of index 0");
+                .hasMessage("index 1 is after the newest stored snapshot, which ends at index 0");
         d.storage().compact(1);
         snapshot(8);
         d.storage().compact(9);
@@ -148,7 +148,8 @@ class CompactionTest {
         assertThat(all(open(d.files.powerLost()))).isEqualTo(third);
         assertThatThrownBy(() -> d.storage().persist(write(List.of(entry(6)))))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("cut at index 6 < 7, the first that may go");
+                .hasMessage("cannot truncate the log from index 6, because the entries"
+                        + " before index 7 must be kept");
     }
 
     private static void assertReset(Opened opened, Snapshot snapshot) {
@@ -251,11 +252,12 @@ class CompactionTest {
         assertThatThrownBy(() -> d.storage()
                         .persist(List.of(new Write(1, null, taken.snapshot(), List.of()))))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("snapshot (10,1) is after the newest stored snapshot, of index 0");
+                .hasMessage("snapshot (10,1) is after the newest stored snapshot, which"
+                        + " ends at index 0");
         Snapshot later = installed(last(entries(GENESIS, 5, 9, 10)));
         assertThatThrownBy(() -> d.storage().persist(List.of(new Write(1, null, later, List.of()))))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("term 5 of snapshot (10,5) > stored term 1");
+                .hasMessage("snapshot (10,5) has term 5, which exceeds the stored term 1");
     }
 
     @Test

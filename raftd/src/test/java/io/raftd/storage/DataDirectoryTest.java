@@ -168,23 +168,26 @@ class DataDirectoryTest {
         List<Entry> gap = entries(four, 1, 2, 10).subList(1, 2);
         assertThatThrownBy(() -> storage.persist(write(gap)))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("index 6 appended to a log that ends with 4");
+                .hasMessage("cannot append index 6 to a log that ends at index 4");
         Entry diverged = entries(d.log.get(2), 1, 1, 99).get(0);
         assertThatThrownBy(() -> d.storage().persist(write(entries(diverged, 1, 1, 10))))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageMatching("index 5 chains to [0-9a-f]{8}, but index 4 is [0-9a-f]{8}");
+                .hasMessageMatching("entry 5 expects the previous CRC [0-9a-f]{8}, but"
+                        + " entry 4 has CRC [0-9a-f]{8}");
         assertThatThrownBy(() -> storage.persist(write(List.of(GENESIS))))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("cut at index 1 < 2, the first that may go");
+                .hasMessage("cannot truncate the log from index 1, because the entries"
+                        + " before index 2 must be kept");
         assertThatThrownBy(() -> storage.persist(write(new HardState(0, null), List.of())))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("term 0 < stored term 1");
+                .hasMessage("cannot lower the stored term from 1 to 0");
         assertThatThrownBy(() -> storage.persist(write(new HardState(1, N2), List.of())))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageStartingWith("vote for n2/00000000 after one for n1/00000000 in term 1");
+                .hasMessageStartingWith("cannot change the vote in term 1 from"
+                        + " n1/00000000 to n2/00000000");
         assertThatThrownBy(() -> storage.persist(write(entries(four, 2, 1, 10))))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("term 2 of (5,2) > stored term 1");
+                .hasMessage("(5,2) has term 2, which exceeds the stored term 1");
         assertThatThrownBy(() -> storage.form(CLUSTER, GENESIS))
                 .isInstanceOf(IllegalStateException.class);
         DataDirectory empty = open(new CrashableFiles()).storage();

@@ -126,14 +126,20 @@ class MessageCodecTest {
                 "entry 15 in the place of 14",
                 append(7, 12, 6),
                 List.of(three.get(0), three.get(2)));
-        assertMisplaced("entry 13 of term 7 is not within 8 to 9", append(9, 12, 8), three);
-        assertMisplaced("entry 13 of term 7 is not within 5 to 6", append(6, 12, 5), three);
+        assertMisplaced(
+                "entry 13 has term 7, but the term must be between 8 and 9",
+                append(9, 12, 8),
+                three);
+        assertMisplaced(
+                "entry 13 has term 7, but the term must be between 5 and 6",
+                append(6, 12, 5),
+                three);
         Entry other = SampleMessages.entry(14, 7, 1234, new byte[3]);
         assertMisplaced(
                 "entry 14 chains to 000004d2", append(7, 12, 6), List.of(three.get(0), other));
         Entry back = SampleMessages.entry(14, 6, three.get(0).crc(), new byte[3]);
         assertMisplaced(
-                "entry 14 of term 6 is not within 7 to 7",
+                "entry 14 has term 6, but the term must be between 7 and 7",
                 append(7, 12, 6),
                 List.of(three.get(0), back));
     }
@@ -170,7 +176,7 @@ class MessageCodecTest {
                 .toByteArray();
         assertThatThrownBy(() -> MessageCodec.decode(frame(header, new byte[1]), A, B))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("TIMEOUT_NOW with a body");
+                .hasMessage("TIMEOUT_NOW must not have a body");
     }
 
     private static void assertBad(byte[] header, byte[] body) {
