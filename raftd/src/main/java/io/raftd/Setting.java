@@ -11,10 +11,16 @@ import org.jspecify.annotations.Nullable;
 /** The daemon's settings. Each has a flag, and a key of the same name in the configuration file. */
 enum Setting {
     ID("NAME", null, "The name of this node in the cluster."),
-    LISTEN("HOST:PORT", null, "The address at which this node accepts connections from other"
-            + " nodes and clients."),
-    ADVERTISE("HOST:PORT", null, "The address that other nodes and clients use to reach this"
-            + " node. Set it if that address differs from the --listen address."),
+    LISTEN(
+            "HOST:PORT",
+            null,
+            "The address at which this node accepts connections from other"
+                    + " nodes and clients."),
+    ADVERTISE(
+            "HOST:PORT",
+            null,
+            "The address that other nodes and clients use to reach this"
+                    + " node. Set it if that address differs from the --listen address."),
     DATA("DIR", null, "The data directory of this node. It is created if it is missing."),
     BOOTSTRAP(
             "ID=HOST:PORT,...",
@@ -31,20 +37,32 @@ enum Setting {
             null,
             "Require TLS, with the files ca.crt, tls.crt and tls.key in DIR. The node"
                     + " rereads these files every 10s and on SIGHUP."),
-    CACERT("FILE", null, "Read the trusted certificate authorities from FILE instead of from"
-            + " ca.crt in the --tls directory."),
-    CERT("FILE", null, "Read the node's certificate from FILE instead of from tls.crt in the"
-            + " --tls directory."),
-    KEY("FILE", null, "Read the node's private key from FILE instead of from tls.key in the"
-            + " --tls directory."),
+    CACERT(
+            "FILE",
+            null,
+            "Read the trusted certificate authorities from FILE instead of from"
+                    + " ca.crt in the --tls directory."),
+    CERT(
+            "FILE",
+            null,
+            "Read the node's certificate from FILE instead of from tls.crt in the"
+                    + " --tls directory."),
+    KEY(
+            "FILE",
+            null,
+            "Read the node's private key from FILE instead of from tls.key in the"
+                    + " --tls directory."),
     ACCEPT_PLAIN(
             null,
             null,
             "Also accept connections without TLS. Such connections have full"
                     + " access, so use this setting only while you move a running cluster to"
                     + " TLS."),
-    INSECURE(null, null, "Let a node that has no TLS files listen on an address other than"
-            + " loopback. Its connections are not encrypted."),
+    INSECURE(
+            null,
+            null,
+            "Let a node that has no TLS files listen on an address other than"
+                    + " loopback. Its connections are not encrypted."),
     ELECTION_TIMEOUT(
             "DURATION",
             "1s",
@@ -65,8 +83,10 @@ enum Setting {
             "64KiB",
             "1024GiB",
             "Take a snapshot after the log has grown by this size."),
-    SNAPSHOT_ENTRIES("NUMBER", "1000000", "Take a snapshot after the log has grown by this many"
-            + " entries."),
+    SNAPSHOT_ENTRIES(
+            "NUMBER",
+            "1000000",
+            "Take a snapshot after the log has grown by this many" + " entries."),
     MAX_REQUEST("SIZE", "1MiB", "1KiB", "7MiB", "The size limit for a key plus its value."),
     MAX_STATE(
             "SIZE",
@@ -79,8 +99,11 @@ enum Setting {
                     + " 24MiB) * 3/8. The default leaves room in the heap for a second copy"
                     + " of the data, which a node may need while it takes or restores a"
                     + " snapshot."),
-    LOG_LEVEL("LEVEL", "info", "One of error, warn, info, debug or trace. The node reloads this"
-            + " setting on SIGHUP."),
+    LOG_LEVEL(
+            "LEVEL",
+            "info",
+            "One of error, warn, info, debug or trace. The node reloads this"
+                    + " setting on SIGHUP."),
     LOG_FORMAT("FORMAT", "text", "The format of the messages on stderr: text or json."),
     PID_FILE("FILE", null, "Write the process id to this file. The file is removed on exit."),
     READY_FILE(

@@ -60,8 +60,7 @@ record Drill(
                 new Drill(
                         "quorum-loss",
                         "Two of three nodes are killed",
-                        "Checks that no write succeeds until one of the killed nodes is"
-                                + " back.",
+                        "Checks that no write succeeds until one of the killed nodes is" + " back.",
                         threeNodes,
                         QuorumLossDrill::new));
     }

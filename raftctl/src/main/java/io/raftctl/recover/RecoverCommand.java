@@ -13,8 +13,7 @@ public final class RecoverCommand extends VerbGroup {
                 "Start again after a quorum is lost for good",
                 "Creates a new cluster from the nodes that are left. Stop those nodes first.",
                 "Run 'survey' on each of them, and copy the surveys to one host.",
-                "Run 'plan' there, copy the plan to each node, and run 'apply' on each"
-                        + " node.",
+                "Run 'plan' there, copy the plan to each node, and run 'apply' on each" + " node.",
                 "A write is lost if it was stored only on the missing nodes.");
         syntax.examples(
                 "raftctl recover survey --data-dir /var/lib/raftd > n1.survey",

@@ -98,8 +98,11 @@ final class ConfigurationPage {
                 : "Default: " + key.fallback() + ".";
         String bounds = key.bounds() == null ? "" : " Range: " + key.bounds() + ".";
         boolean list = key.parameter() != null && key.parameter().endsWith(",...");
-        return fallback + bounds + (list ? "Instead of an array, you can give one"
-                + " comma-separated string." : "");
+        return fallback
+                + bounds
+                + (list
+                        ? "Instead of an array, you can give one" + " comma-separated string."
+                        : "");
     }
 
     private static String listed(List<String> units) {

@@ -65,9 +65,9 @@ final class RaftctlPage {
                         + "check the exit status. With these formats, an error is one JSON "
                         + "object.");
         page.paragraph("Many commands of etcdctl, Consul and kubectl work too, such as `get`,"
-                + " `members` and `endpoint status`. Some of their commands, such as `get"
-                + " nodes`, could mean more than one thing here. raftctl does not run an"
-                + " ambiguous command. It prints an error that suggests a raftctl command.")
+                        + " `members` and `endpoint status`. Some of their commands, such as `get"
+                        + " nodes`, could mean more than one thing here. raftctl does not run an"
+                        + " ambiguous command. It prints an error that suggests a raftctl command.")
                 .paragraph("When something is broken, start with `raftctl doctor` or `raftctl "
                         + "help recovery`.");
         page.section("OPTIONS")

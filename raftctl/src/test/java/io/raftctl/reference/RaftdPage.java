@@ -141,9 +141,11 @@ final class RaftdPage {
                         Roff.italic("DIR/lock") + ", " + Roff.italic("DIR/.raftd"),
                         "Both files are locked while the node runs. This keeps a second "
                                 + "process out, even if one of the files is deleted.")
-                .item(Roff.italic("DIR/identity"), "The cluster id, the node id and the disk"
-                        + " id. The disk id distinguishes this data directory from any"
-                        + " other that has the same node id.")
+                .item(
+                        Roff.italic("DIR/identity"),
+                        "The cluster id, the node id and the disk"
+                                + " id. The disk id distinguishes this data directory from any"
+                                + " other that has the same node id.")
                 .item(Roff.italic("DIR/hardstate"), "Two copies of the current term and vote.")
                 .item(
                         Roff.italic("DIR/commit"),
@@ -151,8 +153,7 @@ final class RaftdPage {
                                 + "start without it.")
                 .item(
                         Roff.italic("DIR/log/"),
-                        "The Raft log. Each file is named after the index of its first"
-                                + " entry.")
+                        "The Raft log. Each file is named after the index of its first" + " entry.")
                 .item(
                         Roff.italic("DIR/snapshots/"),
                         "The snapshots. Each is named after the index and term of its last "

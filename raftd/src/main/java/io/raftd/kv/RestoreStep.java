@@ -60,7 +60,7 @@ public sealed interface RestoreStep extends Command {
             if (items < 0 || bytes < 0) {
                 throw new IllegalArgumentException(
                         "the totals of a restore must not be negative, but are " + items
-                        + " items and " + bytes + " bytes");
+                                + " items and " + bytes + " bytes");
             }
         }
 

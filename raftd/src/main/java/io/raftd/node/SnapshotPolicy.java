@@ -14,7 +14,7 @@ public record SnapshotPolicy(long logBytes, long entries) {
         if (logBytes < 1 || entries < 1) {
             throw new IllegalArgumentException(
                     "both snapshot thresholds must be positive, but they are " + logBytes
-                    + " bytes and " + entries + " entries");
+                            + " bytes and " + entries + " entries");
         }
     }
 }

@@ -235,8 +235,8 @@ final class Progress {
      * Records a completed fetch and schedules a rest period before the next fetch.
      *
      * <p>Resting keeps a lagging peer from slowing down client writes. If the log did not grow
-     * during the fetch, there is no need to rest. If the log grew, the rest period lasts {@value
-     * #REST_FACTOR} times as long as the fetch took.
+     * during the fetch, there is no need to rest. If the log grew, the rest period lasts
+     * {@value #REST_FACTOR} times as long as the fetch took.
      *
      * <p>The peer must still catch up. The period therefore ends early once the log has gained one
      * new entry for every {@value #CATCH_UP_FACTOR} entries fetched.

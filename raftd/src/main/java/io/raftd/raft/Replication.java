@@ -82,8 +82,8 @@ final class Replication {
     }
 
     /**
-     * Returns whether the entries waiting for the disk are smaller in total than {@link
-     * Settings#windowBytes}. Each leader limits its unacknowledged entries to that size, but
+     * Returns whether the entries waiting for the disk are smaller in total than
+     * {@link Settings#windowBytes}. Each leader limits its unacknowledged entries to that size, but
      * entries from successive leaders can add up to more. If this method returns false, the
      * follower drops new entries, and the leader resends them later.
      */

@@ -395,7 +395,8 @@ public final class DataDirectory implements Storage {
         disk.check();
         if (log != null) {
             throw new IllegalStateException("this node cannot join cluster " + cluster
-                    + ", because it already belongs to cluster " + identity.get().cluster());
+                    + ", because it already belongs to cluster "
+                    + identity.get().cluster());
         }
         SegmentedLog newLog =
                 SegmentedLog.create(disk, cluster, genesis, options.segmentSize, uuids);

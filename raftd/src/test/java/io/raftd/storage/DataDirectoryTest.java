@@ -183,8 +183,8 @@ class DataDirectoryTest {
                 .hasMessage("cannot lower the stored term from 1 to 0");
         assertThatThrownBy(() -> storage.persist(write(new HardState(1, N2), List.of())))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageStartingWith("cannot change the vote in term 1 from"
-                        + " n1/00000000 to n2/00000000");
+                .hasMessageStartingWith(
+                        "cannot change the vote in term 1 from" + " n1/00000000 to n2/00000000");
         assertThatThrownBy(() -> storage.persist(write(entries(four, 2, 1, 10))))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("(5,2) has term 2, which exceeds the stored term 1");
