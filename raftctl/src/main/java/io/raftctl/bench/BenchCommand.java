@@ -15,7 +15,9 @@ public final class BenchCommand extends VerbGroup {
                 "W1 to W10 are predefined workloads. The verbs put, get, mixed, W1 to"
                         + " W6 and W10 use the cluster at --endpoints. W7, W8 and W9 start a"
                         + " temporary cluster on this machine.",
-                "bench writes keys such as bench/00000000000042. It refuses to start if"
+                "",
+                "Each benchmark writes keys such as bench/00000000000042."
+                        + " It refuses to start if"
                         + " such a key already holds your own data. At the end it deletes the"
                         + " keys that it wrote, even after an error or Ctrl-C. If it cannot"
                         + " delete them after a successful run, the exit code is 11.",

@@ -61,7 +61,8 @@ final class BenchWorkloadCommand extends Verb implements Callable<Integer> {
                         + ". Verifies and deletes the keys at the end.");
         syntax.option("--warmup")
                 .label("DURATION")
-                .about("how long to warm up before measuring (default 30s). The warm-up keeps"
+                .about("how long to warm up before measuring (default 30s). W1 to W6 all use"
+                        + " the same warm-up, whatever they measure. It keeps"
                         + " 64 writes in flight for three quarters of this time, and then sends"
                         + " one write at a time")
                 .takes(Duration.class, value -> warmup = value);

@@ -41,9 +41,9 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
                 "  voter=ID         the node is a voter",
                 "  member-count=N   the cluster has exactly N members, including learners",
                 "  applied=N        the leader has applied index N (see --node and --all)",
-                "  caught-up=ID     the node has applied the log up to the leader's commit",
-                "                   index. raftctl reads that index only once, as soon as",
-                "                   both the leader and the node answer");
+                "  caught-up=ID     the node has applied the log up to a fixed target: the",
+                "                   leader's commit index when both nodes first answer.",
+                "                   Later writes do not move the target");
         syntax.parameters("COND", 1)
                 .about("one or more of the conditions above")
                 .takesAll(String.class, values -> texts = values);

@@ -54,9 +54,10 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
                         + " a member, and R removes one. Before each change, the dashboard"
                         + " shows the expected effect and asks for confirmation.",
                 "A node counts as unreachable if it does not answer within --timeout (default 2s).",
-                "--once prints one screen and needs no terminal. The variables COLUMNS"
-                        + " and LINES set the size of that screen (default 80 by 24). The exit"
-                        + " code is 3 if no node answers.");
+                "",
+                "With --once, the dashboard prints one screen and needs no terminal. It then"
+                        + " exits with 3 if no node answers. The variables COLUMNS and LINES set"
+                        + " the size of the screen (default 80 by 24).");
         syntax.option("--readonly")
                 .about("disable the keys that change the cluster")
                 .flag(on -> readonly = on);

@@ -62,7 +62,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
         syntax.examples(
                 "raftctl member add n4 10.0.0.4:7001",
                 "raftctl member add n4 10.0.0.4:7001 --learner      n4 will not vote",
-                "raftctl member add n4 10.0.0.4:7001 --no-wait      then, later:",
+                "raftctl member add n4 10.0.0.4:7001 --no-wait      leave n4 a learner",
                 "raftctl wait caught-up=n4 && raftctl member promote n4");
     }
 

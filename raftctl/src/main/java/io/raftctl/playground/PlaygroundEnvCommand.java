@@ -20,7 +20,8 @@ final class PlaygroundEnvCommand extends Verb implements Callable<Integer> {
                 "Prints a command that sets RAFTCTL_ENDPOINTS to the playground's nodes. If"
                         + " the playground uses TLS, the printed command also sets"
                         + " RAFTCTL_TLS. If you have a certificate configured but the"
-                        + " playground does not use TLS, the variable is set to 'off'.");
+                        + " playground does not use TLS, the command sets"
+                        + " RAFTCTL_TLS to 'off'.");
         syntax.examples("raftctl playground env", "eval \"$(raftctl playground env)\"");
     }
 

@@ -34,10 +34,12 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                         + " reset to the file's revision. The restore does not change the"
                         + " members, the client sessions, or the clock that the cluster"
                         + " uses to decide when a session expires.",
-                "With --data-dir, the command creates a new cluster instead and"
-                        + " contacts no node.",
+                "",
+                "With --data-dir, the command does not restore into a running cluster. It"
+                        + " creates a new cluster in DIR and contacts no node.",
                 "That cluster has a new id, one voter, and the file's sessions and revisions.",
                 "Add more nodes with 'raftd --join' and 'raftctl member add'.",
+                "",
                 "Input from a pipe is first copied to TMPDIR (default /tmp).",
                 "Exit code 6: DIR is not empty.",
                 "Exit code 7: the file does not exist.",

@@ -100,7 +100,7 @@ class WaitCommandTest {
     }
 
     @Test
-    void appliedChecksLeaderOneNodeOrAllNodes() {
+    void appliedConditionChecksLeaderUnlessNodeOrAllIsGiven() {
         cluster.on(
                 OpCase.STATUS,
                 (node, request, body) -> Answer.of(Response.newBuilder()
@@ -115,7 +115,7 @@ class WaitCommandTest {
     }
 
     @Test
-    void caughtUpTargetsCommitIndexOfFirstPoll() {
+    void caughtUpWaitsOnlyForTheCommitIndexSeenInTheFirstPoll() {
         AtomicInteger polls = new AtomicInteger();
         cluster.on(OpCase.STATUS, (node, request, body) -> {
             int poll = node.id().equals("n1") ? polls.incrementAndGet() : polls.get();

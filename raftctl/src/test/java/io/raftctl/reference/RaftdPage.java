@@ -68,10 +68,11 @@ final class RaftdPage {
                         + " node is creating a new cluster with the other `--bootstrap`"
                         + " nodes. The value `waiting` means that the node was started with"
                         + " `--join` and has not been added yet. The value `member` means"
-                        + " that the node belongs to a cluster. Log messages go to standard"
-                        + " error. raftd writes the `--pid-file` as soon as it has locked"
-                        + " the data directory, so you can stop a node that is still"
-                        + " starting.");
+                        + " that the node belongs to a cluster.")
+                .paragraph("Log messages go to standard error.")
+                .paragraph("The node writes the `--pid-file` before it is ready, as soon as it"
+                        + " has locked the data directory. You can therefore stop a node that"
+                        + " is still starting.");
         page.section("SIGNALS")
                 .item(
                         Roff.bold("SIGTERM") + ", " + Roff.bold("SIGINT"),

@@ -63,7 +63,7 @@ final class Overview implements View<NodeItem> {
             block.wrap(
                     canvas,
                     "",
-                    "The voters change: writes need a quorum of both the old and the new voters",
+                    "Voters are changing: writes need a quorum of both the old and the new voters",
                     CellStyle.PLAIN);
         }
         return block;
