@@ -25,6 +25,7 @@ import io.raftctl.shell.CompletionCommand;
 import io.raftctl.shell.ShellCommand;
 import io.raftctl.snapshot.SnapshotCommand;
 import io.raftctl.tls.TlsCommand;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,6 +4,7 @@ import io.raftctl.output.Column;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package io.raftd;
 
 import io.raftd.files.FileProblem;
+
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -1,10 +1,12 @@
 package io.raftd.client;
 
 import com.google.protobuf.ByteString;
+
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Welcome;
+
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.raftd.files;
 
 import io.raftd.text.InvalidInputException;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 

@@ -2,6 +2,7 @@ package io.raftd.protocol;
 
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.TypedText;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,6 +2,7 @@ package io.raftd.tls;
 
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Phrases;
+
 import java.util.List;
 import java.util.Locale;
 

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+
 import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 

@@ -3,6 +3,7 @@ package io.raftd.tls;
 import io.raftd.files.FileProblem;
 import io.raftd.files.TextFile;
 import io.raftd.text.InvalidInputException;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

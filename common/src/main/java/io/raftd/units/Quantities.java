@@ -2,6 +2,7 @@ package io.raftd.units;
 
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.TypedText;
+
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package io.raftctl.bench;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+
 import java.time.Duration;
 import java.util.concurrent.Callable;
 

@@ -3,6 +3,7 @@ package io.raftctl.bench;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
+
 import java.util.List;
 import java.util.function.Consumer;
 

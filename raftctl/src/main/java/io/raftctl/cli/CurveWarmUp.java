@@ -1,6 +1,7 @@
 package io.raftctl.cli;
 
 import io.raftd.tls.CertificateAuthority;
+
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**

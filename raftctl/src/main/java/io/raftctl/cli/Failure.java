@@ -10,6 +10,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Advice;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.TerminalText;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;

@@ -2,6 +2,7 @@ package io.raftctl.cli;
 
 import io.raftctl.output.ProgressBar;
 import io.raftd.text.TerminalText;
+
 import java.io.Closeable;
 import java.io.PrintStream;
 import java.util.concurrent.TimeUnit;

@@ -10,6 +10,7 @@ import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Sighting;
+
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -13,6 +13,7 @@ import io.raftctl.dashboard.terminal.TextRenderer;
 import io.raftctl.dashboard.terminal.UiEventQueue;
 import io.raftctl.dashboard.ui.Dashboard;
 import io.raftd.protocol.ErrorCode;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.stream.Stream;

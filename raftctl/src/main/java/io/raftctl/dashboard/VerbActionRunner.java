@@ -8,6 +8,7 @@ import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.UiEventQueue;
 import io.raftd.protocol.ErrorCode;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;

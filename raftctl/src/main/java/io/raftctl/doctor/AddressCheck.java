@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftctl.cluster.MemberLookup;
 import io.raftd.client.view.NodeView;
+
 import java.util.ArrayList;
 import java.util.List;
 

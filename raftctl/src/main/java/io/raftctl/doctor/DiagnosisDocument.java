@@ -8,6 +8,7 @@ import io.raftctl.output.TextPage;
 import io.raftctl.output.Tone;
 import io.raftd.client.view.NodeView;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

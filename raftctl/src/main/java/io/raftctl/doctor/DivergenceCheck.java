@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftd.client.view.AlarmText;
 import io.raftd.client.view.ClusterView.Alarm;
+
 import java.util.ArrayList;
 import java.util.List;
 

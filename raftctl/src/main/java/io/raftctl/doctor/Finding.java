@@ -1,6 +1,7 @@
 package io.raftctl.doctor;
 
 import io.raftctl.cli.SuggestedCommands;
+
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

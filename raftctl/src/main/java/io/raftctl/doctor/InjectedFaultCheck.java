@@ -4,6 +4,7 @@ import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.Faults.Link;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

@@ -5,6 +5,7 @@ import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.ClusterView.Removed;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Membership;
+
 import java.util.List;
 
 /**

@@ -4,6 +4,7 @@ import io.raftctl.cluster.MemberLookup;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

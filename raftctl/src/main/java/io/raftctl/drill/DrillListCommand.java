@@ -4,6 +4,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Column;
 import io.raftctl.output.Listing;
+
 import java.util.List;
 import java.util.concurrent.Callable;
 

@@ -7,6 +7,7 @@ import io.raftctl.output.Listing;
 import io.raftctl.output.Output;
 import io.raftctl.output.TextPage;
 import io.raftd.text.Phrases;
+
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -11,6 +11,7 @@ import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
 import io.raftctl.output.Text;
 import io.raftd.text.Phrases;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;

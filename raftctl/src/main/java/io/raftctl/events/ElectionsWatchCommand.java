@@ -5,6 +5,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.events.timeline.EventOrder;
 import io.raftctl.events.timeline.EventTypes;
+
 import java.util.concurrent.Callable;
 
 /** {@code raftctl elections watch}: prints election events as they happen, until interrupted. */

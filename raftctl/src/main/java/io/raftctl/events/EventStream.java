@@ -6,6 +6,7 @@ import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.events.timeline.ReorderBuffer;
 import io.raftctl.output.Listing;
 import io.raftctl.output.OutputFormat;
+
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -4,6 +4,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.wire.Written;
+
 import java.util.concurrent.Callable;
 
 /** Implements {@code raftctl kv del}, which deletes one key. A missing key is not an error. */

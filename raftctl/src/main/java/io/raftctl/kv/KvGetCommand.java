@@ -8,6 +8,7 @@ import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Got;
+
 import java.util.concurrent.Callable;
 
 /**

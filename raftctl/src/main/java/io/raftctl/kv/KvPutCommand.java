@@ -4,6 +4,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
+
 import java.util.concurrent.Callable;
 
 /** Implements {@code raftctl kv put}, which writes one key and prints the store's new revision. */

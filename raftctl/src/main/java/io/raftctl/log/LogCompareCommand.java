@@ -8,6 +8,7 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

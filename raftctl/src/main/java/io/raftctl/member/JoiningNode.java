@@ -15,6 +15,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Advice;
+
 import java.time.Duration;
 import java.util.List;
 

@@ -3,6 +3,7 @@ package io.raftctl.member;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.ChangeMembers;
+
 import java.util.concurrent.Callable;
 
 /** {@code raftctl member demote} turns a voter into a learner, after confirmation. */

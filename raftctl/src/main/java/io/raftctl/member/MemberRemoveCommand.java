@@ -3,6 +3,7 @@ package io.raftctl.member;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.ChangeMembers;
+
 import java.util.concurrent.Callable;
 
 /** {@code raftctl member remove} removes a member permanently, after confirmation. */

@@ -5,6 +5,7 @@ import io.raftctl.cli.Verb;
 import io.raftd.client.view.Lease;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.text.Phrases;
+
 import java.time.Duration;
 import java.util.concurrent.Callable;
 

@@ -8,6 +8,7 @@ import io.raftd.kv.Command.Increment;
 import io.raftd.kv.Command.Put;
 import io.raftd.kv.RestoreStep;
 import io.raftd.text.Phrases;
+
 import java.nio.charset.StandardCharsets;
 
 /** Summarizes a key-value command in one line, with its key and the sizes of its values. */

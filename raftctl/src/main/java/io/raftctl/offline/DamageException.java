@@ -2,6 +2,7 @@ package io.raftctl.offline;
 
 import io.raftctl.cli.CodedException;
 import io.raftd.protocol.ErrorCode;
+
 import java.util.List;
 
 /** Reports corrupt data in a log, a snapshot or another file of a data directory. */

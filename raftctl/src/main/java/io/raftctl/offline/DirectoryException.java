@@ -2,6 +2,7 @@ package io.raftctl.offline;
 
 import io.raftctl.cli.CodedException;
 import io.raftd.protocol.ErrorCode;
+
 import java.util.List;
 
 /** Reports that a data directory or a snapshot file cannot be used. */

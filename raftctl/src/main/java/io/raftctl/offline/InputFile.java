@@ -2,6 +2,7 @@ package io.raftctl.offline;
 
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
+
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

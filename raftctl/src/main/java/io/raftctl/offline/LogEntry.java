@@ -7,6 +7,7 @@ import io.raftd.raft.ElectionResult;
 import io.raftd.raft.Entry;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReplicaId;
+
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -1,6 +1,7 @@
 package io.raftctl.offline;
 
 import io.raftd.raft.Entry;
+
 import java.util.ArrayList;
 import java.util.List;
 

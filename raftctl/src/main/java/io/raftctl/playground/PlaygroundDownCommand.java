@@ -3,6 +3,7 @@ package io.raftctl.playground;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.text.Phrases;
+
 import java.util.List;
 import java.util.concurrent.Callable;
 

@@ -3,6 +3,7 @@ package io.raftctl.playground;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.text.ShellWord;
+
 import java.util.concurrent.Callable;
 
 /** {@code raftctl playground env} prints a shell command that points raftctl at a local cluster. */

@@ -3,6 +3,7 @@ package io.raftctl.playground;
 import io.raftctl.cli.CodedException;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

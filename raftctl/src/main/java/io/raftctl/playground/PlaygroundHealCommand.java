@@ -3,6 +3,7 @@ package io.raftctl.playground;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.Faults;
+
 import java.util.concurrent.Callable;
 
 /** {@code raftctl playground heal} removes all injected faults from a local cluster. */

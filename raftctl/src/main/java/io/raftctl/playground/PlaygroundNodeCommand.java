@@ -2,6 +2,7 @@ package io.raftctl.playground;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+
 import java.util.Locale;
 import java.util.concurrent.Callable;
 

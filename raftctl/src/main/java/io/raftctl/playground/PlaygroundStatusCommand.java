@@ -4,6 +4,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.playground.LocalNode.State;
 import io.raftd.protocol.wire.Faults;
+
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;

@@ -3,6 +3,7 @@ package io.raftctl.playground;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
+
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.channels.FileChannel;

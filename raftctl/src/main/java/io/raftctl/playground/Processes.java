@@ -1,6 +1,7 @@
 package io.raftctl.playground;
 
 import io.raftd.protocol.ErrorCode;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;

@@ -8,6 +8,7 @@ import io.raftctl.playground.LocalNode;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.NodeId;
 import io.raftd.units.Quantities;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;

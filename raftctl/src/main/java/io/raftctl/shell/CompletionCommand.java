@@ -3,6 +3,7 @@ package io.raftctl.shell;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -2,6 +2,7 @@ package io.raftctl.shell;
 
 import io.raftctl.cli.Console;
 import io.raftd.files.TextFile;
+
 import java.io.IOException;
 
 /**

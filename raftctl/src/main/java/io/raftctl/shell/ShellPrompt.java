@@ -3,6 +3,7 @@ package io.raftctl.shell;
 import io.raftctl.cluster.ClusterSummary;
 import io.raftd.client.view.ClusterView;
 import io.raftd.text.TerminalText;
+
 import org.jspecify.annotations.Nullable;
 
 /** Builds the prompt of the interactive shell from the cluster's id, leader and health. */

@@ -4,6 +4,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
+
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 

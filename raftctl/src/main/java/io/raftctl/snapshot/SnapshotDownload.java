@@ -2,6 +2,7 @@ package io.raftctl.snapshot;
 
 import io.raftctl.cli.ProgressReporter;
 import io.raftd.protocol.wire.SnapshotInfo;
+
 import java.io.InputStream;
 import java.util.Objects;
 import java.util.function.Consumer;

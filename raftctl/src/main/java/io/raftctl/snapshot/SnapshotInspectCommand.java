@@ -2,6 +2,7 @@ package io.raftctl.snapshot;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+
 import java.util.concurrent.Callable;
 
 /** {@code raftctl snapshot inspect}: verifies a snapshot file and prints its metadata. */

@@ -2,6 +2,7 @@ package io.raftctl.snapshot;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+
 import java.util.concurrent.Callable;
 
 /** {@code raftctl snapshot verify}: checks that a snapshot file is intact. */

@@ -5,6 +5,7 @@ import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import io.raftd.protocol.Endpoint;
 import io.raftd.text.ShellWord;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,8 +2,10 @@ package io.raftctl.dashboard;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.house.Sources;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import io.raftd.raft.ChangeOutcome;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Member;
 import io.raftd.raft.Raft;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

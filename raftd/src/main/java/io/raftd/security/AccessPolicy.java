@@ -5,10 +5,12 @@ import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsException;
+
 import java.security.cert.X509Certificate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+
 import javax.security.auth.x500.X500Principal;
 
 /**

@@ -1,6 +1,7 @@
 package io.raftd.security;
 
 import io.netty.channel.Channel;
+
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;

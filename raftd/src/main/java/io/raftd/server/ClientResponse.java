@@ -1,6 +1,7 @@
 package io.raftd.server;
 
 import com.google.protobuf.UnsafeByteOperations;
+
 import io.raftd.kv.CommandResult;
 import io.raftd.kv.Item;
 import io.raftd.kv.QueryResult.Got;
@@ -19,6 +20,7 @@ import io.raftd.raft.Entry;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReadLease;
 import io.raftd.text.Phrases;
+
 import java.nio.ByteBuffer;
 import java.util.List;
 

@@ -6,6 +6,7 @@ import io.netty.util.concurrent.Future;
 import io.raftd.node.NodeStatus;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.security.Caller;
+
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -8,6 +8,7 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.FramePrefix;
+
 import java.util.List;
 
 /**

@@ -2,6 +2,7 @@ package io.raftctl.dashboard.canvas;
 
 import com.googlecode.lanterna.TextCharacter;
 import com.googlecode.lanterna.graphics.TextGraphics;
+
 import java.util.List;
 
 /**

@@ -1,10 +1,12 @@
 package io.raftctl.dashboard.popup;
 
 import com.googlecode.lanterna.input.KeyStroke;
+
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.view.Details;
 import io.raftctl.dashboard.view.Details.Field;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package io.raftctl.dashboard.popup;
 
 import com.googlecode.lanterna.input.KeyStroke;
+
 import io.raftctl.dashboard.canvas.Canvas;
 
 /** A window drawn over the dashboard's current view. An open popup receives the keyboard input. */

@@ -6,6 +6,7 @@ import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.events.timeline.EventText;
 import io.raftctl.events.timeline.NodeEvent;
+
 import java.util.Comparator;
 import java.util.List;
 

@@ -10,6 +10,7 @@ import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.dashboard.view.LogRow.Kind;
 import io.raftctl.dashboard.view.LogRow.NodeEntry;
 import io.raftctl.output.Text;
+
 import java.util.ArrayList;
 import java.util.List;
 

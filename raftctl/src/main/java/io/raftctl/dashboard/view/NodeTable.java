@@ -6,6 +6,7 @@ import io.raftctl.dashboard.canvas.Glyph;
 import io.raftctl.dashboard.canvas.Grid;
 import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftd.protocol.wire.Status;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

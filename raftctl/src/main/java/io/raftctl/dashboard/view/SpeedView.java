@@ -6,6 +6,7 @@ import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Grid;
 import io.raftctl.dashboard.canvas.GridColumn;
 import io.raftctl.dashboard.model.DashboardState;
+
 import java.util.List;
 
 /**

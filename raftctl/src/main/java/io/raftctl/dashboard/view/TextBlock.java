@@ -2,6 +2,7 @@ package io.raftctl.dashboard.view;
 
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
+
 import java.util.ArrayList;
 import java.util.List;
 

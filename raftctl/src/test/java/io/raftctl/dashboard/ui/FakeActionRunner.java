@@ -2,6 +2,7 @@ package io.raftctl.dashboard.ui;
 
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,6 +4,7 @@ import io.raftd.node.journal.JournalPage;
 import io.raftd.node.journal.JournalPage.Item;
 import io.raftd.storage.Files;
 import io.raftd.storage.journal.JournalFormat.Contents;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
