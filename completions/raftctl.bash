@@ -35,6 +35,8 @@ _raftctl_takes() {
     'elections history:--since') values='' ;;
     'elections history:--until') values='' ;;
     'elections watch:--since') values='' ;;
+    'elections watch:--until') values='' ;;
+    'elections watch:--data-dir') values='@directories' ;;
     'log show:--node') values='@members' ;;
     'log show:--data-dir') values='@directories' ;;
     'log show:--from') values='' ;;
@@ -222,7 +224,7 @@ _raftctl_place() {
         options+=' --data-dir --since --until'
         ;;
     'elections watch')
-        options+=' --since'
+        options+=' --since --until --data-dir'
         ;;
     'log')
         verbs='show stats compare verify repair rebuild'

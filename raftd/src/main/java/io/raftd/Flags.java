@@ -73,10 +73,10 @@ final class Flags {
                 .addOption(OptionSpec.builder(CONFIG)
                         .paramLabel("FILE.toml")
                         .type(String.class)
-                        .description(
-                                "Read settings from a TOML file. The name - means stdin. The file's"
-                                        + " keys are the names of these options. Options and "
-                                        + SettingValues.LOG_LEVEL_VARIABLE + " override the file.")
+                        .description("Read settings from a TOML file. "
+                                + "If FILE is '-', it is read from stdin. The file's"
+                                + " keys are the names of these options. Options and "
+                                + SettingValues.LOG_LEVEL_VARIABLE + " override the file.")
                         .build());
         for (Setting setting : Setting.values()) {
             spec.addOption(option(setting));

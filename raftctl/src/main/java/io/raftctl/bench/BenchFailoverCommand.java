@@ -49,8 +49,9 @@ final class BenchFailoverCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Measure the outage after a leader dies",
-                "Starts a temporary cluster and sends 200 writes per second to its nodes in"
-                        + " turn, over one connection per node. Then kills the leader"
+                "Starts a temporary cluster and opens one connection to each node."
+                        + " Sends 200 writes per second in total, round-robin."
+                        + " Then kills the leader"
                         + " (SIGKILL). The outage ends with the first successful write that"
                         + " was sent after the kill.",
                 "At the end, verifies the acknowledged writes and deletes the cluster.");

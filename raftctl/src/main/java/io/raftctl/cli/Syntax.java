@@ -66,11 +66,11 @@ public final class Syntax {
         spec.usageMessage().hidden(true);
     }
 
-    /** Omits a declared option from the help and the completions. The option is still parsed. */
-    public void hideOption(String name) {
+    /** Replaces the description of an option that is already declared. */
+    public void redescribe(String name, String text) {
         OptionSpec option = spec.findOption(name);
         spec.remove(option);
-        spec.addOption(option.toBuilder().hidden(true).build());
+        spec.addOption(option.toBuilder().description(text).build());
     }
 
     /**

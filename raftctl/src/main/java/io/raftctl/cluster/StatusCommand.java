@@ -30,7 +30,8 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
                         + " and how much they may use. A session is the cluster's record of"
                         + " one client's writes. That record keeps a retry from writing"
                         + " twice. The feature level is a number that determines which"
-                        + " features of raftd the cluster may use. The field 'max' is the"
+                        + " features of raftd the cluster may use. "
+                        + "Next to the feature level, 'max' is" + " the"
                         + " highest level that all members support.",
                 "Use -o wide to see the cluster id and more columns.",
                 "Exits with 0 if any node answers, and with 3 otherwise.");

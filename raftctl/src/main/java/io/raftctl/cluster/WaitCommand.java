@@ -42,7 +42,8 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
                 "  member-count=N   the cluster has exactly N members, including learners",
                 "  applied=N        the leader has applied index N (see --node and --all)",
                 "  caught-up=ID     the node has applied the log up to a fixed target: the",
-                "                   leader's commit index when both nodes first answer.",
+                "                   leader's commit index at the moment when raftctl first",
+                "                   reaches both the leader and the node.",
                 "                   Later writes do not move the target");
         syntax.parameters("COND", 1)
                 .about("one or more of the conditions above")

@@ -24,9 +24,8 @@ final class ElectionsWatchCommand extends Verb implements Callable<Integer> {
                         + " history.");
         source.describe(syntax);
         timeRange.describe(syntax);
-        // These two options are parsed only so that call() can refuse them with advice.
-        syntax.hideOption("--until");
-        syntax.hideOption("--data-dir");
+        syntax.redescribe("--until", "refused here; use it with raftctl elections history");
+        syntax.redescribe("--data-dir", "refused here; use it with raftctl elections history");
         syntax.examples("raftctl elections watch", "raftctl elections watch --since 5m -o jsonl");
     }
 

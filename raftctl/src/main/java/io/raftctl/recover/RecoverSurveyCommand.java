@@ -25,7 +25,7 @@ final class RecoverSurveyCommand extends Verb implements Callable<Integer> {
                         + " damage. The file DIR/identity must be intact.",
                 "Exit code 6: the node is running.",
                 "Exit code 7: DIR is not the data directory of a member.",
-                "Exit code 9: DIR is damaged. A survey that was printed is still usable.");
+                "Exit code 9: DIR is damaged; if a survey was printed anyway, you can use it.");
         syntax.option("--data-dir")
                 .label("DIR")
                 .about("data directory of a stopped node")

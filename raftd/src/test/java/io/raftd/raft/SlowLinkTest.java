@@ -41,14 +41,14 @@ class SlowLinkTest {
     }
 
     @Test
-    void withoutBytesTheLeaderStepsDown() {
+    void leaderStepsDownWithoutPartialMessage() {
         hideTheLeader(false);
         assertThat(cluster.leader()).isNotEqualTo("n1");
     }
 
     /**
-     * The read waits for replies to a new heartbeat. The followers never receive that heartbeat, so
-     * their replies do not count.
+     * The read waits for replies to a new heartbeat. The followers do reply while a message is
+     * still arriving, but they have not received that heartbeat, so they cannot confirm the read.
      */
     @Test
     void partialMessageDoesNotConfirmRead() {
