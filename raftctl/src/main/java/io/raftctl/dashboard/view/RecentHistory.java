@@ -118,6 +118,8 @@ final class RecentHistory {
                         all.add(new Row(silence.timeMs(), silence.node(), "stopped answering")));
         state.events().stream()
                 .filter(RecentHistory::hasOwnRow)
+                // The dashboard's own log reads are audited, and would displace all other rows.
+                .filter(event -> !"log read".equals(event.text("action")))
                 .forEach(event ->
                         all.add(new Row(event.timeMs(), event.node(), EventText.sentence(event))));
         all.sort(Comparator.comparingLong(Row::timeMs));
