@@ -43,6 +43,8 @@ class TwoClustersIT {
         second = daemon("there", there);
         first.awaitReady();
         second.awaitReady();
+        // A node is ready before it has formed its cluster.
+        assertThat(cluster(here)).isNotEqualTo(cluster(there));
     }
 
     @AfterEach
