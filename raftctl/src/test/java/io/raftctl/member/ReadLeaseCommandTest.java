@@ -264,7 +264,7 @@ class ReadLeaseCommandTest {
         assertThat(lease("on", "--help").out().replaceAll("\\s+", " "))
                 .contains(
                         "monotonic clocks",
-                        "suspended, paused as a virtual machine or migrated live",
+                        "suspended, or while a virtual machine is paused or migrated",
                         "stale read",
                         "no new leader is elected until the lease expires",
                         "0.0001% to 100% (default 1%)");
