@@ -57,12 +57,12 @@ record BlobMachine(byte[] bytes) implements StateMachine, StateMachine.View {
 
     @Override
     public Result apply(Entry entry) {
-        throw new UnsupportedOperationException("a blob is written and read only");
+        throw new UnsupportedOperationException("this fake supports only snapshots");
     }
 
     @Override
     public Answer query(Query query) {
-        throw new UnsupportedOperationException("a blob is written and read only");
+        throw new UnsupportedOperationException("this fake supports only snapshots");
     }
 
     @Override

@@ -56,7 +56,7 @@ final class ChecksumMachine implements StateMachine {
 
     @Override
     public Answer query(Query query) {
-        throw new UnsupportedOperationException("this machine is only compared as a whole");
+        throw new UnsupportedOperationException("this fake answers no queries");
     }
 
     @Override
