@@ -5,6 +5,7 @@ import io.netty.channel.EventLoop;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.metrics.Counters;
 import io.raftd.metrics.Histogram;
+import io.raftd.monitoring.NodeSample;
 import io.raftd.node.Input;
 import io.raftd.node.Node;
 import io.raftd.node.NodeOptions;
@@ -88,6 +89,7 @@ final class Daemon {
     private final ClientService clients;
     private final EventJournal journal;
     private final Listener listener;
+    private final StatusReport report;
     private final @Nullable NodeTls tls;
     private final SlowDiskDetector slowDisk;
     private final DiskWarnings diskWarnings;
@@ -182,7 +184,7 @@ final class Daemon {
         node = new Node(
                 opened.recovered(), options, new Random()::nextLong, ports, System.nanoTime());
         nodeLoop = new NodeLoop(loop, node, this::afterTurn, this.fatal);
-        StatusReport report = new StatusReport(this::status, metrics, faults, version);
+        report = new StatusReport(this::status, metrics, faults, version);
         RequestDispatcher requests =
                 new RequestDispatcher(nodeLoop, report, journal, links::moved, maxRequest, metrics);
         clients = new ClientService(loop, this::status, local::welcome, requests, this.fatal);
@@ -318,6 +320,10 @@ final class Daemon {
 
     NodeStatus status() {
         return node.status();
+    }
+
+    NodeSample sample() {
+        return new NodeSample(report.status(), node.condition());
     }
 
     private PeerLinks.LinkEvents peerEvents() {

@@ -5,6 +5,9 @@ import io.netty.channel.EventLoop;
 import io.raftd.metrics.Counters;
 import io.raftd.metrics.Counters.Counter;
 import io.raftd.metrics.Histogram;
+import io.raftd.monitoring.NodeMonitor;
+import io.raftd.monitoring.NodeSampler;
+import io.raftd.monitoring.SystemdNotifier;
 import io.raftd.node.NodeStatus;
 import io.raftd.security.NodeTls;
 import io.raftd.signals.Signals;
@@ -23,10 +26,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,6 +57,7 @@ final class Service {
     private final Counters counters = new Counters();
     private final @Nullable InjectedFaults faults;
     private final AtomicBoolean stopping = new AtomicBoolean();
+    private final List<NodeMonitor> monitors = new CopyOnWriteArrayList<>();
 
     /** The running node, or null until the port is bound. */
     private volatile @Nullable Daemon daemon;
@@ -85,11 +89,15 @@ final class Service {
         Signals.handle("TERM", () -> stop(ExitCode.TERMINATED));
         Signals.handle("INT", () -> stop(ExitCode.INTERRUPTED));
         Signals.handle("HUP", this::reload);
-        Files files = openData();
+        DiskFiles disk = openData();
+        Files files =
+                faults == null ? disk : new SlowFiles(disk, faults.fsyncDelayMs(), this::fsynced);
         MarkerFile ready = new MarkerFile(config.markers().readyFile());
         writePid(new MarkerFile(config.markers().pidFile()));
         try {
-            start(new Daemon.Start(recover(files), files.forAnotherThread()), ready);
+            Sockets sockets = openSockets();
+            startMonitors(disk);
+            start(new Daemon.Start(recover(files), files.forAnotherThread()), sockets, ready);
             return exit.get();
         } catch (ExecutionException e) {
             throw ExitException.unwrapped(e);
@@ -115,13 +123,14 @@ final class Service {
     }
 
     /** Creates the data directory if necessary, locks it, and removes other users' access to it. */
-    private Files openData() {
+    private DiskFiles openData() {
         try {
             String foreign = DataPathProblem.foreign(config);
             if (foreign != null) {
                 throw ExitException.usage(foreign);
             }
-            Files files = lockData();
+            DiskFiles files =
+                    DiskFiles.open(config.data(), faults == null ? this::fsynced : ns -> {});
             List<Path> readable = OwnerOnly.tighten(config.data());
             if (!readable.isEmpty()) {
                 log.warn(DataPathProblem.readable(config.data(), readable.get(0)));
@@ -132,16 +141,26 @@ final class Service {
         }
     }
 
-    private Files lockData() throws IOException {
-        LongConsumer fsynced = ns -> {
-            fsyncs.record(System.nanoTime(), ns);
-            counters.add(Counter.FSYNCS, 1);
-            counters.add(Counter.FSYNC_NS, ns);
-        };
-        return faults == null
-                ? DiskFiles.open(config.data(), fsynced)
-                : new SlowFiles(
-                        DiskFiles.open(config.data(), ns -> {}), faults.fsyncDelayMs(), fsynced);
+    private void fsynced(long ns) {
+        fsyncs.record(System.nanoTime(), ns);
+        counters.add(Counter.FSYNCS, 1);
+        counters.add(Counter.FSYNC_NS, ns);
+    }
+
+    private Sockets openSockets() {
+        NativeLibraries.unpackInto(config.data());
+        Sockets sockets = Sockets.open(DaemonThreads.named("raftd-loop"));
+        NativeLibraries.tidy(config.data());
+        return sockets;
+    }
+
+    /** Starts the monitors before the log is read, so that no supervisor ends a long start. */
+    private void startMonitors(DiskFiles disk) {
+        SystemdNotifier systemd = SystemdNotifier.start(
+                System.getenv(), disk::bytesRead, DaemonThreads.named("raftd-notify"));
+        if (systemd != null) {
+            monitors.add(systemd);
+        }
     }
 
     private DataDirectory.Opened recover(Files files) {
@@ -158,11 +177,8 @@ final class Service {
         return opened;
     }
 
-    private void start(Daemon.Start found, MarkerFile ready)
+    private void start(Daemon.Start found, Sockets sockets, MarkerFile ready)
             throws InterruptedException, ExecutionException {
-        NativeLibraries.unpackInto(config.data());
-        Sockets sockets = Sockets.open(DaemonThreads.named("raftd-loop"));
-        NativeLibraries.tidy(config.data());
         EventLoop loop = sockets.loop();
         Daemon made = loop.submit(() -> new Daemon(
                         config,
@@ -186,6 +202,8 @@ final class Service {
         if (parent != null) {
             log.info("this directory was created from the state {}", parent);
         }
+        NodeSampler sampler = new NodeSampler(loop, made::sample);
+        monitors.forEach(monitor -> monitor.started(sampler));
         System.out.println(line);
         ready.write(line);
     }
@@ -227,6 +245,7 @@ final class Service {
             exit.complete(atOnce);
             return;
         }
+        monitors.forEach(NodeMonitor::stopping);
         running.stop().orTimeout(STOP_MS, TimeUnit.MILLISECONDS).whenComplete((done, late) -> {
             if (late != null) {
                 log.warn("the disk is still busy after {} ms; exiting anyway", STOP_MS);

@@ -69,6 +69,7 @@ class LayeringTest {
     private static final String KV = "io.raftd.kv";
     private static final String SERVER = "io.raftd.server";
     private static final String METRICS = "io.raftd.metrics";
+    private static final String MONITORING = "io.raftd.monitoring";
     private static final String DAEMON = "io.raftd";
     private static final String FILES = "io.raftd.files";
     private static final String PROTOCOL = "io.raftd.protocol";
@@ -107,6 +108,7 @@ class LayeringTest {
     private static final Map<String, Set<String>> LAYERS = Map.ofEntries(
             Map.entry(RAFT, Set.of()),
             Map.entry(METRICS, Set.of()),
+            Map.entry(MONITORING, Set.of(NODE, METRICS, PROTOCOL, CLIENT)),
             Map.entry(NODE, Set.of(RAFT, METRICS, FILES)),
             Map.entry(STORAGE, Set.of(RAFT, NODE, METRICS, FILES)),
             Map.entry(TRANSPORT, Set.of(SECURITY, TLS, RAFT, NODE, METRICS, PROTOCOL)),
@@ -115,8 +117,20 @@ class LayeringTest {
             Map.entry(
                     DAEMON,
                     Set.of(
-                            SECURITY, TLS, RAFT, NODE, STORAGE, TRANSPORT, KV, SERVER, METRICS,
-                            FILES, PROTOCOL, UNITS, SIGNALS)),
+                            SECURITY,
+                            TLS,
+                            RAFT,
+                            NODE,
+                            STORAGE,
+                            TRANSPORT,
+                            KV,
+                            SERVER,
+                            METRICS,
+                            MONITORING,
+                            FILES,
+                            PROTOCOL,
+                            UNITS,
+                            SIGNALS)),
             Map.entry(TEXT, Set.of()),
             Map.entry(TLS, Set.of(FILES)),
             Map.entry(SECURITY, Set.of(RAFT, PROTOCOL, TLS)),
@@ -157,7 +171,7 @@ class LayeringTest {
 
     /** Maps each library to the classes that may use it. */
     private static final Map<String, DescribedPredicate<JavaClass>> LIBRARIES = Map.of(
-            "io.netty", in(SECURITY, TRANSPORT, SERVER, DAEMON),
+            "io.netty", in(SECURITY, TRANSPORT, SERVER, MONITORING, DAEMON),
             "com.google.protobuf",
                     in(SECURITY, PROTOCOL, CLIENT, TRANSPORT, SERVER).or(VERBS),
             "picocli", in(PLAYGROUND, DAEMON, RAFTCTL, CLI, SHELL, BENCH, KV_VERBS, RECOVER),
@@ -167,7 +181,7 @@ class LayeringTest {
             "org.tomlj", in(DAEMON),
             "org.openjdk.jmh", in(),
             // raftctl runs without the logging libraries, so code shared with raftctl must not log.
-            "org.slf4j", in(SECURITY, TRANSPORT, SERVER, DAEMON),
+            "org.slf4j", in(SECURITY, TRANSPORT, SERVER, MONITORING, DAEMON),
             "ch.qos.logback", in(DAEMON));
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
@@ -343,7 +357,7 @@ class LayeringTest {
             return VERBS.or(in(CLI, OUTPUT, PROTOCOL));
         }
         if (layer.equals(NODE) || layer.equals(SERVER)) {
-            // Quorum is the only type of the client library that the daemon may use.
+            // Quorum is the only type of the client library that these layers may use.
             return in(LAYERS.getOrDefault(layer, Set.of())).or(belongToAnyOf(Quorum.class));
         }
         return isVerbLayer(layer)

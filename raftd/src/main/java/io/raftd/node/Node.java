@@ -64,6 +64,7 @@ public final class Node {
     private final Ports ports;
     private final DiskQueue disk;
     private final Bootstrap bootstrap;
+    private final CatchUp catchUp;
     private final ArrayDeque<Input> inbox = new ArrayDeque<>();
     private long inboxBytes;
     private @Nullable Cluster cluster;
@@ -122,6 +123,7 @@ public final class Node {
         this.now = now;
         this.disk = new DiskQueue(ports, this::persisted);
         this.bootstrap = new Bootstrap(self, options, ports.transport(), now);
+        this.catchUp = new CatchUp(now);
         if (recovered.cluster() != null) {
             enter(
                     recovered.cluster(),
@@ -215,6 +217,9 @@ public final class Node {
         if (applied != null) {
             disk.committed(applied);
         }
+        if (c.raft.leader() != null) {
+            catchUp.observe(now, c.raft.commit(), c.machine.applied());
+        }
         disk.compact(c.raft.firstIndex());
         admit(c);
         boolean left = c.listedRemoved && c.raft.configurationIndex() <= c.raft.commit();
@@ -285,6 +290,7 @@ public final class Node {
         } else if (cluster == null) {
             refuseWithoutCluster(input);
         } else if (input instanceof Input.Received r) {
+            catchUp.received(r.message());
             cluster.raft.step(fitToDisk(cluster.raft, r.message()));
         } else if (input instanceof Input.Receiving r) {
             cluster.raft.receiving(r.from());
@@ -415,6 +421,13 @@ public final class Node {
     /** Returns the node's status after the last turn. */
     public NodeStatus status() {
         return cluster == null ? statusWithoutCluster() : status(cluster);
+    }
+
+    /** Returns the node's condition after the last turn. */
+    public NodeCondition condition() {
+        return cluster == null
+                ? NodeCondition.WITHOUT_CLUSTER
+                : NodeCondition.of(cluster.raft, catchUp, cluster.machine.state(), now);
     }
 
     /** Returns the current term, or 0 without a cluster. This is cheaper than {@link #status}. */

@@ -1,7 +1,6 @@
 package io.raftd.node;
 
 import io.raftd.raft.Entry;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -41,6 +40,11 @@ public interface StateMachine {
      * estimate is cheap to get and depends only on the applied entries.
      */
     long heapBytes();
+
+    /** Returns the number of keys, or 0 if this kind of state has none. */
+    default long keyCount() {
+        return 0;
+    }
 
     /** Returns the part of {@link #heapBytes} that client sessions use. */
     default long sessionBytes() {

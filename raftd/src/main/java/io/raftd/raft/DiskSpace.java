@@ -45,7 +45,7 @@ public final class DiskSpace {
         full.keySet().retainAll(List.of(raft.self()));
     }
 
-    boolean isFull(ReplicaId replica) {
+    public boolean isFull(ReplicaId replica) {
         return full.getOrDefault(replica, false);
     }
 

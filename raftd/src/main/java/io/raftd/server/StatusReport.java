@@ -59,6 +59,11 @@ public final class StatusReport {
         return faults;
     }
 
+    /** Returns the status that a client would get. */
+    public Status status() {
+        return answer().header().getStatus();
+    }
+
     ClientResponse answer() {
         NodeStatus now = node.get();
         NodeStatus.LogPosition log = now.log();

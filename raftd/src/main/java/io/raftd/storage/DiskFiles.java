@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +62,7 @@ public final class DiskFiles implements Files {
 
     private final @Nullable DirectoryLock lock;
     private final LongConsumer fsynced;
+    private final AtomicLong bytesRead = new AtomicLong();
 
     /** The open files by name, least recently used first. */
     private final Map<String, OpenFile> open = new LinkedHashMap<>(16, 0.75f, true);
@@ -177,7 +179,13 @@ public final class DiskFiles implements Files {
             }
             done += n;
         }
+        bytesRead.addAndGet(done);
         return done;
+    }
+
+    /** Returns the number of bytes that this instance has read. Any thread may call this. */
+    public long bytesRead() {
+        return bytesRead.get();
     }
 
     @Override

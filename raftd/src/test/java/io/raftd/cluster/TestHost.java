@@ -16,7 +16,7 @@ import java.util.List;
  * If something is missing, the test is skipped and the reason is reported. With
  * {@code -Drequire.root=true}, the test fails instead.
  */
-final class TestHost {
+public final class TestHost {
     private TestHost() {}
 
     /** Requires a working strace. */
@@ -33,7 +33,8 @@ final class TestHost {
         needs("mkfs.ext4", "-V");
     }
 
-    private static void needs(String... command) {
+    /** Requires that the command exists and succeeds. */
+    public static void needs(String... command) {
         try {
             Process process = start(command);
             String output = output(process);

@@ -1,0 +1,20 @@
+package io.raftd.monitoring;
+
+import io.raftd.node.NodeCondition;
+import io.raftd.protocol.wire.Status;
+import io.raftd.text.TerminalText;
+
+/** The state of a running node at one moment, as taken on its event loop. */
+public record NodeSample(Status status, NodeCondition condition) {
+    /** Describes the node in one line, such as {@code follower, term 4, lag 0, leader n1}. */
+    String summary() {
+        if (status.getRole().isEmpty()) {
+            return status.getState() + ": " + TerminalText.escape(status.getHint());
+        }
+        String state = status.getState().equals("member") ? "" : " (" + status.getState() + ")";
+        String leader = status.getLeader().isEmpty()
+                ? "no leader"
+                : "lag " + condition.lag() + ", leader " + TerminalText.escape(status.getLeader());
+        return status.getRole() + state + ", term " + status.getTerm() + ", " + leader;
+    }
+}
