@@ -64,7 +64,7 @@ public final class Node {
     private final Ports ports;
     private final DiskQueue disk;
     private final Bootstrap bootstrap;
-    private final CatchUp catchUp;
+    private final CommitLag commitLag;
     private final ArrayDeque<Input> inbox = new ArrayDeque<>();
     private long inboxBytes;
     private @Nullable Cluster cluster;
@@ -123,7 +123,7 @@ public final class Node {
         this.now = now;
         this.disk = new DiskQueue(ports, this::persisted);
         this.bootstrap = new Bootstrap(self, options, ports.transport(), now);
-        this.catchUp = new CatchUp(now);
+        this.commitLag = new CommitLag(now);
         if (recovered.cluster() != null) {
             enter(
                     recovered.cluster(),
@@ -218,7 +218,7 @@ public final class Node {
             disk.committed(applied);
         }
         if (c.raft.leader() != null) {
-            catchUp.observe(now, c.raft.commit(), c.machine.applied());
+            commitLag.observe(now, c.raft.commit(), c.machine.applied());
         }
         disk.compact(c.raft.firstIndex());
         admit(c);
@@ -290,7 +290,7 @@ public final class Node {
         } else if (cluster == null) {
             refuseWithoutCluster(input);
         } else if (input instanceof Input.Received r) {
-            catchUp.received(r.message());
+            commitLag.received(r.message());
             cluster.raft.step(fitToDisk(cluster.raft, r.message()));
         } else if (input instanceof Input.Receiving r) {
             cluster.raft.receiving(r.from());
@@ -427,7 +427,7 @@ public final class Node {
     public NodeCondition condition() {
         return cluster == null
                 ? NodeCondition.WITHOUT_CLUSTER
-                : NodeCondition.of(cluster.raft, catchUp, cluster.machine.state(), now);
+                : NodeCondition.of(cluster.raft, commitLag, cluster.machine.state(), now);
     }
 
     /** Returns the current term, or 0 without a cluster. This is cheaper than {@link #status}. */

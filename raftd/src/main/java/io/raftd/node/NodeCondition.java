@@ -21,11 +21,11 @@ public record NodeCondition(
         long lag, boolean caughtUp, int canLose, boolean writesRefused, long keys) {
     static final NodeCondition WITHOUT_CLUSTER = new NodeCondition(0, false, 0, false, 0);
 
-    static NodeCondition of(Raft raft, CatchUp catchUp, StateMachine state, long now) {
+    static NodeCondition of(Raft raft, CommitLag commitLag, StateMachine state, long now) {
         boolean leads = raft.self().equals(raft.leader());
         return new NodeCondition(
-                catchUp.lag(),
-                raft.leader() != null && !raft.isRebuilding() && catchUp.isCaughtUp(now),
+                commitLag.entries(),
+                raft.leader() != null && !raft.isRebuilding() && commitLag.isCaughtUp(now),
                 leads ? canLose(raft) : 0,
                 leads && !raft.diskSpace().blocking().isEmpty(),
                 state.keyCount());

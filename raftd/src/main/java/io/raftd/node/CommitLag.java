@@ -8,7 +8,7 @@ import io.raftd.raft.Message;
  * <p>A busy follower is always some entries behind, and entries differ in size. So this class
  * judges by time: a node has caught up if it has applied all that was committed a moment ago.
  */
-final class CatchUp {
+final class CommitLag {
     /** How far the state of a node that has caught up may be behind, in ns. */
     static final long TOLERANCE = 5_000_000_000L;
 
@@ -23,7 +23,7 @@ final class CatchUp {
     /** Until when the last target that was reached counts as recent, in ns. */
     private long recentUntil;
 
-    CatchUp(long now) {
+    CommitLag(long now) {
         recentUntil = now;
     }
 
@@ -50,11 +50,11 @@ final class CatchUp {
     }
 
     /** Returns the number of committed entries that the node has not applied. */
-    long lag() {
+    long entries() {
         return Math.max(0, committed - applied);
     }
 
     boolean isCaughtUp(long now) {
-        return lag() == 0 || now - recentUntil < 0;
+        return entries() == 0 || now - recentUntil < 0;
     }
 }
