@@ -273,6 +273,10 @@
             <environmentVariables>
               <!-- Test daemons run for only seconds, so the C2 compiler would cost more than it saves. -->
               <RAFTD_JAVA_OPTS>-XX:TieredStopAtLevel=1</RAFTD_JAVA_OPTS>
+              <!-- Tests must not find the user's contexts or an installed node. -->
+              <RAFTCTL_CONFIG>/dev/null</RAFTCTL_CONFIG>
+              <RAFTCTL_CONTEXT>none</RAFTCTL_CONTEXT>
+              <RAFTCTL_NODE_FILES>/dev/null</RAFTCTL_NODE_FILES>
             </environmentVariables>
           </configuration>
           <executions>

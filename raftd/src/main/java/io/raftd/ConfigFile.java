@@ -45,7 +45,7 @@ final class ConfigFile {
     private final List<String> lines;
     private final TomlParseResult toml;
 
-    record Content(Map<Setting, Given> settings, AccessPolicy policy) {}
+    record Content(Map<Setting, Given> settings, AccessPolicy policy, BackupTable backup) {}
 
     private ConfigFile(String name, String text) {
         this.name = name;
@@ -80,6 +80,7 @@ final class ConfigFile {
         Map<Setting, Given> settings = new EnumMap<>(Setting.class);
         Map<String, AccessRole> roles = Map.of();
         List<String> denied = List.of();
+        BackupTable backup = BackupTable.NONE;
         for (String key : toml.keySet()) {
             int number =
                     Objects.requireNonNull(toml.inputPositionOf(List.of(key))).line();
@@ -89,6 +90,7 @@ final class ConfigFile {
                 Object value = Objects.requireNonNull(toml.get(List.of(key)));
                 switch (key) {
                     case "roles" -> roles = roles(value);
+                    case "backup" -> backup = BackupTable.of(value);
                     case "deny" -> denied = denied(value);
                     default -> {
                         Setting setting = setting(key, value, line);
@@ -100,7 +102,7 @@ final class ConfigFile {
                 throw e.at(where);
             }
         }
-        return new Content(settings, new AccessPolicy(roles, denied));
+        return new Content(settings, new AccessPolicy(roles, denied), backup);
     }
 
     private static Map<String, AccessRole> roles(Object value) {

@@ -27,6 +27,7 @@ import io.raftd.server.EventJournal;
 import io.raftd.server.EventLog;
 import io.raftd.server.RequestDispatcher;
 import io.raftd.server.StatusReport;
+import io.raftd.server.housekeeping.Housekeeping;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.Files;
 import io.raftd.storage.Identity;
@@ -94,6 +95,7 @@ final class Daemon {
     private final SlowDiskDetector slowDisk;
     private final DiskWarnings diskWarnings;
     private final UpgradeGrace grace;
+    private final Housekeeping housekeeping;
     private final String version;
 
     /** Describes the repairs that were made when the data directory was opened. */
@@ -156,6 +158,7 @@ final class Daemon {
                 Executors.newSingleThreadExecutor(DaemonThreads.named("raftd-bg"));
         boolean member = opened.recovered().cluster() != null;
         grace = new UpgradeGrace(config.data(), member, background);
+        housekeeping = new Housekeeping(config.housekeeping(), background, this::answerOnLoop);
         NodeOptions options = options(config, member, grace);
         int maxRequest = config.limits().maxRequest();
         Duration timeout = config.timing().electionTimeout();
@@ -184,7 +187,7 @@ final class Daemon {
         node = new Node(
                 opened.recovered(), options, new Random()::nextLong, ports, System.nanoTime());
         nodeLoop = new NodeLoop(loop, node, this::afterTurn, this.fatal);
-        report = new StatusReport(this::status, metrics, faults, version);
+        report = new StatusReport(this::status, metrics, housekeeping, faults, version);
         RequestDispatcher requests =
                 new RequestDispatcher(nodeLoop, report, journal, links::moved, maxRequest, metrics);
         clients = new ClientService(loop, this::status, local::welcome, requests, this.fatal);
@@ -194,7 +197,6 @@ final class Daemon {
         slowDisk = new SlowDiskDetector(instruments.fsyncs(), timeout);
         this.version = version;
         notes = opened.notes();
-        notes.forEach(log::warn);
     }
 
     private @Nullable NodeTls startTls(DaemonConfig config) {
@@ -219,10 +221,15 @@ final class Daemon {
                 start.opened.recovered().self(),
                 new JournalDirectory(start.events, JournalDirectory.Limits.DEFAULT),
                 new DiskThread("raftd-events", broken),
-                answer -> loop.execute(() -> {
-                    answer.run();
-                    nodeLoop().request();
-                }));
+                this::answerOnLoop);
+    }
+
+    /** Answers a client on the event loop, and requests the turn that flushes the answer. */
+    private void answerOnLoop(Runnable answer) {
+        loop.execute(() -> {
+            answer.run();
+            nodeLoop().request();
+        });
     }
 
     private Listener.Admission admission(DaemonConfig config) {
@@ -300,15 +307,18 @@ final class Daemon {
     }
 
     private void checkStatus() {
+        housekeeping.observe(status());
         grace.observe(status().log(), status().machine().size());
         logWarnings();
     }
 
     /** Binds the port, then connects to the peers and starts the node. */
     ChannelFuture open(DaemonConfig config) {
+        notes.forEach(log::warn);
         return listener.bind(config.bindAddress()).addListener(bound -> {
             if (bound.isSuccess()) {
                 links.open();
+                housekeeping.observe(status());
                 recordStart();
                 nodeLoop.request();
                 loop.scheduleWithFixedDelay(

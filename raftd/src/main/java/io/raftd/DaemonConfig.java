@@ -5,6 +5,8 @@ import io.raftd.node.SnapshotPolicy;
 import io.raftd.node.StateBudget;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.NodeId;
+import io.raftd.server.housekeeping.EndpointsFile;
+import io.raftd.server.housekeeping.Housekeeping;
 import io.raftd.text.Advice;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.TypedText;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
@@ -37,6 +40,7 @@ record DaemonConfig(
         Limits limits,
         Logging logging,
         Markers markers,
+        Housekeeping.Options housekeeping,
         boolean faultInjection,
         @Nullable TlsConfig tls) {
 
@@ -59,7 +63,14 @@ record DaemonConfig(
      * @param bootstrap all nodes of a new cluster
      * @param join nodes of the existing cluster that this node is to join
      */
-    record Seeds(List<Listed> bootstrap, List<Endpoint> join) {}
+    record Seeds(List<Listed> bootstrap, List<Endpoint> join) {
+        List<String> addresses() {
+            return Stream.concat(
+                            bootstrap.stream().map(Listed::address),
+                            join.stream().map(Endpoint::toString))
+                    .toList();
+        }
+    }
 
     record Timing(Duration electionTimeout, Duration heartbeat) {}
 
@@ -114,6 +125,7 @@ record DaemonConfig(
                 new Markers(
                         options.find(Setting.PID_FILE, DaemonConfig::path),
                         options.find(Setting.READY_FILE, DaemonConfig::path)),
+                housekeeping(options, new Seeds(bootstrap, join)),
                 faultInjection(options, listen),
                 TlsConfig.of(options, id, advertise));
     }
@@ -217,6 +229,17 @@ record DaemonConfig(
                     "--listen 127.0.0.1:" + listen.port());
         }
         return on;
+    }
+
+    private static Housekeeping.Options housekeeping(SettingValues options, Seeds seeds) {
+        Path file = options.find(Setting.ENDPOINTS_FILE, DaemonConfig::path);
+        return new Housekeeping.Options(
+                options.get(Setting.DATA, FileNames::data),
+                options.backupInterval(),
+                file == null
+                        ? null
+                        : new EndpointsFile(file, seeds.addresses(), TlsConfig.paths(options)),
+                options.describe());
     }
 
     private static boolean isWildcard(String host) {

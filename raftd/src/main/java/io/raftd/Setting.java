@@ -105,6 +105,11 @@ enum Setting {
             "One of error, warn, info, debug or trace. The node reloads this"
                     + " setting on SIGHUP."),
     LOG_FORMAT("FORMAT", "text", "The format of the messages on stderr: text or json."),
+    ENDPOINTS_FILE(
+            "FILE",
+            null,
+            "Keep the cluster's addresses and the paths of the TLS files in this file, which"
+                    + " every user can read. raftctl looks for /run/raftd/raftctl.toml."),
     PID_FILE("FILE", null, "Write the process id to this file. The file is removed on exit."),
     READY_FILE(
             "FILE",

@@ -7,6 +7,7 @@ import io.raftd.text.Phrases;
 import io.raftd.text.Spelling;
 import io.raftd.text.TypedText;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -15,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,7 @@ final class SettingValues {
 
     private final List<String> warnings = new ArrayList<>();
     private AccessPolicy policy = new AccessPolicy(Map.of(), List.of());
+    private BackupTable backup = BackupTable.NONE;
 
     /** A value, and the flag, variable or line that it came from. */
     record Given(String value, String origin) {}
@@ -41,6 +44,7 @@ final class SettingValues {
             ConfigFile.Content content = ConfigFile.read(file);
             options.given.putAll(content.settings());
             options.policy = content.policy();
+            options.backup = content.backup();
         }
         String level = environment.get(LOG_LEVEL_VARIABLE);
         if (level != null && !level.isEmpty()) {
@@ -78,10 +82,12 @@ final class SettingValues {
      * a restart.
      */
     List<String> needRestart(SettingValues running) {
-        return Arrays.stream(Setting.values())
+        Stream<String> changed = Arrays.stream(Setting.values())
                 .filter(setting -> setting != Setting.LOG_LEVEL)
                 .filter(setting -> !Objects.equals(text(setting), running.text(setting)))
-                .map(Setting::key)
+                .map(Setting::key);
+        boolean sameInterval = backupInterval().equals(running.backupInterval());
+        return Stream.concat(changed, Stream.ofNullable(sameInterval ? null : "[backup]"))
                 .toList();
     }
 
@@ -93,6 +99,28 @@ final class SettingValues {
     /** Returns the access rules, which only the configuration file can set. */
     AccessPolicy policy() {
         return policy;
+    }
+
+    Duration backupInterval() {
+        return backup.interval();
+    }
+
+    /**
+     * Lists the values for a support bundle. No setting is a secret: a private key is only named by
+     * its path.
+     */
+    List<String> describe() {
+        List<String> lines = new ArrayList<>();
+        for (Setting setting : Setting.values()) {
+            if (text(setting) != null) {
+                lines.add(
+                        setting.key() + " = " + text(setting) + (has(setting) ? "" : " (default)"));
+            }
+        }
+        backup.values().forEach((key, value) -> lines.add("backup." + key + " = " + value));
+        lines.add("roles = " + Phrases.count(policy.roles().size(), "rule"));
+        lines.add("deny = " + Phrases.count(policy.denied().size(), "rule"));
+        return lines;
     }
 
     boolean has(Setting setting) {

@@ -12,7 +12,9 @@ import io.raftd.tls.TlsException;
 import io.raftd.tls.TlsFiles;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -64,6 +66,18 @@ record TlsConfig(NodeCertificate certificate, AccessPolicy policy, boolean accep
         } catch (TlsException e) {
             throw ExitException.usage(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Returns the configured directory and files, by the keys of their settings. */
+    static Map<String, Path> paths(SettingValues options) {
+        Map<String, Path> paths = new TreeMap<>();
+        for (Setting setting : List.of(Setting.TLS, Setting.CACERT, Setting.CERT, Setting.KEY)) {
+            Path path = path(options, setting);
+            if (path != null) {
+                paths.put(setting.key(), path);
+            }
+        }
+        return paths;
     }
 
     private static @Nullable Path path(SettingValues options, Setting setting) {

@@ -2,9 +2,9 @@ package io.raftctl.cli;
 
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
-
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
@@ -95,6 +95,19 @@ public final class AtomicFile implements Closeable {
             while (from.hasRemaining()) {
                 channel.write(from);
             }
+        } catch (IOException e) {
+            throw failed(target, e);
+        }
+    }
+
+    /**
+     * Fsyncs the temporary file and opens it, so that the caller can verify it before it is
+     * published.
+     */
+    public InputStream readBack() {
+        try {
+            channel.force(true);
+            return Files.newInputStream(temporary);
         } catch (IOException e) {
             throw failed(target, e);
         }

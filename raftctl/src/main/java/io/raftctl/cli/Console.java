@@ -29,4 +29,17 @@ public record Console(
         Path base = state.isAbsolute() ? state : home.resolve(".local").resolve("state");
         return base.isAbsolute() ? base.resolve("raftctl") : null;
     }
+
+    /**
+     * Returns the directory of the user's settings. Returns null if neither {@code XDG_CONFIG_HOME}
+     * nor {@code HOME} is an absolute path.
+     */
+    @Nullable
+    Path configDirectory() {
+        Path config = Path.of(environment.getOrDefault("XDG_CONFIG_HOME", ""));
+        Path base = config.isAbsolute()
+                ? config
+                : Path.of(environment.getOrDefault("HOME", ""), ".config");
+        return base.isAbsolute() ? base.resolve("raftctl") : null;
+    }
 }

@@ -1,9 +1,9 @@
 package io.raftctl.cli;
 
+import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.output.OutputException;
 import io.raftd.protocol.ErrorCode;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -53,8 +53,11 @@ record ErrorReporter(Globals globals) {
         if (globals.hasEndpoints()) {
             return failure.withNext("check the network, and the addresses in --endpoints");
         }
-        Map<String, String> environment = globals.console().environment();
-        if (!environment.getOrDefault("RAFTCTL_ENDPOINTS", "").isEmpty()) {
+        ClusterContext source = globals.endpointsSource();
+        if (source != null) {
+            return failure.withNext("check the network, and the addresses in " + source.source());
+        }
+        if (globals.hasAddresses()) {
             return failure;
         }
         return failure.withMessage("no node answers at the default addresses")

@@ -1,5 +1,6 @@
 package io.raftctl.cli;
 
+import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.output.Output;
 import io.raftctl.output.OutputFormat;
 import io.raftctl.output.TextStyle;
@@ -51,6 +52,7 @@ public final class Globals {
     private final String origin;
     private final String[] args;
     private final TlsOptions tls;
+    private final ContextOption contexts;
     private @Nullable Globals parent;
     private boolean reported;
     private volatile boolean changed;
@@ -85,7 +87,8 @@ public final class Globals {
         this.runner = runner;
         this.origin = origin;
         this.args = args;
-        tls = new TlsOptions(console.environment());
+        contexts = new ContextOption(console);
+        tls = new TlsOptions(this);
     }
 
     void describe(Syntax syntax) {
@@ -95,6 +98,7 @@ public final class Globals {
                 .inherited()
                 .takes(String.class, list -> endpoints = list);
 
+        contexts.describe(syntax);
         syntax.option("-o", "--output")
                 .label("FORMAT")
                 .about("table, wide, json or jsonl (default table)")
@@ -153,11 +157,14 @@ public final class Globals {
     Globals nested(Console lineConsole, String lineOrigin, String... words) {
         Globals line = new Globals(lineConsole, runner, lineOrigin, words);
         line.parent = this;
-        line.endpoints = endpoints;
-        line.cluster = cluster;
-        line.tls.inherit(tls);
-        line.memoryEndpoints = endpoints;
-        line.memory = memory;
+        if (!ContextOption.isAmong(words)) {
+            line.contexts.inherit(contexts);
+            line.endpoints = endpoints;
+            line.cluster = cluster;
+            line.tls.inherit(tls);
+            line.memoryEndpoints = endpoints;
+            line.memory = memory;
+        }
         line.interruptNotice = interruptNotice;
         line.format = format;
         line.timeout = timeout;
@@ -274,6 +281,48 @@ public final class Globals {
 
     /** Returns the addresses of the nodes to contact first. */
     public List<Endpoint> endpoints() {
+        ClusterContext source = endpointsSource();
+        return source == null ? addresses() : source.addresses();
+    }
+
+    /** Returns the context that supplies the endpoints, or null if none does. */
+    public @Nullable ClusterContext endpointsSource() {
+        return hasEndpoints() || hasAddresses() && !contexts.isExplicit() ? null : context();
+    }
+
+    /** Returns the context that applies to this command line, or null. */
+    public @Nullable ClusterContext context() {
+        try {
+            return contexts.select(this);
+        } catch (InvalidInputException e) {
+            throw Failure.of(e);
+        }
+    }
+
+    public ContextOption contexts() {
+        return contexts;
+    }
+
+    /** Makes this command use the cluster and the certificate of a node's configuration file. */
+    public void useContext(ClusterContext context) {
+        contexts.set(context);
+        memory = new ClusterMemory();
+    }
+
+    /** Returns the name of the context if it is marked as production, otherwise null. */
+    public @Nullable String production() {
+        ClusterContext context = context();
+        return context != null && context.production() ? context.name() : null;
+    }
+
+    /** Returns whether {@code --endpoints} or {@code RAFTCTL_ENDPOINTS} is set. */
+    public boolean hasAddresses() {
+        return hasEndpoints()
+                || !console.environment().getOrDefault("RAFTCTL_ENDPOINTS", "").isEmpty();
+    }
+
+    /** Returns the endpoints without regard to contexts. */
+    List<Endpoint> addresses() {
         String text = or(endpoints, "ENDPOINTS", value -> value, DEFAULT_ENDPOINTS);
         try {
             return Endpoint.parseList(text);
@@ -387,7 +436,8 @@ public final class Globals {
 
     /**
      * Asks the user to confirm an action, unless {@code --yes} was given. Throws a failure if the
-     * user declines or standard input is not a terminal.
+     * user declines or standard input is not a terminal. In a production context, the user confirms
+     * by typing its name.
      *
      * @param question the whole question, such as "Remove n2? Its data can never join again."
      * @param details lines to print before the question
@@ -404,9 +454,16 @@ public final class Globals {
         for (String line : details) {
             console.err().println(TerminalText.escape(line));
         }
-        console.err().print(TerminalText.escape(question) + " [y/N] ");
+        String name = production();
+        String prompt = name == null
+                ? " [y/N] "
+                : "\nThe context " + name + " is marked as production. Type its name to confirm: ";
+        console.err().print(TerminalText.escape(question) + prompt);
         console.err().flush();
-        if (!answer().strip().toLowerCase(Locale.ROOT).matches("y|yes")) {
+        String answer = answer().strip();
+        if (name == null
+                ? !answer.toLowerCase(Locale.ROOT).matches("y|yes")
+                : !answer.equals(name)) {
             throw new Failure(ErrorCode.FAILED, "not confirmed; nothing changed");
         }
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Adds the user's connection options to suggested commands, so that they reach the same cluster.
  *
  * @param endpoints the value of {@code --endpoints}, or null if it was not given
- * @param tls the result of {@link TlsOptions#typed}
+ * @param tls the context and the TLS options as typed, each after a space
  */
 public record SuggestedCommands(@Nullable String endpoints, String tls) {
     /** Matches the start of a command that contacts a cluster. Group 1 is its own -e, if any. */
@@ -24,7 +24,7 @@ public record SuggestedCommands(@Nullable String endpoints, String tls) {
         String typed = globals.endpointsOption();
         return new SuggestedCommands(
                 typed == null ? null : String.join(",", TypedText.items(typed)),
-                globals.tls().typed());
+                globals.contexts().typed() + globals.tls().typed());
     }
 
     /** Adds the options to each command in the line that needs them. A command keeps its own -e. */

@@ -222,7 +222,12 @@ public final class Syntax {
 
         /** Finishes the declaration. {@code setter} receives the parsed value. */
         public <T> void takes(Class<T> type, Consumer<T> setter) {
-            parameter.type(type).converters(converter(type));
+            takes(type, new TypeParser<>(type), setter);
+        }
+
+        /** Finishes the declaration with a custom parser. */
+        public <T> void takes(Class<T> type, Function<String, T> parser, Consumer<T> setter) {
+            parameter.type(type).converters(new ParserAdapter<>(parser));
             bind(Binding.one(type, setter));
         }
 

@@ -1,5 +1,6 @@
 package io.raftctl.cli;
 
+import io.raftctl.cli.config.ClusterContext;
 import io.raftd.files.TypedPath;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.ShellWord;
@@ -15,14 +16,14 @@ public final class TlsOptions {
     /** The value of {@code --tls} that selects plain connections. */
     public static final String OFF = "off";
 
-    private final Map<String, String> environment;
+    private final Globals globals;
     private @Nullable String directory;
     private @Nullable Path ca;
     private @Nullable Path certificate;
     private @Nullable Path key;
 
-    TlsOptions(Map<String, String> environment) {
-        this.environment = environment;
+    TlsOptions(Globals globals) {
+        this.globals = globals;
     }
 
     void describe(Syntax syntax) {
@@ -74,10 +75,14 @@ public final class TlsOptions {
 
     /** Returns the selected files, or null for plain connections. */
     public @Nullable TlsFiles files() {
-        String named = directory != null ? directory : environment.getOrDefault("RAFTCTL_TLS", "");
         if ("".equals(directory)) {
             throw Failure.usage("--tls is empty").withNext("--tls DIR or --tls off");
         }
+        ClusterContext context = source();
+        if (context != null) {
+            return filesOf(context.tls());
+        }
+        String named = directory != null ? directory : variable();
         Path chosen = named.equalsIgnoreCase(OFF)
                 ? null
                 : named.isEmpty() ? defaultDirectory() : TypedPath.parse(named, "raftctl");
@@ -85,19 +90,61 @@ public final class TlsOptions {
         return plain ? null : TlsFiles.of(chosen, ca, certificate, key);
     }
 
+    private String variable() {
+        return globals.console().environment().getOrDefault("RAFTCTL_TLS", "");
+    }
+
+    /** Returns the context that supplies the TLS settings, or null if none does. */
+    private @Nullable ClusterContext source() {
+        boolean explicit = globals.contexts().isExplicit();
+        ClusterContext context =
+                directory == null && (explicit || variable().isEmpty()) ? globals.context() : null;
+        if (context == null || context.tls().isEmpty()) {
+            return null;
+        }
+        // The audit trail should name the user, so a node's certificate is the last resort.
+        boolean borrowed =
+                !explicit && context.name() == null && !OFF.equals(context.tls().get("tls"));
+        return borrowed && defaultDirectory() != null ? null : context;
+    }
+
+    private @Nullable TlsFiles filesOf(Map<String, String> settings) {
+        boolean ownIdentity = certificate != null || key != null;
+        return TlsFiles.of(
+                path(settings.get("tls")),
+                ca != null ? ca : path(settings.get("cacert")),
+                ownIdentity ? certificate : path(settings.get("cert")),
+                ownIdentity ? key : path(settings.get("key")));
+    }
+
+    private static @Nullable Path path(@Nullable String setting) {
+        return setting == null || setting.equalsIgnoreCase(OFF) ? null : Path.of(setting);
+    }
+
     private @Nullable Path defaultDirectory() {
-        Path config = Path.of(environment.getOrDefault("XDG_CONFIG_HOME", ""));
-        Path base = config.isAbsolute()
-                ? config
-                : Path.of(environment.getOrDefault("HOME", ""), ".config");
-        Path standard = base.resolve("raftctl/tls");
-        return base.isAbsolute() && standard.toFile().exists() ? standard : null;
+        Path config = globals.console().configDirectory();
+        return config != null && config.resolve("tls").toFile().exists()
+                ? config.resolve("tls")
+                : null;
     }
 
     /** Loads the selected files. Returns null for plain connections. */
     public @Nullable TlsCredentials credentials() {
         TlsFiles files = files();
-        return files == null ? null : load(files);
+        if (files == null) {
+            return null;
+        }
+        if (key == null && files.key() != null && !files.key().toFile().canRead()) {
+            ClusterContext context = source();
+            if (context != null && context.name() == null) {
+                throw new Failure(
+                                ErrorCode.DENIED,
+                                "the cluster needs a certificate, and you cannot read "
+                                        + files.key())
+                        .withNext("use sudo, or put your own certificate in ~/.config/raftctl/tls");
+            }
+        }
+        return load(files);
     }
 
     /** Loads certificate files, and throws a failure if they are unusable. */

@@ -48,6 +48,10 @@ record ProblemAdvice(
             case LAGGING, REBUILDING -> next("raftctl wait caught-up=" + reason.node());
             case ALARM, CERTIFICATE_EXPIRES, CERTIFICATE_UNUSABLE, ACCEPTS_PLAIN -> List.of();
             case DIVERGED -> next("raftctl log compare");
+            case BACKUP_OVERDUE ->
+                List.of(
+                        "next: find the cause: systemctl status raftd-backup.timer raftd-backup",
+                        "to make a backup now: raftctl snapshot save backups/");
             case STATE_SIZE -> stateSize(node);
             case OTHER_CLUSTER -> next("stop that node, or remove its address from your endpoints");
             case LOW_DISK -> node == null ? List.of() : lowDisk(node);

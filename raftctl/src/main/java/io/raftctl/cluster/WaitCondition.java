@@ -73,13 +73,14 @@ public record WaitCondition(
     }
 
     /**
-     * Returns whether the cluster is healthy. Warnings about disk space, memory or TLS are ignored,
-     * because waiting cannot fix them.
+     * Returns whether the cluster is healthy. Warnings about disk space, memory, backups or TLS are
+     * ignored, because waiting cannot fix them.
      */
     private static boolean isHealthy(ClusterView view) {
         return view.reasons().stream()
                 .allMatch(r -> r.code() == Reason.Code.STATE_SIZE
                         || r.code() == Reason.Code.LOW_DISK
+                        || r.code() == Reason.Code.BACKUP_OVERDUE
                         || r.code().isTlsWarning());
     }
 

@@ -161,6 +161,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
 
     private int showCluster() {
         globals().endpoints();
+        globals().context();
         DashboardRunner runner = runner(false, refresh.toMillis());
         if (once) {
             return printOnce(runner);

@@ -8,7 +8,6 @@ import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.UiEventQueue;
 import io.raftd.protocol.ErrorCode;
-
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -23,6 +22,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Carries out dashboard actions by running the equivalent raftctl commands, on background threads.
@@ -70,6 +70,11 @@ final class VerbActionRunner implements ActionRunner, Closeable {
     @Override
     public void perform(Action action) {
         submit(action, false);
+    }
+
+    @Override
+    public @Nullable String production() {
+        return globals.production();
     }
 
     private void submit(Action action, boolean planned) {

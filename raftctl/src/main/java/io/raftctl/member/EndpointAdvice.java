@@ -1,12 +1,12 @@
 package io.raftctl.member;
 
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.config.ClusterContext;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MembersChanged;
-
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Collections;
@@ -33,7 +33,11 @@ final class EndpointAdvice {
         List<Endpoint> given = globals.endpoints();
         if (!remaining.isEmpty() && overlap(given, gone) && !overlap(given, remaining)) {
             globals.say("None of your endpoints is a member any more");
-            globals.say("  next: export RAFTCTL_ENDPOINTS=" + String.join(",", remaining));
+            ClusterContext source = globals.endpointsSource();
+            String step = source == null || source.name() == null
+                    ? "export RAFTCTL_ENDPOINTS="
+                    : "in " + source.source() + ", set endpoints to ";
+            globals.say("  next: " + step + String.join(",", remaining));
         }
     }
 

@@ -1,9 +1,9 @@
 package io.raftctl.shell;
 
+import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.cluster.ClusterSummary;
 import io.raftd.client.view.ClusterView;
 import io.raftd.text.TerminalText;
-
 import org.jspecify.annotations.Nullable;
 
 /** Builds the prompt of the interactive shell from the cluster's id, leader and health. */
@@ -30,5 +30,13 @@ final class ShellPrompt {
                 ? "no-leader"
                 : TerminalText.escape(view.leader()).replace("%", "%%");
         return cluster + " " + leader + " " + health + "> ";
+    }
+
+    /** Returns the start of the prompt: the context's name, if there is one. */
+    static String label(@Nullable ClusterContext context, boolean color) {
+        if (context == null || context.name() == null) {
+            return "";
+        }
+        return (color ? context.paint(context.name()) : context.name()) + " ";
     }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.Console;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.output.Text;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
@@ -32,6 +33,7 @@ final class ShellSession implements Closeable, LiveSuggestions {
     private static final int MAX_KEYS = 100;
 
     private final Globals globals;
+    private final @Nullable ClusterContext context;
     private final CommandCompleter completer;
     private volatile Runnable changed = () -> {};
     private @Nullable ClusterViewCache viewCache;
@@ -41,6 +43,7 @@ final class ShellSession implements Closeable, LiveSuggestions {
         this.globals = globals;
         // Validate the global options once now, instead of failing on every line.
         globals.endpoints();
+        context = globals.context();
         globals.dialTimeout();
         globals.timeout(Globals.REQUEST_TIMEOUT);
         globals.format();
@@ -103,7 +106,8 @@ final class ShellSession implements Closeable, LiveSuggestions {
 
     /** Returns the prompt, which shows the last known state of the cluster. */
     String prompt() {
-        return ShellPrompt.of(viewCache().view(), globals.colors("STDOUT"));
+        boolean color = globals.colors("STDOUT");
+        return ShellPrompt.label(context, color) + ShellPrompt.of(viewCache().view(), color);
     }
 
     private synchronized ClusterViewCache viewCache() {

@@ -6,6 +6,8 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.cli.config.ClusterContext;
+import io.raftctl.cli.config.NodeFile;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.InputFile;
@@ -13,13 +15,20 @@ import io.raftctl.offline.SnapshotFile;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.output.Output;
 import io.raftd.client.view.ClusterView;
+import io.raftd.files.TypedPath;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.BackupMade;
+import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.SnapshotInfo;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +41,13 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
     /** The maximum number of download attempts. */
     private static final int ATTEMPTS = 5;
 
-    private Path file = Path.of("");
+    private static final Request BACKUP_MADE =
+            Request.newBuilder().setBackupMade(BackupMade.getDefaultInstance()).build();
+
+    private @Nullable Path destination;
+    private boolean toDirectory;
+    private @Nullable Long keep;
+    private @Nullable Path config;
 
     private @Nullable String node;
     private boolean overwrite;
@@ -47,10 +62,21 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 "The file appears only when it is complete, verified and on disk.",
                 "Only its owner can read it (mode 0600).",
                 "If FILE is -, the snapshot goes to stdout, where a failure can leave it"
-                        + " incomplete, so check the exit code.");
-        syntax.parameter("FILE")
-                .about("file to write, or - for stdout")
-                .takes(Path.class, value -> file = value);
+                        + " incomplete, so check the exit code.",
+                "If FILE ends with /, it is a directory of backups. The new file is named by its"
+                        + " time, and the nodes record that time for raftctl health. With --keep,"
+                        + " older backups are deleted once the new one is verified.");
+        syntax.optionalParameter("FILE")
+                .about("file to write, DIR/ for a directory, or - for stdout")
+                .takes(Path.class, this::parseDestination, value -> destination = value);
+        syntax.option("--keep")
+                .label("N")
+                .about("keep only the newest N good backups in the directory")
+                .takes(Long.class, value -> keep = value);
+        syntax.option("--config")
+                .label("FILE.toml")
+                .about("take the cluster, the certificate and [backup] from a node's configuration")
+                .takes(Path.class, value -> config = value);
         syntax.option("--node")
                 .label("ID")
                 .about("node to read from (default: an up-to-date follower, else the leader)")
@@ -60,13 +86,64 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
         syntax.examples(
                 "raftctl snapshot save backup.snap",
                 "raftctl snapshot save backup.snap --overwrite -q",
+                "raftctl snapshot save backups/ --keep 7",
+                "raftctl snapshot save --config /etc/raftd/raftd.toml",
                 "raftctl snapshot save - | gzip >backup.snap.gz",
                 "raftctl snapshot save backup.snap --node n3 -o json");
     }
 
+    private Path parseDestination(String text) {
+        toDirectory = text.endsWith("/");
+        return TypedPath.parse(text, "raftctl");
+    }
+
+    private void applyConfig(Path path) {
+        NodeFile settings = new NodeFile(path);
+        ClusterContext cluster = settings.context();
+        if (cluster == null) {
+            throw Failure.usage(path + " has no address of a node")
+                    .withNext("set listen in that file");
+        }
+        if (globals().contexts().isExplicit()) {
+            throw Failure.usage("--config and --context both name a cluster")
+                    .withNext("omit one of them");
+        }
+        globals().useContext(cluster);
+        if (destination == null) {
+            destination = settings.backupDirectory();
+            toDirectory = true;
+            keep = keep == null ? settings.backupsToKeep() : keep;
+        }
+    }
+
+    /** Checks the options, and returns the file or directory to write to. */
+    private Path checkedDestination() {
+        if (config != null) {
+            applyConfig(config);
+        }
+        if (destination == null) {
+            throw Failure.usage("FILE is missing").withNext("raftctl snapshot save backup.snap");
+        }
+        if (keep != null) {
+            if (keep < 1) {
+                throw Failure.usage("--keep " + keep + " would keep no backup")
+                        .withNext("--keep 7");
+            }
+            if (!toDirectory && !Files.isDirectory(destination)) {
+                throw Failure.usage("--keep needs a directory, but " + destination + " is not one")
+                        .withNext("raftctl snapshot save backups/ --keep " + keep);
+            }
+            toDirectory = true;
+        }
+        return destination;
+    }
+
     @Override
     public Integer call() {
-        Path target = InputFile.isStream(file) ? null : AtomicFile.target(file, overwrite);
+        Path file = checkedDestination();
+        Path target = toDirectory
+                ? file
+                : InputFile.isStream(file) ? null : AtomicFile.target(file, overwrite);
         if (target == null && globals().console().isTerminal("STDOUT")) {
             throw Failure.usage("cannot write a snapshot to a terminal")
                     .withNext("raftctl snapshot save backup.snap");
@@ -76,6 +153,10 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
             ClusterView view = SnapshotNodeSelector.confirmed(globals(), probe, deadline);
             String source = SnapshotNodeSelector.orFollower(view, node).name();
             RemoteSnapshots snapshots = new RemoteSnapshots(probe, source, deadline);
+            if (toDirectory) {
+                backUp(file, snapshots, view, probe);
+                return 0;
+            }
             Contents saved = save(snapshots, SnapshotNodeSelector.commit(view), target);
             SnapshotDocument document = new SnapshotDocument(file.toString(), saved);
             if (target == null) {
@@ -114,6 +195,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 }
                 try (AtomicFile out = AtomicFile.create(target)) {
                     Contents contents = download(snapshots, taken, out::write, progress);
+                    verify(out, target, contents);
                     out.publish();
                     return contents;
                 } catch (Failure e) {
@@ -124,6 +206,43 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 }
             }
         }
+    }
+
+    private static void verify(AtomicFile file, Path target, Contents received) {
+        try (InputStream in = file.readBack()) {
+            if (!SnapshotFile.read(target.toString(), in).equals(received)) {
+                throw new DamageException("its content has changed", List.of());
+            }
+        } catch (DamageException e) {
+            throw new Failure(
+                            ErrorCode.CORRUPT,
+                            target + " was damaged on its way to the disk; nothing was saved")
+                    .withDetails(e.details())
+                    .withNext("check that disk, and save to another one");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Adds a backup to a directory, reports it to the nodes, and deletes the oldest backups. */
+    private void backUp(
+            Path path, RemoteSnapshots snapshots, ClusterView view, ClusterProbe probe) {
+        BackupDirectory directory =
+                new BackupDirectory(path, Objects.requireNonNull(view.clusterId()));
+        Path file = directory.prepare(Instant.now());
+        SnapshotDocument document = new SnapshotDocument(
+                file.toString(), save(snapshots, SnapshotNodeSelector.commit(view), file));
+        globals().changed();
+        if (probe.client().askAll(BACKUP_MADE, Globals.REQUEST_TIMEOUT).stream()
+                .noneMatch(reply -> reply.outcome().ok())) {
+            globals().say("No node has recorded this backup, so raftctl health does not count it");
+        }
+        List<Path> deleted = keep == null ? List.of() : directory.prune(file, keep, globals()::say);
+        deleted.forEach(old -> globals().say("Deleted " + old));
+        globals().output().print("Saved " + file + ": " + document.summary(), json -> {
+            document.json(json);
+            json.strings("deleted", deleted.stream().map(Path::toString).toList());
+        });
     }
 
     private Contents stream(

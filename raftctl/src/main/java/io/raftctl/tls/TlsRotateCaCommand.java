@@ -14,7 +14,6 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsFiles;
-
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -123,7 +122,9 @@ final class TlsRotateCaCommand extends IssuingVerb {
                 : TlsCredentials.load(TlsFiles.in(ca.holder(CaDirectory.ADMIN)));
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         List<Endpoint> endpoints =
-                globals().hasEndpoints() ? globals().endpoints() : List.copyOf(nodes.values());
+                globals().hasEndpoints() || globals().contexts().isExplicit()
+                        ? globals().endpoints()
+                        : List.copyOf(nodes.values());
         try (ClusterProbe probe = new ClusterProbe(new ClusterClient(
                 new ClientOptions(endpoints, timeout, globals().dialTimeout(), credentials)))) {
             return probe.tryView(ClusterProbe.MAX_LAG, timeout);

@@ -16,7 +16,8 @@ import java.util.Map;
 public final class Cli {
     public static final CommandRunner RUNNER = new CommandRunner(Raftctl::new);
 
-    private final Map<String, String> environment = new HashMap<>();
+    private final Map<String, String> environment =
+            new HashMap<>(Map.of("RAFTCTL_NODE_FILES", "/dev/null"));
     private byte[] in = {};
 
     /** The exit code and output of a command. {@code bytes} is the undecoded standard output. */

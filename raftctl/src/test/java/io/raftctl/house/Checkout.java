@@ -131,6 +131,8 @@ final class Checkout {
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile());
         builder.environment().clear();
+        builder.environment().put("RAFTCTL_NODE_FILES", "/dev/null");
+        builder.environment().put("RAFTCTL_CONFIG", "/dev/null");
         builder.environment().putAll(environment);
         return new Running(builder.start(), out, err);
     }

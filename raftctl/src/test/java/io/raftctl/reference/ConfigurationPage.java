@@ -58,6 +58,7 @@ final class ConfigurationPage {
                                 + " in the file. An example of a line is \"NAME\" ="
                                 + " \"reader\". The roles are monitor (the default),"
                                 + " reader, writer and admin.");
+        addBackups(page);
         page.section("UNITS")
                 .paragraph("A duration is a number with the unit "
                         + listed(DaemonFacts.timeUnits())
@@ -69,6 +70,21 @@ final class ConfigurationPage {
         page.section("EXAMPLES").verbatim(EXAMPLE);
         page.section("SEE ALSO").text("`raftd`(8), `raftctl`(1)");
         return page.toString();
+    }
+
+    private static void addBackups(Roff page) {
+        page.section("BACKUPS")
+                .paragraph("The table `[backup]` comes after all keys under KEYS. The command"
+                        + " `raftctl snapshot save --config FILE` makes a backup as it describes.")
+                .item(Roff.bold("dir") + " = " + form("DIR"), "The full path of the backups.")
+                .item(
+                        Roff.bold("keep") + " = " + form("NUMBER"),
+                        "How many good backups to keep. Default: 7.")
+                .item(
+                        Roff.bold("interval") + " = " + form("DURATION"),
+                        "How often you make backups. The cluster is degraded if the last good"
+                                + " backup is older than twice this time. Default: 1d if `dir` is"
+                                + " set.");
     }
 
     private static String form(@Nullable String parameter) {

@@ -71,6 +71,7 @@ class GeneratedFilesTest {
         Pattern.compile("\\b(?:or\\(\\w+, |variable\\(|getOrDefault\\((?=\"RAFT))"
                         + "\"(?:RAFTCTL_)?([A-Z_]+)\"")
                 .matcher(Files.readString(cli.resolve("Globals.java"))
+                        + Files.readString(cli.resolve("ContextOption.java"))
                         + Files.readString(cli.resolve("TlsOptions.java")))
                 .results()
                 .forEach(match -> read.add("RAFTCTL_" + match.group(1)));

@@ -22,6 +22,7 @@ final class Programs {
     private static final Set<String> OPAQUE = Set.of(
             "ADDR",
             "CLUSTER-ID",
+            "CONTEXT",
             "DURATION",
             "HOST:PORT",
             "HOST:PORT,...",

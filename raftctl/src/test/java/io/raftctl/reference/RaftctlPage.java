@@ -18,13 +18,21 @@ final class RaftctlPage {
             Map.entry(
                     "RAFTCTL_ENDPOINTS",
                     "The default for `--endpoints`. If you set neither the variable nor the"
-                            + " option, raftctl asks 127.0.0.1:7001 to 7003, the ports of"
+                            + " option, raftctl uses the current context, or the node on this"
+                            + " machine, or 127.0.0.1:7001 to 7003, the ports of"
                             + " `raftctl playground`."),
+            Map.entry("RAFTCTL_CONTEXT", "The context to use instead of the current one."),
+            Map.entry("RAFTCTL_CONFIG", "The file with your contexts (see FILES)."),
+            Map.entry(
+                    "RAFTCTL_NODE_FILES",
+                    "The files in which raftctl looks for a node on this machine, separated"
+                            + " by colons. The default is"
+                            + " /run/raftd/raftctl.toml:/etc/raftd/raftd.toml."),
             Map.entry("RAFTCTL_CLUSTER", "The default for `--cluster`."),
             Map.entry("RAFTCTL_TLS", "The default for `--tls`."),
             Map.entry(
                     "XDG_CONFIG_HOME",
-                    "The base directory of your default certificate (see FILES)."
+                    "The base directory of your contexts and default certificate (see FILES)."
                             + " The default is ~/.config."),
             Map.entry("RAFTCTL_OUTPUT", "The default for `--output`."),
             Map.entry("RAFTCTL_TIMEOUT", "The default for `--timeout`."),
@@ -84,6 +92,9 @@ final class RaftctlPage {
         page.section("ENVIRONMENT");
         VARIABLES.forEach((name, text) -> page.item(Roff.bold(name), text));
         page.section("FILES")
+                .item(
+                        Roff.italic("$XDG_CONFIG_HOME/raftctl/config.toml"),
+                        "Your contexts, unless RAFTCTL_CONFIG is set.")
                 .item(
                         Roff.italic("$XDG_CONFIG_HOME/raftctl/tls"),
                         "The directory with your certificate, unless `--tls` or"

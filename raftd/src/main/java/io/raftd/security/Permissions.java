@@ -25,11 +25,12 @@ public final class Permissions {
             case STATUS, BARRIER, EVENTS_READ, LOG_STATS, SNAPSHOT_LIST, OP_NOT_SET ->
                 AccessRole.MONITOR;
             // A reader may take a snapshot, because that is the first step of saving one.
-            case GET, SCAN, SNAPSHOT_TAKE, SNAPSHOT_READ -> AccessRole.READER;
+            case GET, SCAN, SNAPSHOT_TAKE, SNAPSHOT_READ, BACKUP_MADE -> AccessRole.READER;
             case PUT, DELETE, COMPARE_AND_SET, INCREMENT -> AccessRole.WRITER;
             // Only an admin may read the log, because the log still holds deleted values.
             case LOG_READ,
                     LOG_VERIFY,
+                    DIAGNOSE,
                     TRANSFER,
                     CHANGE_MEMBERS,
                     MEMBER_MOVED,

@@ -14,6 +14,7 @@ import io.raftd.node.StateMachine;
 import io.raftd.node.journal.JournalPage;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.CompareAndSet;
+import io.raftd.protocol.wire.Diagnostics;
 import io.raftd.protocol.wire.EventsRead;
 import io.raftd.protocol.wire.Get;
 import io.raftd.protocol.wire.InjectFaults;
@@ -137,6 +138,8 @@ public final class RequestDispatcher {
                     SNAPSHOT_TAKE,
                     SNAPSHOT_LIST,
                     SNAPSHOT_READ,
+                    BACKUP_MADE,
+                    DIAGNOSE,
                     SNAPSHOT_SEND,
                     EVENTS_READ,
                     INJECT_FAULTS,
@@ -179,6 +182,8 @@ public final class RequestDispatcher {
                 SnapshotRequests.read(arrival, request.getSnapshotRead(), this::submit);
             case SNAPSHOT_SEND ->
                 SnapshotRequests.send(arrival, request.getSnapshotSend(), this::submit);
+            case BACKUP_MADE -> recordBackup(arrival);
+            case DIAGNOSE -> diagnose(arrival);
             case EVENTS_READ -> readEvents(arrival, request.getEventsRead());
             case INJECT_FAULTS -> injectFaults(arrival, request.getInjectFaults());
             case MEMBER_MOVED ->
@@ -277,6 +282,23 @@ public final class RequestDispatcher {
         } else {
             int maxPage = ClientResponse.pageBytes(wire.getMaxBytes());
             journal.read(EventRequests.after(wire, self), maxPage, pending);
+        }
+    }
+
+    private void recordBackup(Arrival arrival) {
+        report.housekeeping().backups().record(System.currentTimeMillis());
+        arrival.answer(ClientResponse.of(Response.newBuilder()));
+    }
+
+    private void diagnose(Arrival arrival) {
+        ClientRequest<Diagnostics> pending = new ClientRequest<>(
+                arrival,
+                Kind.LOCAL,
+                found -> ClientResponse.of(Response.newBuilder().setDiagnostics(found)));
+        if (pending.await()) {
+            report.housekeeping().diagnose(pending::done);
+        } else {
+            pending.reject(BUSY);
         }
     }
 

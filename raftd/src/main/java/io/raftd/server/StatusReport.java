@@ -15,6 +15,7 @@ import io.raftd.raft.Event.RoleName;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Snapshot;
+import io.raftd.server.housekeeping.Housekeeping;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +31,7 @@ public final class StatusReport {
 
     private final Supplier<NodeStatus> node;
     private final Gauges gauges;
+    private final Housekeeping housekeeping;
     private final @Nullable FaultInjection faults;
     private final String version;
     private final long startedAt = System.nanoTime();
@@ -38,16 +40,22 @@ public final class StatusReport {
     public StatusReport(
             Supplier<NodeStatus> node,
             Gauges gauges,
+            Housekeeping housekeeping,
             @Nullable FaultInjection faults,
             String version) {
         this.node = node;
         this.gauges = gauges;
+        this.housekeeping = housekeeping;
         this.faults = faults;
         this.version = version;
     }
 
     NodeStatus node() {
         return node.get();
+    }
+
+    Housekeeping housekeeping() {
+        return housekeeping;
     }
 
     Gauges gauges() {
@@ -253,6 +261,7 @@ public final class StatusReport {
                 .setUptimeMs(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedAt))
                 .setVersion(version)
                 .addAllProblems(gauges.problems());
+        housekeeping.backups().describe(status);
         Long fsyncP99Us = gauges.fsyncP99Us();
         if (fsyncP99Us != null) {
             status.setForceP99Us(fsyncP99Us);

@@ -35,6 +35,9 @@ import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
 import io.raftd.security.Caller;
+import io.raftd.server.housekeeping.Housekeeping;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +97,8 @@ final class ServerFixture {
 
     ServerFixture(boolean takesFaults) {
         faults = takesFaults ? new RecordedFaults() : null;
-        StatusReport report = new StatusReport(this::status, new FixedGauges(), faults, "1.2.3");
+        StatusReport report =
+                new StatusReport(this::status, new FixedGauges(), housekeeping(), faults, "1.2.3");
         RequestDispatcher requests = new RequestDispatcher(
                 input -> !inboxFull && inputs.add(input),
                 report,
@@ -311,5 +315,13 @@ final class ServerFixture {
         assertThat(ErrorCode.of(response.getCode())).as(response.getMessage()).isEqualTo(code);
         assertThat(frame.id()).isEqualTo(id);
         return response;
+    }
+
+    /** Returns an instance that writes no files, because its background tasks never run. */
+    private static Housekeeping housekeeping() {
+        return new Housekeeping(
+                new Housekeeping.Options(Path.of("no-data"), Duration.ZERO, null, List.of()),
+                task -> {},
+                Runnable::run);
     }
 }

@@ -371,6 +371,7 @@ final class ClusterViewBuilder {
         own.forEach(this::checkAlarms);
         reasons.addAll(StateSize.reasons(own));
         checkDigests();
+        reasons.addAll(BackupAge.reasons(own));
     }
 
     /** Checks for full disks. A write needs space on the leader and on a quorum of voters. */
@@ -409,6 +410,7 @@ final class ClusterViewBuilder {
         reasons.addAll(StateSize.reasons(own));
         checkLowDisk(status);
         own.forEach(this::checkAlarms);
+        reasons.addAll(BackupAge.reasons(own));
     }
 
     private void checkAlarms(Status node) {

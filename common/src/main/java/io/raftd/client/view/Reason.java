@@ -35,7 +35,9 @@ public record Reason(Code code, @Nullable String node, String message) {
         LOW_DISK,
         CERTIFICATE_EXPIRES,
         CERTIFICATE_UNUSABLE,
-        ACCEPTS_PLAIN;
+        ACCEPTS_PLAIN,
+        /** The last good backup is older than twice the interval of backups. */
+        BACKUP_OVERDUE;
 
         /**
          * Returns whether this is a warning about TLS. Such a problem does not affect requests yet.

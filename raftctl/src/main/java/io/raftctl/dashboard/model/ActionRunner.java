@@ -1,6 +1,7 @@
 package io.raftctl.dashboard.model;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the operator's dashboard actions asynchronously. The result of each call reaches the
@@ -12,6 +13,11 @@ public interface ActionRunner {
 
     /** Starts an action that the operator has confirmed. */
     void perform(Action action);
+
+    /** Returns the name of the context if it is marked as production, otherwise null. */
+    default @Nullable String production() {
+        return null;
+    }
 
     /**
      * The result of an action or of its dry run.

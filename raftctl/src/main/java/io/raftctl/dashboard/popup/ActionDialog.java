@@ -44,6 +44,9 @@ public final class ActionDialog implements Popup {
     /** The field for the typed confirmation, or null if the form needs none. */
     private final FormControl.@Nullable Input confirmation;
 
+    /** The text that the operator must type into that field. */
+    private final @Nullable String expected;
+
     private Phase phase = Phase.ASKING;
     /** The action being planned or run, or null while the dialog waits for input. */
     private @Nullable Action action;
@@ -59,13 +62,18 @@ public final class ActionDialog implements Popup {
         this.form = form;
         this.actions = actions;
         this.state = state;
-        this.confirmation = form.confirmation() == null
+        this.expected = expected(actions.production(), form.confirmation());
+        this.confirmation = expected == null
                 ? null
-                : new FormControl.Input("Type " + form.confirmation() + " to confirm:");
+                : new FormControl.Input("Type " + expected + " to confirm:");
         if (form.action() != null) {
             plan();
             focusFirstButton();
         }
+    }
+
+    private static @Nullable String expected(@Nullable String context, @Nullable String subject) {
+        return context == null ? subject : subject == null ? context : context + "/" + subject;
     }
 
     /** Shows a result, unless it belongs to an outdated request. */
@@ -120,6 +128,12 @@ public final class ActionDialog implements Popup {
      */
     private boolean pressControl(KeyStroke key) {
         List<FormControl> controls = controls();
+        if (focus >= controls.size()
+                && confirmation != null
+                && isAllowed()
+                && FormControl.isText(key)) {
+            focus = controls.indexOf(confirmation);
+        }
         if (focus < controls.size()) {
             return controls.get(focus).press(key);
         }
@@ -185,10 +199,10 @@ public final class ActionDialog implements Popup {
             if (phase == Phase.PLANNING) {
                 focusFirstButton();
             }
-        } else if (confirmation == null || confirmation.text().equals(form.confirmation())) {
+        } else if (confirmation == null || confirmation.text().equals(expected)) {
             perform();
         } else {
-            hint = "Type " + form.confirmation() + " first.";
+            hint = "Type " + expected + " first.";
             focus = controls().indexOf(confirmation);
         }
         return true;

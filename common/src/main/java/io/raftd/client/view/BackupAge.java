@@ -1,0 +1,43 @@
+package io.raftd.client.view;
+
+import io.raftd.protocol.wire.Status;
+import io.raftd.text.Phrases;
+import java.util.List;
+
+/**
+ * Decides whether a cluster's backup is overdue. A node misses the backups that are made while it
+ * is down, so the newest backup that any node knows counts. Each age is measured on a single node's
+ * clock.
+ */
+final class BackupAge {
+    private BackupAge() {}
+
+    /** Returns a reason if the last backup is older than twice the shortest configured interval. */
+    static List<Reason> reasons(List<Status> nodes) {
+        long interval = Long.MAX_VALUE;
+        long age = Long.MAX_VALUE;
+        long awaited = 0;
+        for (Status node : nodes) {
+            if (node.getBackupIntervalMs() > 0) {
+                interval = Math.min(interval, node.getBackupIntervalMs());
+            }
+            if (node.getBackupTimeMs() > 0) {
+                age = Math.min(age, node.getWallTimeMs() - node.getBackupTimeMs());
+            }
+            if (node.getBackupAwaitedMs() > 0) {
+                awaited = Math.max(awaited, node.getWallTimeMs() - node.getBackupAwaitedMs());
+            }
+        }
+        boolean none = age == Long.MAX_VALUE;
+        if ((none ? awaited : age) / 2.0 <= (double) interval) {
+            return List.of();
+        }
+        String problem = none
+                ? "no backup was made in " + Phrases.duration(awaited)
+                : "the last good backup is " + Phrases.duration(age) + " old";
+        return List.of(new Reason(
+                Reason.Code.BACKUP_OVERDUE,
+                null,
+                problem + "; one is due every " + Phrases.duration(interval)));
+    }
+}

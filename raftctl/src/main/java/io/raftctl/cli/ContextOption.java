@@ -1,0 +1,197 @@
+package io.raftctl.cli;
+
+import io.raftctl.cli.config.ClusterContext;
+import io.raftctl.cli.config.ContextFile;
+import io.raftctl.cli.config.NodeFile;
+import io.raftd.protocol.Endpoint;
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.ShellWord;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The global option {@code --context}, and the choice of a context if the option is not given.
+ *
+ * <p>Addresses from {@code --endpoints} or {@code RAFTCTL_ENDPOINTS} select the context that lists
+ * one of them. So a production cluster keeps its mark however it is addressed, and another cluster
+ * is not sent the current context's certificate.
+ */
+public final class ContextOption implements Consumer<String> {
+    private static final String NODE_FILES = "/run/raftd/raftctl.toml:/etc/raftd/raftd.toml";
+
+    private final Console console;
+    private @Nullable String name;
+    private @Nullable ClusterContext given;
+    private @Nullable ContextFile file;
+    private boolean fileSought;
+    private @Nullable ClusterContext installed;
+    private boolean nodeSought;
+
+    ContextOption(Console console) {
+        this.console = console;
+    }
+
+    void describe(Syntax syntax) {
+        syntax.option("--context")
+                .label("CONTEXT")
+                .about("named cluster to use (RAFTCTL_CONTEXT)")
+                .inherited()
+                .takes(String.class, this);
+    }
+
+    @Override
+    public void accept(String typed) {
+        name = typed;
+    }
+
+    /** Returns whether a command line that is not parsed yet has this option. */
+    static boolean isAmong(String... words) {
+        for (int i = 0; i < words.length && !words[i].equals("--"); i++) {
+            if (words[i].equals("--context") || words[i].startsWith("--context=")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Takes over what a shell or dashboard has read, so that a later change to the files cannot
+     * redirect its commands.
+     */
+    void inherit(ContextOption outer) {
+        synchronized (outer) {
+            name = outer.name;
+            file = outer.file;
+            fileSought = outer.fileSought;
+            installed = outer.installed;
+            nodeSought = outer.nodeSought;
+        }
+    }
+
+    /** Selects a context that another option of the command line stands for. */
+    void set(ClusterContext context) {
+        given = context;
+    }
+
+    /**
+     * Returns whether the command line selects the context, which then overrides the environment.
+     */
+    public boolean isExplicit() {
+        return name != null || given != null;
+    }
+
+    /** Returns the option after a space, for a suggested command, or "" if it was not typed. */
+    String typed() {
+        return name == null ? "" : " --context " + ShellWord.of(name);
+    }
+
+    /** Returns the user's contexts. */
+    public synchronized ContextFile file() {
+        if (file == null) {
+            Path path = path();
+            if (path == null) {
+                throw Failure.usage("cannot find your contexts, because HOME is not set")
+                        .withNext("export RAFTCTL_CONFIG=FILE");
+            }
+            file = new ContextFile(path, console.environment().getOrDefault("HOME", "~"));
+        }
+        return file;
+    }
+
+    private @Nullable Path path() {
+        String named = console.environment().getOrDefault("RAFTCTL_CONFIG", "");
+        Path directory = console.configDirectory();
+        return !named.isEmpty()
+                ? Path.of(named)
+                : directory == null ? null : directory.resolve("config.toml");
+    }
+
+    private boolean hasFile() {
+        if (!fileSought) {
+            Path path = path();
+            if (path != null && path.toFile().exists()) {
+                file();
+            }
+            fileSought = true;
+        }
+        return file != null;
+    }
+
+    /** Returns the name of the context that applies unless addresses are given. */
+    public synchronized String currentName() {
+        String variable = console.environment().getOrDefault("RAFTCTL_CONTEXT", "");
+        return name != null
+                ? name
+                : !variable.isEmpty() ? variable : hasFile() ? file().current() : ContextFile.NONE;
+    }
+
+    /** Returns the context that applies to a command line, or null. */
+    synchronized @Nullable ClusterContext select(Globals globals) {
+        if (given != null) {
+            return given;
+        }
+        String current = currentName();
+        boolean none = current.equals(ContextFile.NONE);
+        if (!none && (name != null || !globals.hasAddresses())) {
+            return file().get(current);
+        }
+        ClusterContext node = installed(globals);
+        if (!globals.hasAddresses() || node == null && !hasFile()) {
+            return node;
+        }
+        List<Endpoint> addresses = globals.addresses();
+        ClusterContext listing = hasFile() ? listing(addresses, current) : null;
+        return listing != null ? listing : node != null && node.listsAny(addresses) ? node : null;
+    }
+
+    /**
+     * Finds a context by an address. Prefers the current context, and then one that is marked as
+     * production.
+     */
+    private @Nullable ClusterContext listing(List<Endpoint> addresses, String current) {
+        ClusterContext found = null;
+        for (ClusterContext context : file().all()) {
+            if (context.listsAny(addresses)) {
+                if (current.equals(context.name())) {
+                    return context;
+                }
+                found = found == null || context.production() && !found.production()
+                        ? context
+                        : found;
+            }
+        }
+        return found;
+    }
+
+    private @Nullable ClusterContext installed(Globals globals) {
+        if (!nodeSought) {
+            try {
+                installed = readNode();
+            } catch (InvalidInputException e) {
+                // A half-edited configuration must not keep an operator from other nodes.
+                if (!globals.hasAddresses()) {
+                    throw e;
+                }
+            }
+            nodeSought = true;
+        }
+        return installed;
+    }
+
+    private @Nullable ClusterContext readNode() {
+        String paths = console.environment().getOrDefault("RAFTCTL_NODE_FILES", "");
+        for (String path : (paths.isEmpty() ? NODE_FILES : paths).split(":", -1)) {
+            File candidate = new File(path);
+            if (candidate.isFile() && candidate.canRead()) {
+                ClusterContext node = new NodeFile(candidate.toPath()).context();
+                if (node != null && !node.addresses().isEmpty()) {
+                    return node;
+                }
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,131 @@
+package io.raftctl.cli.config;
+
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.Phrases;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The user's {@code config.toml}, which holds named clusters and says which one is current. */
+public final class ContextFile {
+    /** The reserved name that selects no context. */
+    public static final String NONE = "none";
+
+    private static final List<String> KEYS =
+            List.of("endpoints", "tls", "cacert", "cert", "key", "color", "production");
+
+    private final Path path;
+    private final String home;
+    private final String text;
+    private final @Nullable TomlValue current;
+    private final Map<String, ClusterContext> contexts = new LinkedHashMap<>();
+
+    /** Reads the file, which need not exist. Throws InvalidInputException if it is invalid. */
+    public ContextFile(Path path, String home) {
+        this.path = path.toAbsolutePath();
+        this.home = home;
+        text = path.toFile().exists() ? TomlReader.textOf(path) : "";
+        TomlValue root = TomlReader.parse(path.toString(), text);
+        root.allowOnly(List.of("current", "contexts"));
+        current = root.get("current");
+        TomlValue tables = root.get("contexts");
+        if (tables != null) {
+            for (Map.Entry<String, TomlValue> table : tables.table().entrySet()) {
+                contexts.put(table.getKey(), context(table.getKey(), table.getValue()));
+            }
+        }
+    }
+
+    private ClusterContext context(String name, TomlValue table) {
+        if (!isName(name)) {
+            throw table.invalid(
+                    "cannot be the name of a context",
+                    "use letters, digits, '.', '-' and '_', but not the word " + NONE);
+        }
+        table.allowOnly(KEYS);
+        TomlValue endpoints = table.get("endpoints");
+        if (endpoints == null || endpoints.items().isEmpty()) {
+            throw table.invalid("has no endpoints", "add endpoints = [\"HOST:PORT\"]");
+        }
+        TomlValue color = table.get("color");
+        if (color != null && !ClusterContext.COLORS.contains(color.text())) {
+            throw color.invalid(
+                    "cannot be '" + color.text() + "'", Phrases.or(ClusterContext.COLORS));
+        }
+        TomlValue mark = table.get("production");
+        boolean production = mark != null && mark.flag();
+        return new ClusterContext(
+                name,
+                path,
+                endpoints.items(),
+                tls(table),
+                color != null ? color.text() : production ? "red" : null,
+                production);
+    }
+
+    private static boolean isName(String name) {
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            if (!Character.isLetterOrDigit(c) && (i == 0 || "._-".indexOf(c) < 0)) {
+                return false;
+            }
+        }
+        return !name.isEmpty() && !name.equals(NONE);
+    }
+
+    private Map<String, String> tls(TomlValue table) {
+        Map<String, String> tls = new HashMap<>();
+        for (String key : ClusterContext.TLS_KEYS) {
+            TomlValue value = table.get(key);
+            if (value != null) {
+                String typed = value.text();
+                String expanded = typed.startsWith("~/") ? home + typed.substring(1) : typed;
+                tls.put(
+                        key,
+                        typed.equalsIgnoreCase("off")
+                                ? typed
+                                : path.resolveSibling(expanded).toString());
+            }
+        }
+        return tls;
+    }
+
+    public Path path() {
+        return path;
+    }
+
+    /** Returns the contexts in the order of the file. */
+    public List<ClusterContext> all() {
+        return new ArrayList<>(contexts.values());
+    }
+
+    /** Returns the name of the current context, or {@link #NONE}. */
+    public String current() {
+        return current == null ? NONE : current.text();
+    }
+
+    /**
+     * Returns a context, or null for {@link #NONE}. Throws InvalidInputException if the name is
+     * unknown.
+     */
+    public @Nullable ClusterContext get(String name) {
+        if (!name.equals(NONE) && !contexts.containsKey(name)) {
+            throw new InvalidInputException(
+                    "no context '" + name + "' in " + path,
+                    contexts.isEmpty() ? "raftctl context --help" : "raftctl context list");
+        }
+        return contexts.get(name);
+    }
+
+    /** Returns the file's text with another current context. Comments and layout stay the same. */
+    public String withCurrent(String name) {
+        String value = '"' + name + '"';
+        return current == null
+                ? "current = " + value + "\n\n" + text
+                : text.substring(0, current.start()) + value + text.substring(current.end());
+    }
+}

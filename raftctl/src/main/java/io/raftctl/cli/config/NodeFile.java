@@ -1,0 +1,105 @@
+package io.raftctl.cli.config;
+
+import io.raftd.files.TypedPath;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The configuration file of a node, or the file that the node writes for {@code --endpoints-file}.
+ * Keys that raftctl does not need are ignored, because raftd checks them.
+ */
+public final class NodeFile {
+    private static final long DEFAULT_KEEP = 7;
+
+    private final Path path;
+    private final TomlValue root;
+
+    /** Reads the file. Throws InvalidInputException if it is unreadable or not TOML. */
+    public NodeFile(Path path) {
+        this.path = path;
+        root = TomlReader.parse(path.toString(), TomlReader.textOf(path));
+    }
+
+    /**
+     * Returns the node's cluster with the node's own address first, or null if the file has no
+     * address.
+     */
+    public @Nullable ClusterContext context() {
+        Set<String> endpoints = new LinkedHashSet<>(ownAddress());
+        endpoints.addAll(items("endpoints"));
+        for (String member : items("bootstrap")) {
+            endpoints.add(member.substring(member.indexOf('=') + 1));
+        }
+        endpoints.addAll(items("join"));
+        Map<String, String> tls = new HashMap<>();
+        for (String key : ClusterContext.TLS_KEYS) {
+            TomlValue value = root.get(key);
+            if (value != null) {
+                tls.put(key, Path.of(value.text()).toAbsolutePath().toString());
+            }
+        }
+        return endpoints.isEmpty()
+                ? null
+                : new ClusterContext(
+                        null,
+                        path,
+                        new ArrayList<>(endpoints),
+                        tls.isEmpty() ? Map.of("tls", "off") : tls,
+                        null,
+                        false);
+    }
+
+    /** Prefers the address that other nodes use, because a certificate lists that host. */
+    private List<String> ownAddress() {
+        if (root.get("advertise") != null) {
+            return items("advertise");
+        }
+        TomlValue id = root.get("id");
+        for (String member : items("bootstrap")) {
+            if (id != null && member.startsWith(id.content() + "=")) {
+                return List.of(member.substring(member.indexOf('=') + 1));
+            }
+        }
+        return items("listen");
+    }
+
+    private List<String> items(String key) {
+        TomlValue value = root.get(key);
+        return value == null ? List.of() : value.items();
+    }
+
+    /** Returns {@code [backup] dir}. Throws InvalidInputException if it is not set. */
+    public Path backupDirectory() {
+        TomlValue dir = backup("dir");
+        if (dir == null) {
+            throw root.invalid(
+                    "names no directory for backups",
+                    "add the lines [backup] and dir = \"/var/backups/raftd\" at its end");
+        }
+        if (!dir.text().startsWith("/")) {
+            throw dir.invalid("cannot be '" + dir.text() + "'", TypedPath.FULL_PATH);
+        }
+        return Path.of(dir.text());
+    }
+
+    /** Returns {@code [backup] keep}, or its default. */
+    public long backupsToKeep() {
+        TomlValue keep = backup("keep");
+        return keep == null ? DEFAULT_KEEP : keep.count();
+    }
+
+    private @Nullable TomlValue backup(String key) {
+        TomlValue table = root.get("backup");
+        if (table == null) {
+            return null;
+        }
+        table.allowOnly(List.of("dir", "keep", "interval"));
+        return table.get(key);
+    }
+}

@@ -1,0 +1,260 @@
+package io.raftctl.cli.config;
+
+import io.raftd.files.FileProblem;
+import io.raftd.files.TextFile;
+import io.raftd.text.InvalidInputException;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Parses TOML, except for floats, dates and arrays of tables, which no setting uses. Loading the
+ * daemon's TOML library would take about as long as a whole {@code raftctl kv get}.
+ */
+final class TomlReader {
+    private static final int MAX_DEPTH = 16;
+    private static final int END = -1;
+
+    private final String name;
+    private final String text;
+    private int at;
+    private int line = 1;
+
+    private TomlReader(String name, String text) {
+        this.name = name;
+        this.text = text;
+    }
+
+    /**
+     * Returns the top-level table of a text whose lines end with LF. Throws InvalidInputException
+     * for the first error.
+     */
+    static TomlValue parse(String name, String text) {
+        return new TomlReader(name, text).document();
+    }
+
+    static String textOf(Path file) {
+        try (TextFile in = new TextFile(new FileInputStream(file.toFile()), file.toString())) {
+            return in.readAll();
+        } catch (IOException e) {
+            // The message of a FileInputStream has both the path and the reason.
+            throw new InvalidInputException(
+                    "cannot read " + FileProblem.reason(e), "check the path and its permissions");
+        }
+    }
+
+    private TomlValue document() {
+        TomlValue root = TomlValue.newTable(name);
+        TomlValue table = root;
+        for (skipLines(); peek() != END; skipLines()) {
+            if (take("[")) {
+                table = root;
+                do {
+                    table = subtable(table, key());
+                } while (take("."));
+                expect("]");
+            } else {
+                assignment(table, 0);
+            }
+            skipBlanks();
+            if (peek() != '\n' && peek() != END) {
+                throw error("the line has extra text at its end");
+            }
+        }
+        return root;
+    }
+
+    private TomlValue subtable(TomlValue parent, String key) {
+        TomlValue table = parent.get(key);
+        if (table == null) {
+            table = TomlValue.newTable(origin(key));
+            parent.table().put(key, table);
+        }
+        return table;
+    }
+
+    private void assignment(TomlValue parent, int depth) {
+        TomlValue table = parent;
+        String key = key();
+        while (take(".")) {
+            table = subtable(table, key);
+            key = key();
+        }
+        expect("=");
+        skipBlanks();
+        String origin = origin(key);
+        if (table.table().put(key, value(origin, depth)) != null) {
+            throw new InvalidInputException(origin + " is already set", "remove one of the lines");
+        }
+    }
+
+    private String key() {
+        skipBlanks();
+        String key = isQuote() ? string() : word("_-", "a key is missing");
+        skipBlanks();
+        return key;
+    }
+
+    private TomlValue value(String origin, int depth) {
+        if (depth > MAX_DEPTH) {
+            throw error("the value is nested too deeply");
+        }
+        if (take("{")) {
+            TomlValue table = TomlValue.newTable(origin);
+            for (boolean first = true; hasItem(first, "}"); first = false) {
+                assignment(table, depth + 1);
+            }
+            return table;
+        }
+        int start = at;
+        Object content = take("[") ? array(origin, depth) : isQuote() ? string() : scalar();
+        return new TomlValue(origin, content, Map.of(), start, at);
+    }
+
+    private List<Object> array(String origin, int depth) {
+        List<Object> items = new ArrayList<>();
+        while (hasItem(items.isEmpty(), "]")) {
+            Object item = value(origin, depth + 1).content();
+            if (item == null) {
+                throw error("a list cannot hold a table");
+            }
+            items.add(item);
+        }
+        return items;
+    }
+
+    /** Moves to the next item of an array or inline table, or past the closing bracket. */
+    private boolean hasItem(boolean first, String closing) {
+        skipLines();
+        if (!first && !take(",")) {
+            expect(closing);
+            return false;
+        }
+        skipLines();
+        return !take(closing);
+    }
+
+    private Object scalar() {
+        String word = word("_-+.:/~", "a value is missing");
+        if (word.equals("true") || word.equals("false")) {
+            return word.equals("true");
+        }
+        int radix = word.startsWith("0x")
+                ? 16
+                : word.startsWith("0o") ? 8 : word.startsWith("0b") ? 2 : 10;
+        try {
+            return Long.parseLong(word.substring(radix == 10 ? 0 : 2).replace("_", ""), radix);
+        } catch (NumberFormatException e) {
+            throw error("the value " + word + " needs quotes");
+        }
+    }
+
+    private String word(String punctuation, String ifEmpty) {
+        int start = at;
+        while (peek() != END
+                && (Character.isLetterOrDigit(peek()) || punctuation.indexOf(peek()) >= 0)) {
+            at++;
+        }
+        if (at == start) {
+            throw error(ifEmpty);
+        }
+        return text.substring(start, at);
+    }
+
+    private String string() {
+        String quote = String.valueOf(next());
+        boolean multiline = take(quote + quote);
+        String closing = multiline ? quote.repeat(3) : quote;
+        if (multiline && peek() == '\n') {
+            next();
+        }
+        StringBuilder value = new StringBuilder();
+        while (multiline && text.startsWith(closing + quote, at) || !take(closing)) {
+            if (peek() == END || peek() == '\n' && !multiline) {
+                throw error("a string is not closed");
+            }
+            char c = next();
+            if (c != '\\' || quote.equals("'")) {
+                value.append(c);
+            } else if (multiline && Character.isWhitespace(peek())) {
+                while (Character.isWhitespace(peek())) {
+                    next();
+                }
+            } else {
+                value.append(escape());
+            }
+        }
+        return value.toString();
+    }
+
+    private String escape() {
+        int simple = "btnfre\"\\".indexOf(peek());
+        if (simple >= 0) {
+            at++;
+            return String.valueOf("\b\t\n\f\r\033\"\\".charAt(simple));
+        }
+        int digits = take("x") ? 2 : take("u") ? 4 : take("U") ? 8 : 0;
+        int start = at;
+        at = Math.min(at + digits, text.length());
+        try {
+            return Character.toString(Integer.parseInt(text, start, at, 16));
+        } catch (IllegalArgumentException e) {
+            throw error("a string has a stray backslash");
+        }
+    }
+
+    /** Skips blanks and a comment, up to the end of the line. */
+    private void skipBlanks() {
+        while (peek() == ' ' || peek() == '\t') {
+            at++;
+        }
+        if (peek() == '#') {
+            int end = text.indexOf('\n', at);
+            at = end < 0 ? text.length() : end;
+        }
+    }
+
+    private void skipLines() {
+        for (skipBlanks(); peek() == '\n'; skipBlanks()) {
+            next();
+        }
+    }
+
+    private boolean isQuote() {
+        return peek() == '"' || peek() == '\'';
+    }
+
+    private int peek() {
+        return at < text.length() ? text.charAt(at) : END;
+    }
+
+    private char next() {
+        char c = text.charAt(at++);
+        line += c == '\n' ? 1 : 0;
+        return c;
+    }
+
+    private boolean take(String token) {
+        boolean found = text.startsWith(token, at);
+        at += found ? token.length() : 0;
+        return found;
+    }
+
+    private void expect(String token) {
+        if (!take(token)) {
+            throw error("'" + token + "' is missing");
+        }
+    }
+
+    private String origin(String key) {
+        return name + ":" + line + ": " + key;
+    }
+
+    private InvalidInputException error(String problem) {
+        return new InvalidInputException(
+                origin(problem), "write each setting as key = \"value\" or key = [\"a\", \"b\"]");
+    }
+}

@@ -1,0 +1,94 @@
+package io.raftctl.cli.config;
+
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.Phrases;
+import io.raftd.text.Spelling;
+import io.raftd.text.TypedText;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value in a TOML file. Each accessor throws an {@link InvalidInputException} with the file and
+ * the line if the value has another type.
+ *
+ * @param origin the file, line and key, for messages
+ * @param content a String, Long, Boolean or list of these; null for a table
+ * @param children the entries of a table, in the order of the file
+ * @param start the offset of the value's first character in the file's text
+ * @param end the offset after the value's last character
+ */
+record TomlValue(
+        String origin,
+        @Nullable Object content,
+        Map<String, TomlValue> children,
+        int start,
+        int end) {
+    static TomlValue newTable(String origin) {
+        return new TomlValue(origin, null, new LinkedHashMap<>(), 0, 0);
+    }
+
+    Map<String, TomlValue> table() {
+        if (content != null) {
+            throw invalid("must be a table", "start a table with a line such as [contexts.NAME]");
+        }
+        return children;
+    }
+
+    @Nullable
+    TomlValue get(String key) {
+        return table().get(key);
+    }
+
+    /** Rejects all other keys, because a misspelled key would silently have no effect. */
+    void allowOnly(List<String> keys) {
+        for (Map.Entry<String, TomlValue> entry : table().entrySet()) {
+            if (!keys.contains(entry.getKey())) {
+                String similar = Spelling.closest(entry.getKey(), keys);
+                throw entry.getValue()
+                        .invalid(
+                                "is not a setting here",
+                                similar == null ? Phrases.or(keys) : similar);
+            }
+        }
+    }
+
+    String text() {
+        if (content instanceof String text && !text.isEmpty()) {
+            return text;
+        }
+        throw invalid("must be a string that is not empty", "write one value in quotes");
+    }
+
+    boolean flag() {
+        if (content instanceof Boolean flag) {
+            return flag;
+        }
+        throw invalid("must be true or false", "write true or false without quotes");
+    }
+
+    long count() {
+        if (content instanceof Long count && count >= 1) {
+            return count;
+        }
+        throw invalid("must be an integer from 1", "write the number without quotes");
+    }
+
+    /** Returns the items of an array or of a comma-separated string. */
+    List<String> items() {
+        if (!(content instanceof List<?> list)) {
+            return TypedText.items(text());
+        }
+        List<String> items = new ArrayList<>();
+        for (Object item : list) {
+            items.addAll(TypedText.items(String.valueOf(item)));
+        }
+        return items;
+    }
+
+    InvalidInputException invalid(String problem, String next) {
+        return new InvalidInputException(origin + " " + problem, next);
+    }
+}

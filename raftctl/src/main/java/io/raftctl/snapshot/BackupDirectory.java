@@ -1,0 +1,127 @@
+package io.raftctl.snapshot;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.offline.DamageException;
+import io.raftctl.offline.DirectoryException;
+import io.raftctl.offline.InputFile;
+import io.raftctl.offline.SnapshotFile;
+import io.raftd.files.FileProblem;
+import io.raftd.protocol.ErrorCode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The backups of one cluster in a directory. A file's name has the cluster's id and the time. Other
+ * files are never touched, so a new, empty cluster cannot displace the backups of a lost one.
+ */
+final class BackupDirectory {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
+                    "uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
+    private static final String TIME_PATTERN = "\\d{8}T\\d{6}\\.\\d{3}Z";
+
+    /** A temporary file that has not grown for this long belongs to a killed process. */
+    private static final Duration ABANDONED = Duration.ofHours(1);
+
+    private final Path directory;
+    private final String suffix;
+
+    BackupDirectory(Path directory, UUID cluster) {
+        this.directory = directory;
+        this.suffix = "-" + cluster.toString().substring(0, 8) + ".snap";
+    }
+
+    /**
+     * Creates the directory if necessary, deletes abandoned temporary files, and returns the path
+     * for a new backup.
+     */
+    Path prepare(Instant now) {
+        try {
+            if (!Files.isDirectory(directory)) {
+                Files.createDirectories(
+                        directory,
+                        PosixFilePermissions.asFileAttribute(
+                                PosixFilePermissions.fromString("rwx------")));
+            }
+            for (Path file : newestFirst("\\.tmp-\\d+")) {
+                if (file.toFile().lastModified() < now.minus(ABANDONED).toEpochMilli()) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        } catch (IOException e) {
+            throw new Failure(
+                            ErrorCode.FAILED,
+                            "cannot keep backups in " + directory + ": "
+                                    + FileProblem.reason(directory, e))
+                    .withNext("name a directory that you can write to");
+        }
+        return directory.resolve("raftd-" + TIME.format(now) + suffix);
+    }
+
+    /**
+     * Deletes the oldest backups so that {@code keep} good ones remain, and returns the deleted
+     * files. Files that are newer than {@code saved} are ignored. Otherwise two commands that share
+     * a directory could delete each other's backup.
+     */
+    List<Path> prune(Path saved, long keep, Consumer<String> warn) {
+        List<Path> deleted = new ArrayList<>();
+        try {
+            long good = 1;
+            for (Path file : newestFirst("")) {
+                if (file.compareTo(saved) >= 0) {
+                    continue;
+                }
+                if (good < keep) {
+                    good += isGood(file, warn) ? 1 : 0;
+                } else if (Files.deleteIfExists(file)) {
+                    deleted.add(file);
+                }
+            }
+        } catch (IOException e) {
+            throw new Failure(
+                            ErrorCode.PARTLY_DONE,
+                            "saved " + saved + ", but cannot delete older backups")
+                    .withDetails(List.of(FileProblem.reason(saved, e)))
+                    .withNext("check the permissions of " + directory);
+        }
+        return deleted;
+    }
+
+    private static boolean isGood(Path file, Consumer<String> warn) {
+        try {
+            SnapshotFile.read(new InputFile(file, InputStream.nullInputStream()));
+            return true;
+        } catch (DamageException | DirectoryException e) {
+            Failure.checkInterrupted();
+            warn.accept(e.getMessage() + "; it does not count as a backup");
+            return false;
+        }
+    }
+
+    private List<Path> newestFirst(String ending) throws IOException {
+        Pattern name = Pattern.compile("raftd-" + TIME_PATTERN + Pattern.quote(suffix) + ending);
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(
+                            file -> name.matcher(file.getFileName().toString()).matches())
+                    .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+                    .sorted(Comparator.reverseOrder())
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.raftd.server.housekeeping;
+
+import io.raftd.files.FileProblem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A small text file that a background thread replaces atomically. Only the latest text waits to be
+ * written. The node works without the file, so a failure is only a warning.
+ */
+final class BackgroundFile {
+    private static final Logger log = LoggerFactory.getLogger(BackgroundFile.class);
+
+    private final Path path;
+    private final String permissions;
+    private final Executor background;
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private volatile @Nullable String text;
+
+    BackgroundFile(Path path, String permissions, Executor background) {
+        this.path = path;
+        this.permissions = permissions;
+        this.background = background;
+    }
+
+    void set(String newText) {
+        if (!newText.equals(text)) {
+            text = newText;
+            if (!scheduled.getAndSet(true)) {
+                background.execute(this::write);
+            }
+        }
+    }
+
+    private void write() {
+        scheduled.set(false);
+        Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
+        try {
+            Files.deleteIfExists(temporary);
+            Files.writeString(
+                    temporary, Objects.requireNonNull(text), StandardOpenOption.CREATE_NEW);
+            Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString(permissions));
+            Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            log.warn(
+                    "cannot write {}: {}; next: check the directory's permissions and free space",
+                    path,
+                    FileProblem.reason(e));
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.raftd.server.housekeeping;
+
+import io.raftd.node.NodeStatus;
+import io.raftd.protocol.wire.Diagnostics;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Does a node's chores for operators on a background thread. The event loop calls all methods. */
+public final class Housekeeping {
+    private final Options options;
+    private final Executor background;
+    private final Executor loop;
+    private final BackupTime backups;
+    private final @Nullable BackgroundFile endpoints;
+
+    /**
+     * The requests that the running diagnosis will answer. The limit on pending requests applies.
+     */
+    private final List<Consumer<Diagnostics>> waiting = new ArrayList<>();
+
+    /**
+     * The settings of the chores.
+     *
+     * @param data the data directory
+     * @param backupInterval how often backups are expected, or zero if they are not
+     * @param settings the node's settings, as lines for a support bundle
+     */
+    public record Options(
+            Path data,
+            Duration backupInterval,
+            @Nullable EndpointsFile endpoints,
+            List<String> settings) {}
+
+    /** Reads the time of the last backup, so call this before the node starts to serve. */
+    public Housekeeping(Options options, Executor background, Executor loop) {
+        this.options = options;
+        this.background = background;
+        this.loop = loop;
+        backups = new BackupTime(
+                options.data, options.backupInterval, background, System.currentTimeMillis());
+        endpoints = options.endpoints == null
+                ? null
+                : new BackgroundFile(options.endpoints.path(), "rw-r--r--", background);
+    }
+
+    public BackupTime backups() {
+        return backups;
+    }
+
+    /** Updates the endpoints file if the members have changed. */
+    public void observe(NodeStatus status) {
+        if (endpoints != null && options.endpoints != null) {
+            endpoints.set(options.endpoints.text(status));
+        }
+    }
+
+    /** Describes this process, and passes the result to {@code answer} on the event loop. */
+    public void diagnose(Consumer<Diagnostics> answer) {
+        waiting.add(answer);
+        if (waiting.size() == 1) {
+            background.execute(() -> {
+                Diagnostics found = Diagnostics.newBuilder()
+                        .addAllSettings(options.settings)
+                        .addAllJvm(JvmReport.facts())
+                        .addAllThreads(JvmReport.threads())
+                        .build();
+                loop.execute(() -> answerAll(found));
+            });
+        }
+    }
+
+    private void answerAll(Diagnostics found) {
+        List<Consumer<Diagnostics>> answers = List.copyOf(waiting);
+        waiting.clear();
+        answers.forEach(answer -> answer.accept(found));
+    }
+}
