@@ -32,6 +32,8 @@ final class Broadcast implements RequestDriver {
     private static final class Target {
         boolean dialled;
         boolean sent;
+        long sentAt;
+        long answeredAt;
         /** Whether the same node has already been asked through another endpoint. */
         boolean duplicate;
 
@@ -105,11 +107,13 @@ final class Broadcast implements RequestDriver {
     @Override
     public void sent(Endpoint to, long now) {
         target(to).sent = true;
+        target(to).sentAt = now;
     }
 
     @Override
     public void answered(Endpoint from, Response response, byte[] body, long now) {
         ErrorCode code = ErrorCode.of(response.getCode());
+        target(from).answeredAt = now;
         target(from).outcome =
                 Outcome.answered(code == null ? ErrorCode.FAILED : code, response, body);
     }
@@ -130,6 +134,16 @@ final class Broadcast implements RequestDriver {
      */
     List<NodeReply> replies() {
         return replies;
+    }
+
+    /** Returns {@link #replies} with the times of each round trip. */
+    List<TimedReply> timedReplies() {
+        List<TimedReply> timed = new ArrayList<>();
+        for (NodeReply reply : replies) {
+            Target target = target(reply.endpoint());
+            timed.add(new TimedReply(reply, target.sentAt, target.answeredAt));
+        }
+        return timed;
     }
 
     private List<NodeReply> collectReplies() {

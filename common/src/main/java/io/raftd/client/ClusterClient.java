@@ -171,11 +171,20 @@ public final class ClusterClient implements Closeable {
 
     /** Works like {@link #askAll(Request)} with the given timeout. */
     public List<NodeReply> askAll(Request request, Duration timeout) {
+        return broadcast(request, timeout).replies();
+    }
+
+    /** Works like {@link #askAll(Request, Duration)}, and also times each node's round trip. */
+    public List<TimedReply> askAllTimed(Request request, Duration timeout) {
+        return broadcast(request, timeout).timedReplies();
+    }
+
+    private Broadcast broadcast(Request request, Duration timeout) {
         long now = System.nanoTime();
         Broadcast broadcast =
                 new Broadcast(engine.routes(), request.hasStatus(), now, timeout.toNanos());
         execute(broadcast, request, ByteString.EMPTY, now + timeout.toNanos());
-        return broadcast.replies();
+        return broadcast;
     }
 
     private void execute(RequestDriver driver, Request request, ByteString body, long deadline) {

@@ -1,12 +1,12 @@
 package io.raftctl.cluster;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.NodeReply;
 import io.raftd.client.Outcome;
+import io.raftd.client.TimedReply;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Health;
 import io.raftd.client.view.Reason;
@@ -16,7 +16,6 @@ import io.raftd.protocol.wire.Barrier;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
-
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,14 +80,20 @@ public final class ClusterProbe implements Closeable {
 
     /** Asks every node for its status, and returns each node's answer or error. */
     public List<Sighting> statuses(Duration timeout) {
-        long before = System.currentTimeMillis();
-        List<NodeReply> replies = Failure.checkAdmitted(client.askAll(QUERY, timeout));
-        Failure.checkInterrupted();
-        long middle = before + (System.currentTimeMillis() - before) / 2;
+        long startMs = System.currentTimeMillis();
+        long start = System.nanoTime();
+        List<NodeReply> replies = new ArrayList<>();
         List<Sighting> sightings = new ArrayList<>();
-        for (NodeReply reply : replies) {
-            sightings.add(sighting(reply.endpoint().toString(), reply.outcome(), middle));
+        for (TimedReply timed : client.askAllTimed(QUERY, timeout)) {
+            NodeReply reply = timed.reply();
+            // Each node read its clock at about the middle of its own round trip.
+            long middle = timed.sentAt() + (timed.answeredAt() - timed.sentAt()) / 2;
+            long middleMs = startMs + (middle - start) / 1_000_000;
+            replies.add(reply);
+            sightings.add(sighting(reply.endpoint().toString(), reply.outcome(), middleMs));
         }
+        Failure.checkAdmitted(replies);
+        Failure.checkInterrupted();
         return sightings;
     }
 

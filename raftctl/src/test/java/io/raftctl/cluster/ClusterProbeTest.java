@@ -1,0 +1,45 @@
+package io.raftctl.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftctl.cli.FakeCluster;
+import io.raftctl.cli.FakeNode;
+import io.raftd.client.ClientOptions;
+import io.raftd.client.ClusterClient;
+import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Checks the clock offsets that a poll of all nodes reports. */
+class ClusterProbeTest {
+    @Test
+    void silentNodeDoesNotSkewTheClockOffsetsOfOthers() throws IOException {
+        try (FakeCluster cluster = new FakeCluster();
+                ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            cluster.on(
+                    Request.OpCase.STATUS,
+                    (node, request, body) -> FakeNode.Answer.of(Response.newBuilder()
+                            .setStatus(node.status()
+                                    .setWallTimeMs(System.currentTimeMillis() + 60_000))));
+            // Load the classes first, so that the measured round trips are short.
+            assertThat(cluster.cli().run("status").err()).isEmpty();
+            Duration timeout = Duration.ofSeconds(2);
+            List<Endpoint> endpoints =
+                    Endpoint.parseList(cluster.endpoints() + ",127.0.0.1:" + silent.getLocalPort());
+            try (ClusterProbe probe = new ClusterProbe(
+                    new ClusterClient(new ClientOptions(endpoints, timeout, timeout)))) {
+                assertThat(probe.statuses(timeout))
+                        .filteredOn(sighting -> sighting.status() != null)
+                        .hasSize(3)
+                        .allSatisfy(sighting ->
+                                assertThat(sighting.clockOffsetMs()).isBetween(59_400L, 60_600L));
+            }
+        }
+    }
+}
