@@ -110,7 +110,7 @@ record TlsConfig(NodeCertificate certificate, AccessPolicy policy, boolean accep
         new DefaultEventExecutor(DaemonThreads.named("raftd-tls-files"))
                 .scheduleAtFixedRate(
                         () -> {
-                            audit.flush();
+                            audit.endPeriod();
                             tls.reloadFiles();
                         },
                         RELOAD_SECONDS,

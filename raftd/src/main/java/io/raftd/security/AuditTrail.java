@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * and does no I/O.
  *
  * <p>The event journal has a fixed size, so a flood of events would displace older ones. The trail
- * therefore limits what it records between two calls of {@link #flush}. It records the first
+ * therefore limits what it records between two calls of {@link #endPeriod}. It records the first
  * occurrence of an event at once, and only counts the repetitions. After {@value #MAX_DISTINCT}
  * different events, it drops new events that report a refusal. It never drops the event of a
  * permitted request.
@@ -30,8 +30,18 @@ public final class AuditTrail {
      */
     static final int MAX_CONNECTS = 16;
 
+    /**
+     * Repeated log reads are counted for this many periods, because an open dashboard reads the log
+     * all the time.
+     */
+    static final int LOG_READ_PERIODS = 60;
+
+    private static final String LOG_READ = "log read";
+
     private final BiConsumer<String, Map<String, ?>> journal;
     private final Map<Map<String, @Nullable Object>, Long> repetitions = new LinkedHashMap<>();
+    private final Map<Map<String, @Nullable Object>, Long> logReads = new LinkedHashMap<>();
+    private long periods;
     private long dropped;
 
     /**
@@ -55,10 +65,11 @@ public final class AuditTrail {
         event.put("action", action);
         event.put("result", result.name());
         event.put("reason", reason);
-        if (repetitions.containsKey(event)) {
-            repetitions.merge(event, 1L, Long::sum);
-        } else if (repetitions.size() < (action.equals(CONNECT) ? MAX_CONNECTS : MAX_DISTINCT)) {
-            repetitions.put(event, 0L);
+        var counts = action.equals(LOG_READ) && result != ErrorCode.DENIED ? logReads : repetitions;
+        if (counts.containsKey(event)) {
+            counts.merge(event, 1L, Long::sum);
+        } else if (counts.size() < (action.equals(CONNECT) ? MAX_CONNECTS : MAX_DISTINCT)) {
+            counts.put(event, 0L);
             write(event, 1);
         } else if (result == ErrorCode.DENIED) {
             dropped++;
@@ -69,6 +80,21 @@ public final class AuditTrail {
 
     /** Records the counted repetitions and the number of dropped refusals. */
     public synchronized void flush() {
+        logReads.forEach(this::write);
+        logReads.clear();
+        flushPeriod();
+    }
+
+    /** Works like {@link #flush}, but keeps counting log reads until their longer period ends. */
+    public synchronized void endPeriod() {
+        if (++periods % LOG_READ_PERIODS == 0) {
+            flush();
+        } else {
+            flushPeriod();
+        }
+    }
+
+    private void flushPeriod() {
         repetitions.forEach(this::write);
         repetitions.clear();
         if (dropped > 0) {

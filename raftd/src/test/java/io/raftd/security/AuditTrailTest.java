@@ -3,6 +3,8 @@ package io.raftd.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.LogRead;
+import io.raftd.protocol.wire.Request;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,6 +24,27 @@ class AuditTrailTest {
         trail.flush();
         trail.flush();
         assertThat(events).containsExactly("access connect 1", "access connect 999");
+    }
+
+    @Test
+    void openDashboardLeavesTwoEventsInManyPeriods() {
+        String action = Permissions.action(
+                Request.newBuilder().setLogRead(LogRead.getDefaultInstance()).build());
+        for (int i = 0; i < AuditTrail.LOG_READ_PERIODS; i++) {
+            trail.record(null, "10.0.0.9", action, ErrorCode.OK, null);
+            assertThat(events).containsExactly("access log read 1");
+            trail.endPeriod();
+        }
+        assertThat(events).containsExactly("access log read 1", "access log read 59");
+    }
+
+    @Test
+    void refusedLogReadsAreRecordedInEveryPeriod() {
+        for (int i = 0; i < 3; i++) {
+            trail.record(null, "10.0.0.9", "log read", ErrorCode.DENIED, null);
+            trail.endPeriod();
+        }
+        assertThat(events).hasSize(3);
     }
 
     @Test
