@@ -2,6 +2,7 @@ package io.raftctl.e2e;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.raftd.protocol.Endpoint;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -44,20 +46,28 @@ class TlsFloodIT {
                 .newClientEngine()
                 .wrap(ByteBuffer.allocate(0), hello);
         // A connection sends nothing, or stops within its first message, or stops after it.
+        // Every fifth connection instead keeps sending that message byte by byte.
         int[] lengths = {0, 1, hello.position() / 2, hello.position()};
 
-        try (BackgroundWriter load = new BackgroundWriter(cluster)) {
+        try (BackgroundWriter load = new BackgroundWriter(cluster);
+                ByteTrickler trickler =
+                        new ByteTrickler(Arrays.copyOf(hello.array(), hello.position()))) {
             for (int i = 1; i <= CONNECTIONS; i++) {
                 Socket socket = new Socket(
                         InetAddress.getLoopbackAddress(),
                         Endpoint.parse(leader.address()).port());
                 sockets.add(socket);
-                socket.getOutputStream().write(hello.array(), 0, lengths[i % lengths.length]);
+                if (i % 5 == 1) {
+                    trickler.add(socket);
+                } else {
+                    socket.getOutputStream().write(hello.array(), 0, lengths[i % lengths.length]);
+                }
                 if (i % 1000 == 0) {
                     cluster.look("kv", "put", "during", "flood", "--timeout", "30s");
                     load.awaitMore(20);
                 }
             }
+            await().atMost(ProcessCluster.BOUND).until(trickler::isCutOff);
             load.check();
         }
         for (Socket socket : sockets.subList(CONNECTIONS - lengths.length, CONNECTIONS)) {
