@@ -25,7 +25,7 @@ import io.raftctl.shell.CompletionCommand;
 import io.raftctl.shell.ShellCommand;
 import io.raftctl.snapshot.SnapshotCommand;
 import io.raftctl.tls.TlsCommand;
-
+import io.raftctl.trace.TraceCommand;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +43,7 @@ public final class Raftctl extends VerbGroup {
         if (name.is("events")) return new EventsCommand();
         if (name.is("elections")) return new ElectionsCommand();
         if (name.is("log")) return new LogCommand();
+        if (name.is("trace")) return new TraceCommand();
 
         name.heading("Change the cluster");
         if (name.is("member")) return new MemberCommand();

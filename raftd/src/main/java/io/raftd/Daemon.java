@@ -33,6 +33,7 @@ import io.raftd.storage.Files;
 import io.raftd.storage.Identity;
 import io.raftd.storage.journal.JournalDirectory;
 import io.raftd.text.Advice;
+import io.raftd.trace.WriteTracer;
 import io.raftd.transport.AddressClaim;
 import io.raftd.transport.HandshakeInfo;
 import io.raftd.transport.Listener;
@@ -94,6 +95,7 @@ final class Daemon {
     private final @Nullable NodeTls tls;
     private final SlowDiskDetector slowDisk;
     private final DiskWarnings diskWarnings;
+    private final WriteTracer tracer;
     private final UpgradeGrace grace;
     private final Housekeeping housekeeping;
     private final String version;
@@ -168,14 +170,12 @@ final class Daemon {
         links = new PeerLinks(
                 sockets, background, local, timeout.toMillis(), peerEvents(), this.fatal);
         InjectedFaults faults = instruments.faults();
-        if (faults != null) {
-            links.inject(faults.links());
-        }
+        tracer = instrument(links, opened.recovered().self(), instruments);
         DaemonMetrics metrics = new DaemonMetrics(
-                storage, links, instruments.fsyncs(), instruments.counters(), tls);
+                storage, links, instruments.fsyncs(), instruments.counters(), tls, tracer);
         DiskThread snapshots = new DiskThread("raftd-snapshots", this.fatal);
         Ports ports = new Ports(
-                storage,
+                tracer.timed(storage),
                 new PacedSnapshots(opened.storage().snapshots(), snapshots::pause, disk::busy),
                 links,
                 opened.restore(new KeyValueStore()),
@@ -186,6 +186,7 @@ final class Daemon {
                 new EventLog().andThen(journal).andThen(metrics));
         node = new Node(
                 opened.recovered(), options, new Random()::nextLong, ports, System.nanoTime());
+        node.observe(tracer);
         nodeLoop = new NodeLoop(loop, node, this::afterTurn, this.fatal);
         report = new StatusReport(this::status, metrics, housekeeping, faults, version);
         RequestDispatcher requests =
@@ -197,6 +198,20 @@ final class Daemon {
         slowDisk = new SlowDiskDetector(instruments.fsyncs(), timeout);
         this.version = version;
         notes = opened.notes();
+    }
+
+    /** Connects the injected faults and a new tracer to the links, and returns that tracer. */
+    private WriteTracer instrument(PeerLinks peers, ReplicaId self, Instruments instruments) {
+        if (instruments.faults() != null) {
+            peers.inject(instruments.faults().links());
+        }
+        WriteTracer made = new WriteTracer(
+                self,
+                System::nanoTime,
+                config.timing().slowWrite(),
+                (fields, inTerm) -> journal.record("slow_write", inTerm, fields));
+        peers.timeWith(made);
+        return made;
     }
 
     private @Nullable NodeTls startTls(DaemonConfig config) {
@@ -309,6 +324,7 @@ final class Daemon {
     private void checkStatus() {
         housekeeping.observe(status());
         grace.observe(status().log(), status().machine().size());
+        tracer.tick();
         logWarnings();
     }
 
@@ -463,6 +479,7 @@ final class Daemon {
         if (tls != null) {
             tls.audit().flush();
         }
+        tracer.flush();
         journal.close();
         journal.written()
                 .orTimeout(JOURNAL_FLUSH_MS, TimeUnit.MILLISECONDS)

@@ -72,7 +72,7 @@ record DaemonConfig(
         }
     }
 
-    record Timing(Duration electionTimeout, Duration heartbeat) {}
+    record Timing(Duration electionTimeout, Duration heartbeat, Duration slowWrite) {}
 
     /**
      * The size limits of the log, of requests and of the replicated state.
@@ -107,7 +107,12 @@ record DaemonConfig(
                 new Addresses(listen, advertise, options.has(Setting.ADVERTISE)),
                 options.get(Setting.DATA, FileNames::data),
                 new Seeds(bootstrap, join),
-                new Timing(electionTimeout, heartbeat(options, electionTimeout)),
+                new Timing(
+                        electionTimeout,
+                        heartbeat(options, electionTimeout),
+                        options.get(
+                                Setting.SLOW_WRITE,
+                                text -> Setting.SLOW_WRITE.within(text, Quantities::duration))),
                 new Limits(
                         size(options, Setting.SEGMENT_SIZE),
                         new SnapshotPolicy(

@@ -5,6 +5,7 @@ import io.raftd.metrics.Counters.Counter;
 import io.raftd.metrics.Histogram;
 import io.raftd.metrics.Rate;
 import io.raftd.protocol.wire.TlsStatus;
+import io.raftd.protocol.wire.WriteTrace;
 import io.raftd.raft.Event;
 import io.raftd.raft.Member;
 import io.raftd.security.NodeTls;
@@ -12,6 +13,7 @@ import io.raftd.server.Gauges;
 import io.raftd.server.RequestDispatcher;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.LogUsage;
+import io.raftd.trace.WriteTracer;
 import io.raftd.transport.PeerLinks;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +31,7 @@ final class DaemonMetrics implements Gauges, RequestDispatcher.CompletionListene
     private final Histogram fsyncs;
     private final Counters counters;
     private final @Nullable NodeTls tls;
+    private final WriteTracer tracer;
     private final Rate served = new Rate(System.nanoTime());
 
     /** {@code fsyncs} holds the fsync durations of the log and the hard state, in ns. */
@@ -37,12 +40,14 @@ final class DaemonMetrics implements Gauges, RequestDispatcher.CompletionListene
             PeerLinks links,
             Histogram fsyncs,
             Counters counters,
-            @Nullable NodeTls tls) {
+            @Nullable NodeTls tls,
+            WriteTracer tracer) {
         this.storage = storage;
         this.links = links;
         this.fsyncs = fsyncs;
         this.counters = counters;
         this.tls = tls;
+        this.tracer = tracer;
     }
 
     @Override
@@ -124,5 +129,10 @@ final class DaemonMetrics implements Gauges, RequestDispatcher.CompletionListene
     @Override
     public @Nullable TlsStatus tls() {
         return tls == null ? null : tls.status();
+    }
+
+    @Override
+    public @Nullable WriteTrace trace(long index) {
+        return tracer.trace(index);
     }
 }

@@ -76,6 +76,13 @@ enum Setting {
             "100ms",
             "The time between heartbeats of a leader. It must be at most a third of the"
                     + " election timeout."),
+    SLOW_WRITE(
+            "DURATION",
+            "100ms",
+            "1ms",
+            "1h",
+            "A leader records the event slow_write if a write takes longer than this. The"
+                    + " event names the slowest step."),
     SEGMENT_SIZE("SIZE", "64MiB", "64KiB", "1GiB", "The size of each file of the Raft log."),
     SNAPSHOT_LOG_SIZE(
             "SIZE",

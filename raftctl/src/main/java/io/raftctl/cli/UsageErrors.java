@@ -86,7 +86,7 @@ final class UsageErrors {
         }
         if (next.isEmpty()) {
             next.add(help());
-            if (line.path().contains("kv")
+            if ((line.path().contains("kv") || line.path().contains("put"))
                     && line.arguments().size() < verb.positionalParameters().size()) {
                 next.add("if it is a key or a value, put -- before it");
             }

@@ -18,6 +18,7 @@ interface DoctorCheck {
             Map.entry("replication", new ReplicationCheck()),
             Map.entry("connections", new ConnectionCheck()),
             Map.entry("disks", new DiskCheck()),
+            Map.entry("writes", new SlowWriteCheck()),
             Map.entry("clocks", new ClockCheck()),
             Map.entry("journals", new JournalCheck()),
             Map.entry("versions", new VersionCheck()),

@@ -99,6 +99,8 @@ enum FindingCode {
     /** A node has recovered from a recent disk fault. */
     STORAGE_RECOVERED(NOTE),
     JOURNAL_UNREAD(NOTE),
+    /** Several writes of the last ten minutes were slow for the same reason. */
+    SLOW_WRITES(NOTE),
     /** Fault injection is enabled, so any client can inject faults. */
     FAULT_INJECTION(NOTE);
 

@@ -7,7 +7,6 @@ import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.LeaderChange.Cause;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.text.Phrases;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +91,7 @@ final class JournalCheck implements DoctorCheck {
     }
 
     /** Returns the event's age, corrected for the clock offset of its node. */
-    private static long ageMs(ClusterFacts facts, NodeEvent event) {
+    static long ageMs(ClusterFacts facts, NodeEvent event) {
         long offset = facts.clocks().stream()
                 .filter(clock -> clock.node().equals(event.node()))
                 .mapToLong(ClockOffset::offsetMs)

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The key and value arguments of {@code kv put} and {@code kv cas}. The value comes from the
  * command line, standard input or a file.
  */
-final class KeyValueArguments {
+public final class KeyValueArguments {
     /** The largest value that any node can be configured to accept. */
     private static final int MAX_VALUE_BYTES = 16 << 20;
 
@@ -26,7 +26,7 @@ final class KeyValueArguments {
     private @Nullable String text;
     private @Nullable Path file;
 
-    void describe(Syntax syntax) {
+    public void describe(Syntax syntax) {
         syntax.parameter("KEY").about("the key").takes(String.class, value -> key = value);
         syntax.optionalParameter("VALUE")
                 .about("the value; - reads it from standard input")
@@ -37,11 +37,11 @@ final class KeyValueArguments {
                 .takes(Path.class, value -> file = value);
     }
 
-    ByteString key() {
+    public ByteString key() {
         return KvCommand.key(key);
     }
 
-    ByteString value(Globals globals) {
+    public ByteString value(Globals globals) {
         if ((text == null) == (file == null)) {
             throw Failure.usage(
                             text == null ? "VALUE is missing" : "VALUE cannot be used with --file")

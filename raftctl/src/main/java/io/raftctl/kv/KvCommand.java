@@ -1,7 +1,6 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
@@ -9,7 +8,6 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.wire.Written;
-
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@code raftctl kv}, which groups the subcommands that read and write keys. */
@@ -51,7 +49,7 @@ public final class KvCommand extends VerbGroup {
     }
 
     /** Returns the result of a write and records that it took effect. Fails if the write failed. */
-    static Written written(Globals globals, Outcome outcome) {
+    public static Written written(Globals globals, Outcome outcome) {
         if (!outcome.ok()) {
             throw KvFailures.ofWrite(outcome);
         }

@@ -58,13 +58,15 @@ class DoctorIT {
     }
 
     /**
-     * Waits until doctor finds no problem. Ignores slow disks, which are normal on a busy test
-     * machine.
+     * Waits until doctor finds no problem. Ignores slow disks and writes, which are normal on a
+     * busy test machine.
      */
     private static void awaitNoProblems(RealCluster cluster) {
         await().atMost(ProcessCluster.BOUND).untilAsserted(() -> {
             Ended ended = cluster.ctl("doctor", "-o", "json");
-            List<Found> found = findings(ended);
+            List<Found> found = findings(ended).stream()
+                    .filter(each -> !each.code.equals("SLOW_WRITES"))
+                    .toList();
             assertThat(found)
                     .filteredOn(each -> !each.code.equals("SLOW_DISK"))
                     .containsExactly(new Found("FAULT_INJECTION", "n1,n2,n3"));

@@ -203,6 +203,14 @@ class TlsAccessIT {
                 .isEqualTo(large + "\n");
         cluster.as("reader").look("snapshot", "save", backup);
         cluster.as("monitor").look("health");
+        assertThat(cluster.as("web")
+                        .look("trace", "put", "web/traced", "v")
+                        .get("steps")
+                        .isJsonArray())
+                .isTrue();
+        cluster.as("monitor").look("trace", "show");
+        cluster.as("web").look("kv", "del", "web/traced");
+        assertDenied(cluster.as("reader"), "trace put k v", "needs writer");
         assertThat(cluster.as("monitor").inside("doctor").out()).doesNotContain("certificate");
         assertThat(cluster.as("monitor").inside("dashboard", "--once").out()).contains("HEALTHY");
         checkPrefix(cluster.as("web"), backup);

@@ -70,6 +70,8 @@ class LayeringTest {
     private static final String SERVER = "io.raftd.server";
     private static final String METRICS = "io.raftd.metrics";
     private static final String MONITORING = "io.raftd.monitoring";
+    private static final String TRACE = "io.raftd.trace";
+    private static final String TRACE_VERBS = "io.raftctl.trace";
     private static final String DAEMON = "io.raftd";
     private static final String FILES = "io.raftd.files";
     private static final String PROTOCOL = "io.raftd.protocol";
@@ -111,7 +113,8 @@ class LayeringTest {
             Map.entry(MONITORING, Set.of(NODE, METRICS, PROTOCOL, CLIENT)),
             Map.entry(NODE, Set.of(RAFT, METRICS, FILES)),
             Map.entry(STORAGE, Set.of(RAFT, NODE, METRICS, FILES)),
-            Map.entry(TRANSPORT, Set.of(SECURITY, TLS, RAFT, NODE, METRICS, PROTOCOL)),
+            Map.entry(TRACE, Set.of(RAFT, NODE, PROTOCOL)),
+            Map.entry(TRANSPORT, Set.of(TRACE, SECURITY, TLS, RAFT, NODE, METRICS, PROTOCOL)),
             Map.entry(KV, Set.of(RAFT, NODE)),
             Map.entry(SERVER, Set.of(SECURITY, TLS, RAFT, NODE, KV, METRICS, FILES, PROTOCOL)),
             Map.entry(
@@ -123,6 +126,7 @@ class LayeringTest {
                             NODE,
                             STORAGE,
                             TRANSPORT,
+                            TRACE,
                             KV,
                             SERVER,
                             METRICS,
@@ -157,6 +161,7 @@ class LayeringTest {
             Map.entry(DRILL, Set.of(PLAYGROUND, OFFLINE)),
             Map.entry(EVENTS, Set.of(TIMELINE, OFFLINE)),
             Map.entry(LOG, Set.of(OFFLINE)),
+            Map.entry(TRACE_VERBS, Set.of(KV_VERBS, TIMELINE)),
             Map.entry(PLAYGROUND, Set.of(TLS_VERBS)),
             Map.entry(RECOVER, Set.of(OFFLINE, RAFT, NODE, STORAGE, KV)),
             Map.entry(SHELL, Set.of(PLAYGROUND)),
@@ -173,7 +178,7 @@ class LayeringTest {
     private static final Map<String, DescribedPredicate<JavaClass>> LIBRARIES = Map.of(
             "io.netty", in(SECURITY, TRANSPORT, SERVER, MONITORING, DAEMON),
             "com.google.protobuf",
-                    in(SECURITY, PROTOCOL, CLIENT, TRANSPORT, SERVER).or(VERBS),
+                    in(SECURITY, PROTOCOL, CLIENT, TRANSPORT, TRACE, SERVER).or(VERBS),
             "picocli", in(PLAYGROUND, DAEMON, RAFTCTL, CLI, SHELL, BENCH, KV_VERBS, RECOVER),
             "com.google.gson", in(OUTPUT),
             "org.jline", in(SHELL, DASHBOARD_UI).or(belongToAnyOf(SystemTerminal.class)),

@@ -66,6 +66,7 @@ public final class Node {
     private final Bootstrap bootstrap;
     private final CommitLag commitLag;
     private final ArrayDeque<Input> inbox = new ArrayDeque<>();
+    private TurnObserver observer = TurnObserver.NONE;
     private long inboxBytes;
     private @Nullable Cluster cluster;
     private boolean forming;
@@ -175,7 +176,13 @@ public final class Node {
             inboxBytes += p.bytes();
         }
         inbox.add(input);
+        observer.queued(input);
         return true;
+    }
+
+    /** Sets the observer of all later turns. */
+    public void observe(TurnObserver next) {
+        observer = next;
     }
 
     /**
@@ -212,7 +219,11 @@ public final class Node {
             return;
         }
         c.requests.submit();
-        carryOut(c, c.raft.ready());
+        Ready ready = c.raft.ready();
+        long leaderTerm = c.raft.roleName() == RoleName.LEADER ? c.raft.term() : 0;
+        observer.beforeReady(ready, leaderTerm, c.raft.configuration());
+        carryOut(c, ready);
+        observer.afterReady(ready);
         Entry applied = c.machine.last();
         if (applied != null) {
             disk.committed(applied);

@@ -22,7 +22,7 @@ public final class Permissions {
     /** Returns the weakest role that may send the request. */
     public static AccessRole neededFor(Request request) {
         return switch (request.getOpCase()) {
-            case STATUS, BARRIER, EVENTS_READ, LOG_STATS, SNAPSHOT_LIST, OP_NOT_SET ->
+            case STATUS, BARRIER, EVENTS_READ, TRACE_READ, LOG_STATS, SNAPSHOT_LIST, OP_NOT_SET ->
                 AccessRole.MONITOR;
             // A reader may take a snapshot, because that is the first step of saving one.
             case GET, SCAN, SNAPSHOT_TAKE, SNAPSHOT_READ, BACKUP_MADE -> AccessRole.READER;

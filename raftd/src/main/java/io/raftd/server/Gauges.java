@@ -1,6 +1,7 @@
 package io.raftd.server;
 
 import io.raftd.protocol.wire.TlsStatus;
+import io.raftd.protocol.wire.WriteTrace;
 import io.raftd.raft.Member;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,10 @@ public interface Gauges {
     /** Describes the node's certificate. Returns null if the node does not use TLS. */
     @Nullable
     TlsStatus tls();
+
+    /** Returns the step times of a recent write, or null. The index 0 selects the latest write. */
+    @Nullable
+    WriteTrace trace(long index);
 
     /** One file of the log. */
     record LogFile(String name, long firstIndex, long lastIndex, long bytes, boolean sealed) {}

@@ -142,6 +142,7 @@ public final class RequestDispatcher {
                     DIAGNOSE,
                     SNAPSHOT_SEND,
                     EVENTS_READ,
+                    TRACE_READ,
                     INJECT_FAULTS,
                     MEMBER_MOVED,
                     OP_NOT_SET -> 0;
@@ -185,6 +186,7 @@ public final class RequestDispatcher {
             case BACKUP_MADE -> recordBackup(arrival);
             case DIAGNOSE -> diagnose(arrival);
             case EVENTS_READ -> readEvents(arrival, request.getEventsRead());
+            case TRACE_READ -> arrival.answer(TraceRequests.read(request.getTraceRead(), report));
             case INJECT_FAULTS -> injectFaults(arrival, request.getInjectFaults());
             case MEMBER_MOVED ->
                 arrival.answer(MembershipRequests.moved(
@@ -206,10 +208,12 @@ public final class RequestDispatcher {
                 session.getFirstIncomplete(),
                 session.getClusterTimeMs());
         byte[] encoded = CommandCodec.encode(new Proposal(stamp, command));
+        boolean traced = request.getTrace();
         ClientRequest<StateMachine.Result> pending =
                 new ClientRequest<>(arrival, Kind.WRITE, result -> {
                     completions.written(encoded.length);
-                    return ClientResponse.written(result);
+                    ClientResponse written = ClientResponse.written(result);
+                    return traced ? TraceRequests.locate(written, report.node()) : written;
                 });
         submit(pending, new Input.Propose(encoded, pending));
     }

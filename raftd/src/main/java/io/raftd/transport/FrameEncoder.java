@@ -6,7 +6,6 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.raftd.protocol.Frame;
 import io.raftd.raft.Message;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +26,8 @@ final class FrameEncoder extends ChannelOutboundHandlerAdapter {
             FrameBuffers.write(room(ctx, FrameBuffers.length(frame)), frame);
         } else if (msg instanceof Message message) {
             MessageCodec.Encoded encoded = MessageCodec.encode(message);
+            encoded.write(room(ctx, encoded.length()));
+        } else if (msg instanceof MessageCodec.Encoded encoded) {
             encoded.write(room(ctx, encoded.length()));
         } else {
             ctx.write(msg, promise);

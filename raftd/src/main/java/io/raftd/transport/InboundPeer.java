@@ -73,7 +73,8 @@ final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
         try {
             return kind == FrameKind.BIRTH
                     ? new Input.ReceivedBootstrap(BootstrapCodec.decode(frame, from, address))
-                    : new Input.Received(MessageCodec.decode(frame, from, listener.local.self()));
+                    : new Input.Received(MessageCodec.decode(
+                            frame, from, listener.local.self(), listener.links.timer()));
         } catch (IllegalArgumentException e) {
             throw new FrameException(
                     ErrorCode.INVALID, from + " sent a bad " + kind + ": " + e.getMessage());

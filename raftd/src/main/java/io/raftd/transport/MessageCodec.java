@@ -10,6 +10,8 @@ import io.raftd.raft.Message;
 import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.VoteReason;
+import io.raftd.trace.AcknowledgementTimer;
+import io.raftd.trace.FollowerTimes;
 import io.raftd.transport.wire.AppendEntries;
 import io.raftd.transport.wire.AppendRejected;
 import io.raftd.transport.wire.AppendReply;
@@ -68,12 +70,47 @@ final class MessageCodec {
         return new Encoded(header, entries, chunk, bodyLength);
     }
 
+    /** Encodes an acknowledgement together with the follower's times. */
+    static Encoded encode(Message.AppendReply reply, FollowerTimes times) {
+        AppendReply.Builder timed = toWire(reply)
+                .setTimedIndex(times.index())
+                .setQueueUs(times.queueUs())
+                .setFsyncUs(times.fsyncUs())
+                .setReplyUs(times.replyUs());
+        PeerMessage wire = PeerMessage.newBuilder()
+                .setTerm(reply.term())
+                .setAppendReply(timed)
+                .build();
+        return new Encoded(wire.toByteArray(), List.of(), Frame.EMPTY, 0);
+    }
+
+    private static AppendReply.Builder toWire(Message.AppendReply m) {
+        AppendReply.Builder reply =
+                AppendReply.newBuilder().setMatch(m.match()).setRound(m.round());
+        if (m.full() != null) {
+            reply.setFull(m.full());
+        }
+        return reply;
+    }
+
+    private static @Nullable FollowerTimes times(AppendReply m) {
+        return m.getTimedIndex() == 0
+                ? null
+                : new FollowerTimes(
+                        m.getTimedIndex(), m.getQueueUs(), m.getFsyncUs(), m.getReplyUs());
+    }
+
     /**
      * Decodes and validates a frame. The decoded entries share the byte array of the frame's body.
      *
      * @throws IllegalArgumentException if the frame is invalid
      */
     static Message decode(Frame frame, ReplicaId from, ReplicaId to) {
+        return decode(frame, from, to, AcknowledgementTimer.NONE);
+    }
+
+    /** Decodes a frame, and reports it to {@code timer} if it is an acknowledgement. */
+    static Message decode(Frame frame, ReplicaId from, ReplicaId to, AcknowledgementTimer timer) {
         try {
             PeerMessage wire = PeerMessage.parseFrom(frame.header());
             boolean mayHaveBody = wire.getKindCase() == PeerMessage.KindCase.APPEND_ENTRIES
@@ -81,8 +118,12 @@ final class MessageCodec {
             if (!mayHaveBody && frame.body().length > 0) {
                 throw new IllegalArgumentException(wire.getKindCase() + " must not have a body");
             }
-            return new FromWire(from, to, number("term", wire.getTerm()))
+            Message message = new FromWire(from, to, number("term", wire.getTerm()))
                     .message(wire, frame.body());
+            if (message instanceof Message.AppendReply reply) {
+                timer.received(reply, times(wire.getAppendReply()));
+            }
+            return message;
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException("message header: " + e.getMessage(), e);
         }
@@ -145,12 +186,7 @@ final class MessageCodec {
 
         @Override
         public PeerMessage.Builder appendReply(Message.AppendReply m) {
-            AppendReply.Builder reply =
-                    AppendReply.newBuilder().setMatch(m.match()).setRound(m.round());
-            if (m.full() != null) {
-                reply.setFull(m.full());
-            }
-            return PeerMessage.newBuilder().setAppendReply(reply);
+            return PeerMessage.newBuilder().setAppendReply(toWire(m));
         }
 
         @Override

@@ -10,6 +10,8 @@ import io.raftd.protocol.wire.Hello.Purpose;
 import io.raftd.raft.Member;
 import io.raftd.raft.Message;
 import io.raftd.raft.ReplicaId;
+import io.raftd.trace.AcknowledgementTimer;
+import io.raftd.trace.FollowerTimes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -74,6 +76,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
 
     private final long progressInterval;
     private final Future<?> ticking;
+    private AcknowledgementTimer timer = AcknowledgementTimer.NONE;
     private boolean open;
 
     /** Overrides the configured address {@code from} with the address {@code to}. */
@@ -139,6 +142,15 @@ public final class PeerLinks implements Transport, AutoCloseable {
     /** Enables fault injection. Call this before the first peer connection is made. */
     public void inject(LinkFaults faults) {
         dialer.inject(faults);
+    }
+
+    /** Sets the source and the receiver of the times that travel with acknowledgements. */
+    public void timeWith(AcknowledgementTimer next) {
+        timer = next;
+    }
+
+    AcknowledgementTimer timer() {
+        return timer;
     }
 
     /**
@@ -286,8 +298,13 @@ public final class PeerLinks implements Transport, AutoCloseable {
             link = nonMember.link;
         }
         if (link != null) {
-            link.send(message);
+            link.send(message instanceof Message.AppendReply reply ? timed(reply) : message);
         }
+    }
+
+    private Object timed(Message.AppendReply reply) {
+        FollowerTimes times = timer.sending(reply);
+        return times == null ? reply : MessageCodec.encode(reply, times);
     }
 
     @Override

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 class PermissionsTest {
     private static final X509Certificate CERTIFICATE =
             CertificateAuthority.create(Validity.days(1)).certificate();
-    private static final String MONITOR = "barrier status log_stats snapshot_list events_read";
+    private static final String MONITOR =
+            "barrier status log_stats snapshot_list events_read trace_read";
     private static final String READ = " get scan";
     private static final String SAVE = " snapshot_take snapshot_read";
     private static final String WRITE = " put delete compare_and_set increment";

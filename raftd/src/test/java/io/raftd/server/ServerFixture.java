@@ -26,6 +26,7 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Session;
 import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.protocol.wire.Welcome;
+import io.raftd.protocol.wire.WriteTrace;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Configuration.Half;
 import io.raftd.raft.Event.RoleName;
@@ -196,6 +197,11 @@ final class ServerFixture {
     }
 
     private static final class FixedGauges implements Gauges {
+        @Override
+        public @Nullable WriteTrace trace(long index) {
+            return null;
+        }
+
         @Override
         public TlsStatus tls() {
             return TlsStatus.newBuilder().setValidUntilMs(Long.MAX_VALUE).build();

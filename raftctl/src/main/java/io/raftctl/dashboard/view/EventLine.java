@@ -4,7 +4,6 @@ import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.events.timeline.EventText;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.output.Text;
-
 import java.util.List;
 
 /** A row of the dashboard's Events view. */
@@ -18,6 +17,7 @@ record EventLine(NodeEvent event) implements ViewItem {
                     "transfer_failed",
                     "log_truncated",
                     "fault_injected",
+                    "slow_write",
                     "events_dropped",
                     "removed" -> CellStyle.WARNING;
             case "leader_elected", "quorum_regained", "storage_recovered" -> CellStyle.GOOD;

@@ -47,6 +47,7 @@ public final class EventText {
                     case EventTypes.STOPPING -> "on request";
                     case "removed" -> "no longer a member";
                     case "access" -> access(e);
+                    case EventTypes.SLOW_WRITE -> SlowWriteText.of(e);
                     case "fault_injected" -> field(e, "faults");
                     default -> storage(e);
                 }
@@ -105,6 +106,7 @@ public final class EventText {
             case "diverged" -> "diverged " + of(e);
             case "storage_fault" -> "reported a disk problem: " + of(e);
             case "storage_recovered" -> "has disk space again";
+            case EventTypes.SLOW_WRITE -> SlowWriteText.sentence(e);
             default -> e.type().replace('_', ' ') + (of(e).isEmpty() ? "" : ": " + of(e));
         };
     }

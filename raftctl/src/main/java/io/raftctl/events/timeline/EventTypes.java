@@ -20,6 +20,7 @@ public final class EventTypes {
     static final String STOPPING = "stopping";
     static final String SNAPSHOT_SENT = "snapshot_sent";
     static final String SNAPSHOT_INSTALLED = "snapshot_installed";
+    public static final String SLOW_WRITE = "slow_write";
 
     /** The types of the events that are part of an election or can cause an election. */
     public static final List<String> ELECTIONS = List.of(
@@ -54,6 +55,7 @@ public final class EventTypes {
             SNAPSHOT_INSTALLED,
             "storage_fault",
             "storage_recovered",
+            SLOW_WRITE,
             "fault_injected",
             "access",
             "access_dropped");

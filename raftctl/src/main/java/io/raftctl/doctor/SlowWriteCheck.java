@@ -1,0 +1,76 @@
+package io.raftctl.doctor;
+
+import io.raftctl.events.timeline.EventTypes;
+import io.raftctl.events.timeline.NodeEvent;
+import io.raftctl.events.timeline.SlowWriteText;
+import io.raftd.text.Phrases;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/** Sums up the recent {@code slow_write} events by their slowest step and its node. */
+final class SlowWriteCheck implements DoctorCheck {
+    private static final long RECENT_MS = Duration.ofMinutes(10).toMillis();
+
+    @Override
+    public List<Finding> examine(ClusterFacts facts) {
+        Map<String, List<NodeEvent>> byCause = new TreeMap<>();
+        for (NodeEvent event : facts.journals().events()) {
+            if (event.is(EventTypes.SLOW_WRITE) && JournalCheck.ageMs(facts, event) <= RECENT_MS) {
+                byCause.computeIfAbsent(
+                                event.text("stepNode") + " " + event.text("step"),
+                                cause -> new ArrayList<>())
+                        .add(event);
+            }
+        }
+        // A single slow write is normal, for example right after a node has started.
+        return byCause.values().stream()
+                .filter(events -> writes(events) > 1)
+                .sorted(Comparator.comparingLong(SlowWriteCheck::writes).reversed())
+                .map(events -> summary(facts, events))
+                .toList();
+    }
+
+    private static long writes(List<NodeEvent> events) {
+        return events.stream().mapToLong(SlowWriteText::count).sum();
+    }
+
+    private static Finding summary(ClusterFacts facts, List<NodeEvent> events) {
+        String step = String.valueOf(events.get(0).text("step"));
+        String node = String.valueOf(events.get(0).text("stepNode"));
+        long medianUs = events.stream()
+                .map(event -> Objects.requireNonNullElse(event.number("stepUs"), 0L))
+                .sorted()
+                .toList()
+                .get((events.size() - 1) / 2);
+        long ageMs = events.stream()
+                .mapToLong(event -> JournalCheck.ageMs(facts, event))
+                .min()
+                .orElseThrow();
+        return Finding.of(
+                        FindingCode.SLOW_WRITES,
+                        node,
+                        SlowWriteText.step(step, node, medianUs),
+                        "events --since 10m --type " + EventTypes.SLOW_WRITE)
+                .first(remedy(step, node))
+                .explained("That slowed at least " + writes(events) + " writes; last reported "
+                        + Phrases.duration(ageMs) + " ago.")
+                .with("step", step)
+                .with("stepUs", medianUs)
+                .with("writes", writes(events))
+                .with("ageMs", ageMs);
+    }
+
+    private static String remedy(String step, String node) {
+        return switch (step) {
+            case "fsync", "disk_queue" -> "reduce other load on that disk, or use a faster disk";
+            case "network" -> "check the link to " + node + ", and the CPU load at both ends";
+            case "send_queue", "round_trip" -> "check the disk of " + node + " and the link to it";
+            default -> "check the CPU load and the memory of " + node;
+        };
+    }
+}

@@ -1,0 +1,47 @@
+package io.raftctl.events.timeline;
+
+import io.raftd.text.Phrases;
+import java.util.Objects;
+
+/** Describes slow writes and their steps in words. */
+public final class SlowWriteText {
+    private SlowWriteText() {}
+
+    /** Describes one step, such as "n3's disk takes 180 ms for an fsync". */
+    public static String step(String step, String node, long us) {
+        String time = Phrases.latency(us);
+        return switch (step) {
+            case "fsync" -> node + "'s disk takes " + time + " for an fsync";
+            case "disk_queue" -> "a write waits " + time + " for " + node + "'s disk";
+            case "network" -> "the way to " + node + " and back takes " + time;
+            case "send_queue" -> "a write waits " + time + " to be sent to " + node;
+            case "round_trip" -> node + " takes " + time + " to confirm a write";
+            case "queue", "commit", "reply" ->
+                "a write waits " + time + " for " + node + "'s event loop";
+            case "apply" -> node + " takes " + time + " to apply a write";
+            default -> node + " takes " + time + " for the step " + step;
+        };
+    }
+
+    /**
+     * Describes a {@code slow_write} event, such as "182 ms: n3's disk takes 180 ms for an fsync".
+     */
+    static String of(NodeEvent e) {
+        Long total = e.number("totalUs");
+        Long us = e.number("stepUs");
+        if (total == null || us == null) {
+            return "-";
+        }
+        return (count(e) > 1 ? count(e) + " writes, up to " : "") + Phrases.latency(total) + ": "
+                + step(EventText.field(e, "step"), EventText.field(e, "stepNode"), us);
+    }
+
+    static String sentence(NodeEvent e) {
+        return (count(e) > 1 ? "was slow on " : "wrote in ") + of(e);
+    }
+
+    /** Returns the number of writes that a {@code slow_write} event stands for. */
+    public static long count(NodeEvent e) {
+        return Objects.requireNonNullElse(e.number("count"), 1L);
+    }
+}

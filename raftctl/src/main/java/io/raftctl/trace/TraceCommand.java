@@ -1,0 +1,32 @@
+package io.raftctl.trace;
+
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.cli.VerbGroup;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.TraceRead;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements {@code raftctl trace}, which groups the subcommands that show the steps of a write.
+ */
+public final class TraceCommand extends VerbGroup {
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about("Show where the time of a write goes");
+        syntax.examples("raftctl trace put greeting hello", "raftctl trace show");
+    }
+
+    @Override
+    protected @Nullable Verb find(NameMatcher name) {
+        if (name.is("put")) return new TracePutCommand();
+        if (name.is("show")) return new TraceShowCommand();
+        return null;
+    }
+
+    static Request query(long index) {
+        return Request.newBuilder()
+                .setTraceRead(TraceRead.newBuilder().setIndex(index))
+                .build();
+    }
+}

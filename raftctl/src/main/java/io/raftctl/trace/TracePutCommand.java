@@ -1,0 +1,82 @@
+package io.raftctl.trace;
+
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.kv.KeyValueArguments;
+import io.raftctl.kv.KvCommand;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.Outcome;
+import io.raftd.protocol.wire.Put;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
+import io.raftd.protocol.wire.WriteTrace;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@code raftctl trace put}, which writes one key and shows the steps of that write. */
+final class TracePutCommand extends Verb implements Callable<Integer> {
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
+    private final KeyValueArguments arguments = new KeyValueArguments();
+    private Duration wait = Duration.ofSeconds(1);
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Set a key and show the time of each step",
+                "This is a real write, like 'kv put'. The timeline starts when the leader"
+                        + " receives the write, and shows the steps of every member.");
+        arguments.describe(syntax);
+        syntax.option("--wait")
+                .label("DURATION")
+                .about("how long to wait for members outside the quorum (default: 1s)")
+                .takes(Duration.class, value -> wait = value);
+        syntax.examples(
+                "raftctl trace put greeting hello",
+                "raftctl trace put greeting hello --wait 5s -o json");
+    }
+
+    @Override
+    public Integer call() {
+        Request put = Request.newBuilder()
+                .setTrace(true)
+                .setPut(Put.newBuilder().setKey(arguments.key()))
+                .build();
+        try (ClusterClient client = globals().client()) {
+            Outcome outcome = client.call(put, arguments.value(globals()));
+            long revision = KvCommand.written(globals(), outcome).getRevision();
+            globals()
+                    .output()
+                    .print(new TraceDocument(revision, fetch(client, outcome.response())));
+            return 0;
+        }
+    }
+
+    /**
+     * Returns the write's trace, or null. A missing trace is no failure, because the write has
+     * taken effect.
+     */
+    private @Nullable WriteTrace fetch(ClusterClient client, Response written) {
+        if (!written.hasTraced()) {
+            globals().say("The leader runs an older raftd, which keeps no step times");
+            return null;
+        }
+        WriteTrace position = written.getTraced();
+        WriteTrace trace = null;
+        long start = System.nanoTime();
+        while (true) {
+            Outcome outcome =
+                    client.ask(position.getLeader(), TraceCommand.query(position.getIndex()));
+            if (!outcome.ok()) {
+                globals().say("Some step times are missing: " + outcome.message());
+                return trace;
+            }
+            trace = outcome.response().getTrace();
+            if (trace.getPendingCount() == 0 || System.nanoTime() - start >= wait.toNanos()) {
+                return trace;
+            }
+            globals().pause(POLL_INTERVAL);
+        }
+    }
+}

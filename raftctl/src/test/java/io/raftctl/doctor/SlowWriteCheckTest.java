@@ -1,0 +1,43 @@
+package io.raftctl.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Tests how {@code raftctl doctor} sums up slow writes. */
+class SlowWriteCheckTest {
+    private final FactsFixture fixture = new FactsFixture();
+
+    @Test
+    void reportsTheMedianOfEachCauseWithTheMostFrequentFirst() {
+        slow(5, "n2", "network", 300, 2);
+        slow(3, "n3", "fsync", 900, 1);
+        slow(2, "n3", "fsync", 180, 1);
+        slow(1, "n3", "fsync", 170, 40);
+        assertThat(fixture.findings())
+                .extracting(Finding::message)
+                .containsExactly(
+                        "n3's disk takes 180 ms for an fsync",
+                        "the way to n2 and back takes 300 ms");
+        assertThat(fixture.findings().get(0).evidence())
+                .containsEntry("writes", 42L)
+                .containsEntry("ageMs", 60_000L);
+    }
+
+    @Test
+    void ignoresOldAndIsolatedSlowWrites() {
+        slow(11, "n3", "fsync", 180, 40);
+        slow(1, "n3", "fsync", 180, 1);
+        assertThat(fixture.findings()).isEmpty();
+    }
+
+    private void slow(long minutesAgo, String node, String step, long ms, long count) {
+        fixture.event(
+                "n1",
+                minutesAgo * 60_000,
+                7,
+                "slow_write",
+                Map.of("step", step, "stepNode", node, "stepUs", ms * 1000, "count", count));
+    }
+}

@@ -1,0 +1,93 @@
+package io.raftctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.raftd.client.ClusterClient;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Faults;
+import io.raftd.protocol.wire.InjectFaults;
+import io.raftd.protocol.wire.Request;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Slows down the disks and links of a real cluster, and checks that traces, events and doctor name
+ * the cause.
+ */
+class TraceIT {
+    private static final int DELAY_MS = 600;
+
+    @RegisterExtension
+    final LaunchedDaemons daemons = new LaunchedDaemons(
+            "--enable-fault-injection", "--slow-write=500ms", "--election-timeout=2s");
+
+    @Test
+    void slowWritesNameTheirCause() {
+        daemons.bootstrap(3);
+        daemons.awaitHealthy();
+        daemons.look("leader", "transfer", "n1");
+        assertThat(daemons.inside("trace", "show").err())
+                .contains("n1 has no step times for any write");
+        daemons.look("trace", "put", "warm", "up", "--wait", "30s");
+
+        inject("n3", Faults.newBuilder().setForceDelayMs(DELAY_MS));
+        checkSlowDiskOutsideTheQuorum();
+        daemons.get("n2").kill();
+        assertSlowest("n3", "fsync");
+        assertSlowest("n3", "fsync");
+        inject(
+                "n3",
+                Faults.newBuilder()
+                        .addLinks(Faults.Link.newBuilder().setNode("n1").setDelayMs(DELAY_MS / 2)));
+        assertSlowest("n3", "network");
+        inject("n3", Faults.newBuilder());
+        inject("n1", Faults.newBuilder().setForceDelayMs(DELAY_MS));
+        assertSlowest("n1", "fsync");
+
+        assertThat(daemons.inside("events", "--type", "slow_write").out())
+                .contains("n3's disk takes", "the way to n3 and back takes", "n1's disk takes");
+        assertThat(daemons.inside("dashboard", "--once").out()).contains("n1's disk takes");
+        assertThat(daemons.inside("doctor").out())
+                .containsPattern("SLOW_WRITES: n3's disk takes .* for an fsync");
+    }
+
+    private void checkSlowDiskOutsideTheQuorum() {
+        String text =
+                daemons.succeed("trace", "put", "k", "traced", "--wait", "30s").out();
+        assertThat(text)
+                .containsPattern("n3 +fsync .*\\| *={10}")
+                .doesNotContain("unknown", "not confirmed");
+        assertThat(text.lines()).allMatch(line -> line.length() <= 80);
+        assertThat(daemons.inside("kv", "get", "k").out()).startsWith("traced");
+    }
+
+    private void assertSlowest(String node, String name) {
+        JsonObject trace = daemons.look("trace", "put", "k", "v", "--wait", "1ms");
+        JsonObject slowest = trace.getAsJsonObject("slowest");
+        assertThat(slowest.get("node").getAsString()).as("%s", trace).isEqualTo(node);
+        // The write may also have waited for an earlier fsync of the same slow disk.
+        assertThat(slowest.get("step").getAsString().replace("disk_queue", "fsync"))
+                .as("%s", trace)
+                .isEqualTo(name);
+        assertThat(slowest.get("durationUs").getAsLong()).isGreaterThan(DELAY_MS * 990L);
+        assertThat(trace.get("pending")).hasToString("[\"n2\"]");
+        long criticalUs = trace.getAsJsonArray("steps").asList().stream()
+                .map(JsonElement::getAsJsonObject)
+                .filter(step -> step.get("critical").getAsBoolean())
+                .mapToLong(step -> step.get("durationUs").getAsLong())
+                .sum();
+        assertThat(criticalUs).isEqualTo(trace.get("totalUs").getAsLong());
+        assertThat(daemons.look("trace", "show").get("steps")).isEqualTo(trace.get("steps"));
+    }
+
+    private void inject(String node, Faults.Builder faults) {
+        try (ClusterClient client = daemons.client(ProcessCluster.BOUND)) {
+            Request request = Request.newBuilder()
+                    .setInjectFaults(InjectFaults.newBuilder().setFaults(faults))
+                    .build();
+            assertThat(client.ask(node, request).code()).isEqualTo(ErrorCode.OK);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.raftctl.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftctl.e2e.LaunchedDaemon;
+import io.raftctl.e2e.LaunchedDaemons;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Traces writes in a cluster in which n3 still runs a release that keeps no step times. */
+@Tag("upgrade")
+class MixedTraceIT {
+    @RegisterExtension
+    final LaunchedDaemons daemons = new LaunchedDaemons(Release.PREVIOUS.checkout());
+
+    @Test
+    void stepsOfAnOlderNodeAreUnknown() {
+        daemons.bootstrap(3);
+        daemons.awaitHealthy();
+        for (LaunchedDaemon node : List.of(daemons.get("n1"), daemons.get("n2"))) {
+            node.stop();
+            node.use(Release.CURRENT.checkout());
+            node.start();
+        }
+        daemons.awaitHealthy();
+        assertThat(traceAt("n1"))
+                .containsPattern("n2 +fsync")
+                .containsPattern("n3 +round_trip")
+                .contains("The steps of n3 are unknown");
+        assertThat(traceAt("n3")).contains("its step times are unknown");
+    }
+
+    private String traceAt(String leader) {
+        daemons.look("leader", "transfer", leader);
+        return daemons.succeed("trace", "put", "k", "v", "--wait", "30s").out();
+    }
+}

@@ -1,0 +1,84 @@
+package io.raftd.trace;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers when a leader first sent its latest batches to one follower, and how that follower
+ * acknowledged them.
+ */
+final class PeerTimes {
+    private static final int TIME = 0;
+    private static final int TIMED_INDEX = 1;
+    private static final int QUEUE = 2;
+    private static final int FSYNC = 3;
+    private static final int REPLY = 4;
+
+    private final BatchRing sends = new BatchRing(1);
+    private final BatchRing replies = new BatchRing(5);
+    private long sent;
+    private long match;
+
+    void sent(long first, long last, long applied, long now) {
+        if (last > sent) {
+            sends.set(sends.add(Math.max(first, sent + 1), last, applied), TIME, now);
+            sent = last;
+        }
+    }
+
+    void acknowledged(long index, @Nullable FollowerTimes times, long applied, long now) {
+        if (index <= match) {
+            return;
+        }
+        long row = replies.add(match + 1, index, applied);
+        match = index;
+        replies.set(row, TIME, now);
+        replies.set(row, TIMED_INDEX, times == null ? Long.MAX_VALUE : times.index());
+        if (times != null) {
+            replies.set(row, QUEUE, times.queueUs());
+            replies.set(row, FSYNC, times.fsyncUs());
+            replies.set(row, REPLY, times.replyUs());
+        }
+    }
+
+    /**
+     * Adds the follower's steps for one entry. Returns false if no acknowledgement of it was
+     * recorded.
+     */
+    boolean describe(long index, StepSequence steps) {
+        long reply = replies.find(index);
+        if (reply == BatchRing.NONE) {
+            return false;
+        }
+        long send = sends.find(index);
+        if (send != BatchRing.NONE) {
+            steps.until("send_queue", sends.get(send, TIME));
+        }
+        if (send == BatchRing.NONE || index < replies.get(reply, TIMED_INDEX)) {
+            steps.until("round_trip", replies.get(reply, TIME));
+        } else {
+            splitRoundTrip(reply, steps);
+        }
+        return true;
+    }
+
+    /**
+     * Attributes to the network what the follower's times leave of the round trip. Those times come
+     * from another clock, so they are cut to fit.
+     */
+    private void splitRoundTrip(long reply, StepSequence steps) {
+        // The follower timed the first entry of its fsync. An entry sent later waited less.
+        long timed = sends.find(replies.get(reply, TIMED_INDEX));
+        long sentLater = timed == BatchRing.NONE ? 0 : steps.end() - sends.get(timed, TIME);
+        long trip = replies.get(reply, TIME) - steps.end();
+        long fsync = clamp(replies.get(reply, FSYNC), trip);
+        long replying = clamp(replies.get(reply, REPLY), trip - fsync);
+        long queue = clamp(replies.get(reply, QUEUE) - sentLater, trip - fsync - replying);
+        steps.lasting("network_out", (trip - queue - fsync - replying) / 2).estimated();
+        steps.lasting("disk_queue", queue).lasting("fsync", fsync).lasting("reply", replying);
+        steps.until("network_back", replies.get(reply, TIME)).estimated();
+    }
+
+    private static long clamp(long duration, long max) {
+        return Math.max(0, Math.min(duration, max));
+    }
+}
