@@ -3,6 +3,7 @@ package io.raftd;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.raftd.kv.KeyValueStore;
+import io.raftd.kv.QueryResult;
 import io.raftd.metrics.Counters;
 import io.raftd.metrics.Histogram;
 import io.raftd.monitoring.NodeSample;
@@ -27,6 +28,7 @@ import io.raftd.server.EventJournal;
 import io.raftd.server.EventLog;
 import io.raftd.server.RequestDispatcher;
 import io.raftd.server.StatusReport;
+import io.raftd.server.coordination.Coordination;
 import io.raftd.server.housekeeping.Housekeeping;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.Files;
@@ -89,6 +91,7 @@ final class Daemon {
     private final Node node;
     private final NodeLoop nodeLoop;
     private final ClientService clients;
+    private final Coordination coordination;
     private final EventJournal journal;
     private final Listener listener;
     private final StatusReport report;
@@ -174,11 +177,12 @@ final class Daemon {
         DaemonMetrics metrics = new DaemonMetrics(
                 storage, links, instruments.fsyncs(), instruments.counters(), tls, tracer);
         DiskThread snapshots = new DiskThread("raftd-snapshots", this.fatal);
+        coordination = coordination();
         Ports ports = new Ports(
                 tracer.timed(storage),
                 new PacedSnapshots(opened.storage().snapshots(), snapshots::pause, disk::busy),
                 links,
-                opened.restore(new KeyValueStore()),
+                opened.restore(new KeyValueStore().listen(coordination.watches()::changed)),
                 disk,
                 snapshots,
                 this::complete,
@@ -188,7 +192,8 @@ final class Daemon {
                 opened.recovered(), options, new Random()::nextLong, ports, System.nanoTime());
         node.observe(tracer);
         nodeLoop = new NodeLoop(loop, node, this::afterTurn, this.fatal);
-        report = new StatusReport(this::status, metrics, housekeeping, faults, version);
+        report = new StatusReport(
+                this::status, metrics, housekeeping, faults, version, coordination);
         RequestDispatcher requests =
                 new RequestDispatcher(nodeLoop, report, journal, links::moved, maxRequest, metrics);
         clients = new ClientService(loop, this::status, local::welcome, requests, this.fatal);
@@ -212,6 +217,14 @@ final class Daemon {
                 (fields, inTerm) -> journal.record("slow_write", inTerm, fields));
         peers.timeWith(made);
         return made;
+    }
+
+    private Coordination coordination() {
+        return new Coordination(
+                query -> (QueryResult) node.query(query),
+                input -> nodeLoop.offer(input),
+                loop,
+                () -> nodeLoop.request());
     }
 
     private @Nullable NodeTls startTls(DaemonConfig config) {
@@ -380,6 +393,7 @@ final class Daemon {
     }
 
     private void afterTurn() {
+        coordination.watches().deliver();
         clients.flush();
         term = node.term();
         if (node.isRemoved()) {

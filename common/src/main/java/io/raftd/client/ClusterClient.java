@@ -156,7 +156,7 @@ public final class ClusterClient implements Closeable {
             Request request, ByteString body, @Nullable String node, Duration timeout) {
         long now = System.nanoTime();
         RetryingRequest retrying = new RetryingRequest(
-                engine.routes(), RetryPolicy.of(request.getOpCase()), node, now, timeout.toNanos());
+                engine.routes(), RetryPolicy.of(request), node, now, timeout.toNanos());
         execute(retrying, request, body, now + timeout.toNanos());
         return retrying.outcome();
     }

@@ -39,7 +39,7 @@ final class PendingCall {
         this.driver = driver;
         this.request = request;
         this.body = body;
-        this.policy = RetryPolicy.of(request.getOpCase());
+        this.policy = RetryPolicy.of(request);
         this.deadline = deadline;
     }
 

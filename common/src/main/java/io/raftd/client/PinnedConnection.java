@@ -63,7 +63,7 @@ final class PinnedConnection {
     }
 
     void submit(Request.Builder request, byte[] body, Completion completion, long now) {
-        Driver driver = new Driver(RetryPolicy.of(request.getOpCase()), completion, now + timeout);
+        Driver driver = new Driver(RetryPolicy.of(request), completion, now + timeout);
         pipeline.submit(new PendingCall(driver, request, body, driver.deadline));
     }
 

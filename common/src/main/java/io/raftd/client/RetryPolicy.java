@@ -1,6 +1,7 @@
 package io.raftd.client;
 
-import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.Txns;
+import io.raftd.protocol.wire.RequestOrBuilder;
 
 /** Classifies client requests by where they are sent and whether they are safe to retry. */
 enum RetryPolicy {
@@ -25,8 +26,17 @@ enum RetryPolicy {
      */
     ONCE;
 
-    static RetryPolicy of(Request.OpCase op) {
-        return switch (op) {
+    static RetryPolicy of(RequestOrBuilder request) {
+        return switch (request.getOpCase()) {
+            case TXN -> Txns.writes(request.getTxn()) ? WRITE : READ;
+            case LEASE ->
+                request.getLease().hasRead()
+                        ? READ
+                        : request.getLease().hasRenew() ? IDEMPOTENT : WRITE;
+            case HISTORY ->
+                request.getHistory().hasCompact()
+                        ? WRITE
+                        : request.getHistory().hasEnable() ? IDEMPOTENT : READ;
             case PUT, DELETE, COMPARE_AND_SET, INCREMENT, RESTORE -> WRITE;
             case CHANGE_MEMBERS, SNAPSHOT_SEND -> IDEMPOTENT;
             case TRANSFER -> ONCE;

@@ -1,15 +1,19 @@
 package io.raftctl.offline;
 
+import io.raftd.keys.KeyRange;
 import io.raftd.kv.Command;
 import io.raftd.kv.Command.CompareAndSet;
 import io.raftd.kv.Command.Delete;
 import io.raftd.kv.Command.Expect;
 import io.raftd.kv.Command.Increment;
 import io.raftd.kv.Command.Put;
+import io.raftd.kv.CoordinationCommand;
 import io.raftd.kv.RestoreStep;
+import io.raftd.kv.Transaction;
+import io.raftd.kv.TransactionOp;
 import io.raftd.text.Phrases;
-
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** Summarizes a key-value command in one line, with its key and the sizes of its values. */
 final class CommandSummary implements Command.Handler<String> {
@@ -45,6 +49,81 @@ final class CommandSummary implements Command.Handler<String> {
     @Override
     public String restore(RestoreStep step) {
         return step.step(new StepSummary());
+    }
+
+    @Override
+    public String coordinate(CoordinationCommand command) {
+        return command.visit(new CoordinationSummary());
+    }
+
+    private static final class CoordinationSummary implements CoordinationCommand.Visitor<String> {
+        @Override
+        public String transaction(Transaction t) {
+            return "txn"
+                    + (t.comparisons().isEmpty()
+                            ? ""
+                            : " with " + Phrases.count(t.comparisons().size(), "condition"))
+                    + ": " + branch(t.then())
+                    + (t.otherwise().isEmpty() ? "" : "; else " + branch(t.otherwise()));
+        }
+
+        private String branch(List<TransactionOp> ops) {
+            return ops.isEmpty()
+                    ? "nothing"
+                    : operation(ops.get(0))
+                            + (ops.size() == 1 ? "" : " and " + (ops.size() - 1) + " more");
+        }
+
+        private String operation(TransactionOp op) {
+            if (op instanceof TransactionOp.Put put) {
+                return "put " + text(put.key()) + (put.value() == null ? "" : bytes(put.value()));
+            }
+            if (op instanceof TransactionOp.Delete delete) {
+                return "del " + range(delete.keys());
+            }
+            return op instanceof TransactionOp.Range read
+                    ? "get " + range(read.keys())
+                    : "a nested txn";
+        }
+
+        private static String range(KeyRange keys) {
+            return text(keys.key()) + (keys.isSingle() ? "" : "...");
+        }
+
+        @Override
+        public String fenced(CoordinationCommand.Fenced f) {
+            return f.command().accept(new CommandSummary()) + ", with lock token " + f.token();
+        }
+
+        @Override
+        public String grant(CoordinationCommand.Grant g) {
+            return "grant a lease for " + g.ttlMs() + " ms";
+        }
+
+        @Override
+        public String renew(CoordinationCommand.Renew r) {
+            return "renew " + Phrases.count(r.ids().size(), "lease");
+        }
+
+        @Override
+        public String revoke(CoordinationCommand.Revoke r) {
+            return "revoke lease " + Long.toHexString(r.id());
+        }
+
+        @Override
+        public String expire() {
+            return "expire overdue leases";
+        }
+
+        @Override
+        public String compact(CoordinationCommand.Compact c) {
+            return "drop the history before revision " + c.revision();
+        }
+
+        @Override
+        public String limitHistory(CoordinationCommand.LimitHistory l) {
+            return "limit the history to " + Phrases.size(l.bytes());
+        }
     }
 
     private static final class StepSummary implements RestoreStep.Handler<String> {

@@ -1,6 +1,7 @@
 package io.raftctl.offline;
 
 import io.raftctl.offline.SnapshotFile.Contents;
+import io.raftd.kv.StateCodec;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.ReplicaId;
 import io.raftd.storage.DiskFiles;
@@ -8,11 +9,11 @@ import io.raftd.storage.RestoredCluster;
 import io.raftd.storage.SnapshotHeader;
 import io.raftd.storage.SnapshotReader;
 import io.raftd.text.Phrases;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
@@ -87,9 +88,14 @@ public record NewCluster(String id, String disk) {
 
     private static void copy(RewindableFile file, Contents verified, OutputStream out)
             throws IOException {
-        SnapshotReader reader = new SnapshotReader(file.rewind());
-        reader.state().transferTo(out);
-        if (!reader.end().digest().equals(verified.checksum())) {
+        List<SnapshotReader> passes = new ArrayList<>();
+        StateCodec.copyForNewCluster(
+                () -> {
+                    passes.add(0, new SnapshotReader(file.rewind()));
+                    return passes.get(0).state();
+                },
+                out);
+        if (!passes.get(0).end().digest().equals(verified.checksum())) {
             throw file.modified();
         }
     }

@@ -299,7 +299,7 @@ final class RecoverApply implements AutoCloseable {
 
     private void create(DiskFiles into) throws IOException {
         OfflineReplica old = Objects.requireNonNull(replica);
-        StateMachine machine = replayed(old);
+        StateMachine machine = ((KeyValueStore) replayed(old)).forNewCluster();
         ReplicaId self = new ReplicaId(node, UUID.randomUUID());
         RestoredCluster restored = new RestoredCluster(
                 self,

@@ -77,6 +77,8 @@ class LayeringTest {
     private static final String PROTOCOL = "io.raftd.protocol";
     private static final String CLIENT = "io.raftd.client";
     private static final String UNITS = "io.raftd.units";
+    private static final String KEYS = "io.raftd.keys";
+    private static final String WATCH = "io.raftd.watch";
     private static final String TEXT = "io.raftd.text";
     private static final String TLS = "io.raftd.tls";
     private static final String SECURITY = "io.raftd.security";
@@ -105,7 +107,7 @@ class LayeringTest {
 
     /**
      * Maps each layer to the layers it may use. Verb packages are covered by the next two fields.
-     * Every layer except the Raft core may also use {@link #TEXT}.
+     * Every layer except the Raft core may also use {@link #TEXT} and {@link #KEYS}.
      */
     private static final Map<String, Set<String>> LAYERS = Map.ofEntries(
             Map.entry(RAFT, Set.of()),
@@ -116,10 +118,12 @@ class LayeringTest {
             Map.entry(TRACE, Set.of(RAFT, NODE, PROTOCOL)),
             Map.entry(TRANSPORT, Set.of(TRACE, SECURITY, TLS, RAFT, NODE, METRICS, PROTOCOL)),
             Map.entry(KV, Set.of(RAFT, NODE)),
-            Map.entry(SERVER, Set.of(SECURITY, TLS, RAFT, NODE, KV, METRICS, FILES, PROTOCOL)),
+            Map.entry(
+                    SERVER, Set.of(WATCH, SECURITY, TLS, RAFT, NODE, KV, METRICS, FILES, PROTOCOL)),
             Map.entry(
                     DAEMON,
                     Set.of(
+                            WATCH,
                             SECURITY,
                             TLS,
                             RAFT,
@@ -136,6 +140,8 @@ class LayeringTest {
                             UNITS,
                             SIGNALS)),
             Map.entry(TEXT, Set.of()),
+            Map.entry(KEYS, Set.of()),
+            Map.entry(WATCH, Set.of(KV)),
             Map.entry(TLS, Set.of(FILES)),
             Map.entry(SECURITY, Set.of(RAFT, PROTOCOL, TLS)),
             Map.entry(UNITS, Set.of()),
@@ -195,7 +201,7 @@ class LayeringTest {
                     .toList());
 
     /** The code that runs on a single thread, both in the daemon and in the simulator. */
-    private static final DescribedPredicate<JavaClass> SIMULATED = in(RAFT, NODE, KV);
+    private static final DescribedPredicate<JavaClass> SIMULATED = in(RAFT, NODE, KV, WATCH);
 
     @Test
     void everyPackageBelongsToALayer() {
@@ -213,7 +219,9 @@ class LayeringTest {
                                 .should()
                                 .dependOnClassesThat(in(layers())
                                         .as("are in this project")
-                                        .and(not(in(layer).or(in(TEXT)).or(allowedFor(layer)))))));
+                                        .and(not(in(layer)
+                                                .or(in(TEXT, KEYS))
+                                                .or(allowedFor(layer)))))));
     }
 
     @TestFactory

@@ -34,7 +34,7 @@ public class PutChecksBench {
     /** Measures hashing an item's key, value and revisions for the digest. */
     @Benchmark
     public long digest() {
-        return Items.Cell.of(key, value, 1, 2, 2).hash();
+        return Items.Cell.of(key, value, 1, 2, 2, 0).hash();
     }
 
     /**

@@ -5,7 +5,12 @@ package io.raftd.kv;
  * constructors throw IllegalArgumentException if the key is empty or too long.
  */
 public sealed interface Command
-        permits Command.Put, Command.Delete, Command.CompareAndSet, Command.Increment, RestoreStep {
+        permits Command.Put,
+                Command.Delete,
+                Command.CompareAndSet,
+                Command.Increment,
+                RestoreStep,
+                CoordinationCommand {
     /** The maximum key length. It is part of the log format. */
     int MAX_KEY_BYTES = 4096;
 
@@ -22,6 +27,8 @@ public sealed interface Command
         R increment(Increment command);
 
         R restore(RestoreStep step);
+
+        R coordinate(CoordinationCommand command);
     }
 
     /** Sets the value of a key. */

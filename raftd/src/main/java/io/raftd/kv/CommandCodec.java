@@ -11,7 +11,6 @@ import io.raftd.kv.RestoreStep.Begin;
 import io.raftd.kv.RestoreStep.Commit;
 import io.raftd.kv.RestoreStep.Pair;
 import io.raftd.raft.Entry;
-
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -24,7 +23,7 @@ import java.util.UUID;
  * parentheses are in bytes.
  *
  * <pre>
- *   proposal         = version(1, = 1) kind(1) stamp (key body | restore id(16) body)
+ *   proposal         = version(1, = 1) kind(1) stamp [key | restore id(16)] body
  *   stamp            = session id(16) sequence(8) first incomplete(8) cluster time in ms(8)
  *   key              = length(2) byte*
  *   bytes            = length(4) byte*
@@ -36,6 +35,7 @@ import java.util.UUID;
  *           restore batch  (kind 6) = number(8) count(4) pair*
  *           commit restore (kind 7) =
  *           abort restore  (kind 8) =
+ *           coordination   (kind 9)                                 see CoordinationCodec
  *   expect           = 0 | 1 revision(8) | 2 bytes                  absent, revision, value
  *   pair             = key bytes
  * </pre>
@@ -50,6 +50,7 @@ public final class CommandCodec {
     private static final byte BATCH = 6;
     private static final byte COMMIT = 7;
     private static final byte ABORT = 8;
+    private static final byte COORDINATION = 9;
     private static final byte ABSENT = 0;
     private static final byte REVISION = 1;
     private static final byte VALUE = 2;
@@ -116,6 +117,7 @@ public final class CommandCodec {
             case BATCH -> new Batch(id(in), in.getLong(), pairs(in));
             case COMMIT -> new Commit(id(in));
             case ABORT -> new Abort(id(in));
+            case COORDINATION -> CoordinationCodec.decode(in);
             default ->
                 throw new IllegalArgumentException(
                         "command kind " + kind + " is not known to this version");
@@ -158,7 +160,7 @@ public final class CommandCodec {
         };
     }
 
-    private static byte[] bytes(ByteBuffer in, int length) {
+    static byte[] bytes(ByteBuffer in, int length) {
         if (length < 0) {
             throw new IllegalArgumentException("the command has a negative length: " + length);
         }
@@ -208,6 +210,11 @@ public final class CommandCodec {
         @Override
         public byte[] restore(RestoreStep step) {
             return step.step(this);
+        }
+
+        @Override
+        public byte[] coordinate(CoordinationCommand c) {
+            return CoordinationCodec.encode(head(COORDINATION, 256), c);
         }
 
         @Override

@@ -1,12 +1,27 @@
 package io.raftd.kv;
 
 import io.raftd.node.StateMachine;
+import java.util.List;
 
-/**
- * The result of applying a command to the key-value store. The store caches each result until the
- * client has received it, so results are small and never contain a stored value.
- */
-public sealed interface CommandResult extends StateMachine.Result {
+/** The result of applying a command to the key-value store. */
+public sealed interface CommandResult extends StateMachine.Result
+        permits CommandResult.Written,
+                CommandResult.CompareFailed,
+                CommandResult.Rejected,
+                CommandResult.NotRestored,
+                CommandResult.Executed,
+                CommandResult.Renewed,
+                CommandResult.Nothing,
+                TransactionResult,
+                Declined {
+    /**
+     * Returns what a session keeps for answering a retry. It is small and never contains a stored
+     * value.
+     */
+    default CommandResult cached() {
+        return this;
+    }
+
     /**
      * The command succeeded.
      *
@@ -14,7 +29,7 @@ public sealed interface CommandResult extends StateMachine.Result {
      * @param existed whether the key existed before the command. For the abort step of a restore,
      *     true means that the restore was in progress. For other restore steps, true means that the
      *     step had already been applied.
-     * @param value the new value after an increment, otherwise 0
+     * @param value the new value after an increment, the id after the grant of a lease, otherwise 0
      */
     record Written(long revision, boolean existed, long value) implements CommandResult {}
 
@@ -59,4 +74,22 @@ public sealed interface CommandResult extends StateMachine.Result {
 
     /** The result of a log entry that is not a command. */
     record Nothing() implements CommandResult {}
+
+    /**
+     * The summary of a transaction.
+     *
+     * @param failed the position of the first comparison that did not hold, or {@link #NONE_FAILED}
+     * @param deleted the number of keys deleted
+     */
+    record Executed(long revision, int failed, long deleted) implements CommandResult {
+        public static final int NONE_FAILED = -1;
+    }
+
+    /** The leases that were renewed. */
+    record Renewed(long revision, List<QueryResult.LeaseInfo> leases) implements CommandResult {
+        @Override
+        public CommandResult cached() {
+            return new Written(revision, false, 0);
+        }
+    }
 }

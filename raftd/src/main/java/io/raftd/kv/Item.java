@@ -6,9 +6,20 @@ package io.raftd.kv;
  * @param createRevision the store's revision after the write that created the key
  * @param modRevision the store's revision after the last write to the key
  * @param version the number of writes to the key, counting its creation as 1
+ * @param lease the id of the lease with which the key expires, or 0
  */
-public record Item(byte[] key, byte[] value, long createRevision, long modRevision, long version) {
+public record Item(
+        byte[] key, byte[] value, long createRevision, long modRevision, long version, long lease) {
     private static final int OVERHEAD = 32;
+
+    /** Creates an item that does not expire. */
+    public Item(byte[] key, byte[] value, long createRevision, long modRevision, long version) {
+        this(key, value, createRevision, modRevision, version, 0);
+    }
+
+    Item withValue(byte[] other) {
+        return new Item(key, other, createRevision, modRevision, version, lease);
+    }
 
     /**
      * Returns how many bytes this item takes up in a page of scan results: the key, the value, and

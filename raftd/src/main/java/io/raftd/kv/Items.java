@@ -1,5 +1,7 @@
 package io.raftd.kv;
 
+import static java.util.Objects.requireNonNull;
+
 import io.raftd.kv.Command.CompareAndSet;
 import io.raftd.kv.Command.Delete;
 import io.raftd.kv.Command.Expect;
@@ -24,6 +26,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +53,19 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
     /** The cluster time (the leader's timestamp) of the log entry being applied. */
     private long nowMs;
 
+    /** The index of the log entry being applied. */
+    private long index;
+
+    private LeaseTable leases = new LeaseTable(0, 0);
+    private ChangeHistory history = new ChangeHistory(0, 0);
+    private Consumer<Change> listener = change -> {};
+
+    /** Whether a key has changed since the last {@link #endRevision}. */
+    private boolean changing;
+
+    /** The leases that have lost a key in the current revision. */
+    private final List<Long> shrunk = new ArrayList<>();
+
     Items() {
         this(new OrderedMap<>(), 0, new Sums(0, 0), null, null);
     }
@@ -75,11 +91,73 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
     /** Returns an independent copy in O(1). */
     Items fork() {
         return new Items(
-                cells.fork(),
-                revision,
-                new Sums(digest, bytes),
-                restored,
-                staging == null ? null : staging.fork());
+                        cells.fork(),
+                        revision,
+                        new Sums(digest, bytes),
+                        restored,
+                        staging == null ? null : staging.fork())
+                .with(leases.fork(), history.fork());
+    }
+
+    /** Sets the leases and the history, and returns this object. */
+    Items with(LeaseTable leaseTable, ChangeHistory changes) {
+        leases = leaseTable;
+        history = changes;
+        return this;
+    }
+
+    LeaseTable leases() {
+        return leases;
+    }
+
+    ChangeHistory history() {
+        return history;
+    }
+
+    Consumer<Change> listener() {
+        return listener;
+    }
+
+    void listen(Consumer<Change> changes) {
+        listener = changes;
+    }
+
+    /** Returns whether the store has reached {@link CoordinationCommand#LEVEL}. */
+    boolean keepsHistory() {
+        return history.limit() > 0;
+    }
+
+    /** Returns the first revision from which on all changes are known. */
+    long oldestRevision() {
+        return keepsHistory() ? history.oldest() : revision() + 1;
+    }
+
+    /**
+     * Starts to keep leases and a history. This takes one revision, so that an empty store is at
+     * revision 1, as in etcd.
+     */
+    void raiseLevel(long term) {
+        revision++;
+        with(
+                new LeaseTable(term, 0),
+                new ChangeHistory(ChangeHistory.MAX_BYTES, revision() == 1 ? 0 : revision()));
+    }
+
+    /** Skips revisions, forgets the history and any restore in progress, and renews all leases. */
+    void restart(long skipped) {
+        revision += skipped;
+        staging = null;
+        history = new ChangeHistory(history.limit(), revision());
+        leases.byId().fork().forEach((id, lease) -> {
+            leases.start(lease.id(), lease.ttlMs(), lease.implicit());
+            return true;
+        });
+    }
+
+    /** Returns a new lease id. The id is the same on every replica. */
+    long unusedLeaseId() {
+        return leases.unusedId(
+                new StateHash(index).add(nowMs).add(revision()).add(leases.digest()));
     }
 
     long revision() {
@@ -103,7 +181,7 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
     }
 
     /** Returns the store's revision just before the last restore, or 0 if there was none. */
-    private long base() {
+    long base() {
         return restored == null ? 0 : restored.before;
     }
 
@@ -111,9 +189,10 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
         return cells;
     }
 
-    /** Returns the sum of the hashes of all items, the last restore and the staged restore. */
+    /** Returns the sum of the hashes of all parts. */
     long digest() {
         return digest
+                + (keepsHistory() ? leases.digest() + history.digest() : 0)
                 + (restored == null ? 0 : restored.hash())
                 + (staging == null ? 0 : staging.hash());
     }
@@ -124,7 +203,8 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
     }
 
     /** Advances the cluster time, and drops the staged restore if it has expired. */
-    void advance(long toMs) {
+    void advance(long toIndex, long toMs) {
+        index = toIndex;
         nowMs = toMs;
         if (staging != null && staging.mark().expiresMs() <= toMs) {
             staging = null;
@@ -153,17 +233,31 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
      * The value and metadata of one key. The revisions are relative to the last restore. The hash
      * also covers the key.
      */
-    record Cell(byte[] value, long createRevision, long modRevision, long version, long hash) {
+    record Cell(
+            byte[] value,
+            long createRevision,
+            long modRevision,
+            long version,
+            long lease,
+            long hash) {
         static Cell of(
-                byte[] key, byte[] value, long createRevision, long modRevision, long version) {
-            long hash = new StateHash(ITEM_TAG)
+                byte[] key,
+                byte[] value,
+                long createRevision,
+                long modRevision,
+                long version,
+                long lease) {
+            StateHash hash = new StateHash(ITEM_TAG)
                     .add(key)
                     .add(value)
                     .add(createRevision)
                     .add(modRevision)
-                    .add(version)
-                    .end();
-            return new Cell(value, createRevision, modRevision, version, hash);
+                    .add(version);
+            // A key without a lease must hash as it does in a release without leases.
+            if (lease != 0) {
+                hash.add(lease);
+            }
+            return new Cell(value, createRevision, modRevision, version, lease, hash.end());
         }
 
         /**
@@ -171,11 +265,11 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
          * the restore as the first write.
          */
         static Cell restored(byte[] key, byte[] value) {
-            return of(key, value, 1, 1, 1);
+            return of(key, value, 1, 1, 1, 0);
         }
 
         Item item(byte[] key, long base) {
-            return new Item(key, value, base + createRevision, base + modRevision, version);
+            return new Item(key, value, base + createRevision, base + modRevision, version, lease);
         }
     }
 
@@ -186,14 +280,8 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
 
     @Override
     public CommandResult delete(Delete c) {
-        Cell old = cells.remove(c.key());
-        if (old == null) {
-            return new Written(revision(), false, 0);
-        }
-        digest -= old.hash;
-        bytes -= Pair.bytes(c.key(), old.value);
-        revision++;
-        return new Written(revision(), true, 0);
+        boolean existed = remove(c.key());
+        return new Written(revision(), existed, 0);
     }
 
     @Override
@@ -225,18 +313,80 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
 
     /** Stores a value. {@code number} is the result of an increment, or 0 for other writes. */
     private CommandResult write(byte[] key, byte[] value, long number) {
-        revision++;
-        Cell cell = cells.update(key, old -> next(key, old, value));
+        Cell cell = store(key, value, 0);
         return new Written(revision(), cell.version > 1, number);
     }
 
-    private Cell next(byte[] key, @Nullable Cell old, byte[] value) {
-        Cell cell = old == null
-                ? Cell.of(key, value, revision, revision, 1)
-                : Cell.of(key, value, old.createRevision, revision, old.version + 1);
-        digest += cell.hash - (old == null ? 0 : old.hash);
-        bytes += Pair.bytes(key, value) - (old == null ? 0 : Pair.bytes(key, old.value));
-        return cell;
+    /** Writes a key in the current revision. The lease must exist, or be 0. */
+    Cell store(byte[] key, byte[] value, long lease) {
+        beginRevision();
+        return cells.update(key, old -> {
+            Cell cell = old == null
+                    ? Cell.of(key, value, revision, revision, 1, lease)
+                    : Cell.of(key, value, old.createRevision, revision, old.version + 1, lease);
+            changed(key, old, cell);
+            return cell;
+        });
+    }
+
+    /** Deletes a key in the current revision, and returns whether the key existed. */
+    boolean remove(byte[] key) {
+        Cell old = cells.remove(key);
+        if (old != null) {
+            beginRevision();
+            changed(key, old, null);
+        }
+        return old != null;
+    }
+
+    private void beginRevision() {
+        revision += changing ? 0 : 1;
+        changing = true;
+    }
+
+    /** Ends the current revision, so that the next change takes a new one. */
+    void endRevision() {
+        changing = false;
+        history.trim();
+        if (!shrunk.isEmpty()) {
+            shrunk.forEach(leases::removeIfUnused);
+            shrunk.clear();
+        }
+    }
+
+    private void changed(byte[] key, @Nullable Cell before, @Nullable Cell after) {
+        account(key, before, after);
+        if (!keepsHistory()) {
+            return;
+        }
+        long oldLease = before == null ? 0 : before.lease;
+        leases.move(key, oldLease, after == null ? 0 : after.lease);
+        if (oldLease != 0) {
+            shrunk.add(oldLease);
+        }
+        ChangeHistory.Kept kept = new ChangeHistory.Kept(key, revision(), before, after);
+        history.add(kept);
+        listener.accept(kept.change(base()));
+    }
+
+    private void account(byte[] key, @Nullable Cell before, @Nullable Cell after) {
+        if (before != null) {
+            digest -= before.hash;
+            bytes -= Pair.bytes(key, before.value);
+        }
+        if (after != null) {
+            digest += after.hash;
+            bytes += Pair.bytes(key, after.value);
+        }
+    }
+
+    @Override
+    public CommandResult coordinate(CoordinationCommand command) {
+        if (!keepsHistory()) {
+            throw new IllegalStateException(
+                    "entry " + index + " needs feature level " + CoordinationCommand.LEVEL);
+        }
+        return command.visit(new Coordinator(this));
     }
 
     private boolean isAsExpected(Expect expect, @Nullable Cell cell) {
@@ -295,13 +445,35 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
         if (!staged.isComplete()) {
             return NotRestored.INCOMPLETE;
         }
+        OrderedMap<Cell> replaced = cells;
         restored = new Restored(commit.id(), revision());
         cells = staged.cells();
         digest = staged.mark().digest();
         bytes = staged.mark().bytes();
+        keepExpiringKeys(replaced, revision);
         revision = 1;
         staging = null;
+        history = new ChangeHistory(history.limit(), revision() + 1);
         return new Written(revision(), false, 0);
+    }
+
+    /**
+     * Carries the keys with a lease over a restore, which has moved the base up by {@code shift}.
+     * Clients see the same revisions as before, so locks keep their holders and tokens.
+     */
+    private void keepExpiringKeys(OrderedMap<Cell> replaced, long shift) {
+        leases.keys().forEach((link, key) -> {
+            Cell old = requireNonNull(replaced.get(key));
+            Cell kept = Cell.of(
+                    key,
+                    old.value,
+                    old.createRevision - shift,
+                    old.modRevision - shift,
+                    old.version,
+                    old.lease);
+            account(key, cells.put(key, kept), kept);
+            return true;
+        });
     }
 
     @Override
@@ -333,9 +505,14 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
         }
     }
 
+    @Nullable
+    Item item(byte[] key) {
+        Cell cell = cells.get(key);
+        return cell == null ? null : cell.item(key, base());
+    }
+
     Got get(Get get) {
-        Cell cell = cells.get(get.key());
-        return new Got(cell == null ? null : cell.item(get.key(), base()), revision());
+        return new Got(item(get.key()), revision());
     }
 
     Page scan(Scan scan) {

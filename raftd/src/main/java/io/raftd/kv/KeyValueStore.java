@@ -1,14 +1,20 @@
 package io.raftd.kv;
 
 import io.raftd.kv.CommandResult.Nothing;
+import io.raftd.kv.Query.Changes;
 import io.raftd.kv.Query.Get;
+import io.raftd.kv.Query.Leases;
+import io.raftd.kv.Query.ReadOnly;
 import io.raftd.kv.Query.Scan;
+import io.raftd.kv.Query.Totals;
 import io.raftd.node.StateMachine;
+import io.raftd.raft.ConfigurationCodec;
 import io.raftd.raft.Entry;
 import io.raftd.raft.EntryType;
-
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated state machine: an ordered map from keys to versioned values. Its state also
@@ -17,6 +23,9 @@ import java.io.InputStream;
 public final class KeyValueStore implements StateMachine {
     /** The hash seed of the store's counters: "store" in ASCII. */
     private static final long STORE_TAG = 0x73746f7265L;
+
+    /** How many revisions a new cluster skips. See {@link #forNewCluster}. */
+    public static final long SKIPPED_REVISIONS = 1_000_000_000;
 
     private final Items items;
     private final Sessions sessions;
@@ -40,6 +49,27 @@ public final class KeyValueStore implements StateMachine {
     /** Returns an independent copy in O(1). The copy may be handed to another thread. */
     public KeyValueStore fork() {
         return new KeyValueStore(items.fork(), sessions.fork(), appliedIndex, clusterTimeMs);
+    }
+
+    /**
+     * Sets the listener that sees each change while it is applied, and returns this store. The
+     * listener must not use the store. Stores from {@link #read} inherit it.
+     */
+    public KeyValueStore listen(Consumer<Change> listener) {
+        items.listen(listener);
+        return this;
+    }
+
+    /**
+     * Returns the state with which a new cluster continues from this one. The old cluster may have
+     * gone on after this state, so the copy skips the revisions that it may have given out as
+     * fencing tokens or watch positions. The copy has no history, and its leases have their full
+     * ttl.
+     */
+    public KeyValueStore forNewCluster() {
+        KeyValueStore copy = fork();
+        copy.items.restart(SKIPPED_REVISIONS);
+        return copy;
     }
 
     Items items() {
@@ -77,16 +107,55 @@ public final class KeyValueStore implements StateMachine {
                     + " would move the cluster time back from " + clusterTimeMs + " ms to "
                     + entry.clusterTimeMs() + " ms");
         }
+        items.leases().advance(entry.term(), entry.clusterTimeMs() - clusterTimeMs);
         appliedIndex = entry.index();
         clusterTimeMs = entry.clusterTimeMs();
         sessions.sweep(clusterTimeMs);
-        items.advance(clusterTimeMs);
+        items.advance(appliedIndex, clusterTimeMs);
+        if (raisesLevel(entry)) {
+            items.raiseLevel(entry.term());
+        }
         if (entry.type() != EntryType.COMMAND) {
             return new Nothing();
         }
         Proposal proposal = decode(entry);
-        return sessions.once(
-                proposal.stamp(), clusterTimeMs, () -> proposal.command().accept(items));
+        CommandResult result = proposal.hasSession()
+                ? sessions.once(
+                        proposal.stamp(),
+                        clusterTimeMs,
+                        () -> proposal.command().accept(items))
+                : proposal.command().accept(items);
+        items.endRevision();
+        return result;
+    }
+
+    private boolean raisesLevel(Entry entry) {
+        return entry.type() == EntryType.CONFIGURATION
+                && !items.keepsHistory()
+                && ConfigurationCodec.decode(entry.payload()).featureLevel()
+                        >= CoordinationCommand.LEVEL;
+    }
+
+    /**
+     * Asks to expire leases when they are due, and to keep the history at an eighth of the state's
+     * limit.
+     */
+    @Override
+    public byte @Nullable [] upkeep(long nowMs, long maxStateBytes) {
+        if (!items.keepsHistory()) {
+            return null;
+        }
+        long limit = Math.max(1, Math.min(maxStateBytes / 8, ChangeHistory.MAX_BYTES));
+        if (limit != items.history().limit()) {
+            return encode(new CoordinationCommand.LimitHistory(limit));
+        }
+        return nowMs - clusterTimeMs >= items.leases().tickMs()
+                ? encode(new CoordinationCommand.Expire())
+                : null;
+    }
+
+    private static byte[] encode(Command command) {
+        return CommandCodec.encode(new Proposal(SessionStamp.NONE, command));
     }
 
     private static Proposal decode(Entry entry) {
@@ -112,12 +181,25 @@ public final class KeyValueStore implements StateMachine {
         if (query instanceof Scan scan) {
             return items.scan(scan);
         }
+        if (query instanceof ReadOnly read) {
+            return new TransactionRun(items).run(read.transaction());
+        }
+        if (query instanceof Changes changes) {
+            return new CoordinationQueries(items).changes(changes);
+        }
+        if (query instanceof Leases leases) {
+            return new CoordinationQueries(items)
+                    .leases(leases, leases.clusterTimeMs() - clusterTimeMs);
+        }
+        if (query instanceof Totals) {
+            return new CoordinationQueries(items).totals();
+        }
         throw new IllegalArgumentException("not a query to this store: " + query);
     }
 
     @Override
     public long heapBytes() {
-        return items.bytes() + sessions.bytes();
+        return items.bytes() + items.leases().bytes() + sessions.bytes();
     }
 
     @Override
@@ -128,7 +210,7 @@ public final class KeyValueStore implements StateMachine {
     @Override
     public long growth(byte[] command) {
         Proposal proposal = CommandCodec.decode(command, 0, command.length);
-        return sessions.has(proposal.stamp())
+        return proposal.hasSession() && sessions.has(proposal.stamp())
                 ? 0
                 : proposal.command().accept(new StateGrowth(items));
     }
@@ -145,7 +227,7 @@ public final class KeyValueStore implements StateMachine {
 
     @Override
     public StateMachine read(InputStream in) throws IOException {
-        return StateCodec.read(in);
+        return StateCodec.read(in).listen(items.listener());
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.raftd.kv;
 
+import io.raftd.keys.KeyRange;
 import io.raftd.node.StateMachine;
+import org.jspecify.annotations.Nullable;
 
 /** A read-only request to the key-value store. */
 public sealed interface Query extends StateMachine.Query {
@@ -30,4 +32,40 @@ public sealed interface Query extends StateMachine.Query {
             }
         }
     }
+
+    /**
+     * Runs a transaction that cannot write. The result is a {@link TransactionResult} or
+     * {@link Declined}.
+     */
+    record ReadOnly(Transaction transaction) implements Query {
+        public ReadOnly {
+            if (!transaction.isReadOnly()) {
+                throw new IllegalArgumentException("a query must not write");
+            }
+        }
+    }
+
+    /**
+     * Reads one page of the history. The result is a {@link QueryResult.Changes} or
+     * {@link Declined}.
+     *
+     * @param from the first revision, or 0 for the oldest that is kept
+     * @param previous whether the previous items count towards the size of the page
+     */
+    record Changes(KeyRange keys, long from, boolean previous) implements Query {
+        /** The maximum size of a page, and thus of the matching changes of one revision. */
+        public static final int MAX_BYTES = 16 << 20;
+    }
+
+    /**
+     * Describes one lease, or all leases if the id is 0. The result is a
+     * {@link QueryResult.Leases}.
+     *
+     * @param keys which of their keys to list, or null for none
+     * @param clusterTimeMs the current cluster time
+     */
+    record Leases(long id, @Nullable KeyRange keys, long clusterTimeMs) implements Query {}
+
+    /** Reads the store's counters. The result is a {@link QueryResult.Totals}. */
+    record Totals() implements Query {}
 }

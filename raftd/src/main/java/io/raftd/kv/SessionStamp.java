@@ -22,6 +22,9 @@ public record SessionStamp(UUID session, long sequence, long firstIncomplete, lo
      */
     public static final int WINDOW = 1024;
 
+    /** Marks a {@link CoordinationCommand} that is not deduplicated. */
+    public static final SessionStamp NONE = new SessionStamp(new UUID(0, 0), 1, 1, 0);
+
     public SessionStamp {
         if (firstIncomplete < 1 || firstIncomplete > sequence) {
             throw new IllegalArgumentException("the first incomplete sequence number is "

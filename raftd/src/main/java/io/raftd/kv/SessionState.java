@@ -2,7 +2,6 @@ package io.raftd.kv;
 
 import io.raftd.kv.CommandResult.CompareFailed;
 import io.raftd.kv.CommandResult.Written;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,7 +130,8 @@ final class SessionState {
      * Caches the answer to a newly executed write. {@code sequence} must be in [firstIncomplete,
      * firstIncomplete + WINDOW).
      */
-    void keep(long sequence, CommandResult answer) {
+    void keep(long sequence, CommandResult result) {
+        CommandResult answer = result.cached();
         long length = answers.length;
         while (length <= sequence - firstIncomplete) {
             length *= 2;
@@ -172,6 +172,10 @@ final class SessionState {
             hash.add(1).add(w.revision()).add(w.existed() ? 1 : 0).add(w.value());
         } else if (answer instanceof CompareFailed f) {
             hash.add(2).add(f.createRevision()).add(f.modRevision()).add(f.version());
+        } else if (answer instanceof CommandResult.Executed e) {
+            hash.add(StateCodec.EXECUTED).add(e.revision()).add(e.failed()).add(e.deleted());
+        } else if (answer instanceof Declined d) {
+            hash.add(StateCodec.code(d)).add(d.revision());
         } else {
             hash.add(StateCodec.code(answer));
         }

@@ -6,10 +6,6 @@ import io.raftd.kv.CommandResult.Rejected;
 import io.raftd.kv.CommandResult.Written;
 import io.raftd.kv.Items.Cell;
 import io.raftd.kv.Items.Restored;
-import io.raftd.kv.Items.Sums;
-import io.raftd.kv.RestoreStep.Begin;
-import io.raftd.kv.RestoreStep.Pair;
-import io.raftd.kv.StagedRestore.Mark;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -25,15 +21,22 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   state    = version(1) applied index(8) cluster time in ms(8)
- *              restored                             in version 2 only
+ *              restored                             from version 2 on
  *              revision(8)                          relative to the last restore
+ *              leases history                       from version 3 on
  *              count(8) item*                       in order of keys, unsigned
  *              count(8) session*                    in order of ids, unsigned
- *              staging                              in version 2 only
+ *              staging                              from version 2 on
  *              digest(8)                            KeyValueStore.digest
  *              applied index(8)                     repeated, because the digest omits it
- *   item     = length(2) key length(4) value
+ *   item     = length(2) key cell
+ *   cell     = length(4) value
  *              create revision(8) mod revision(8) version(8)        revisions are relative
+ *              lease id(8)                          from version 3 on
+ *   leases   = term(8) clock in ms(8)
+ *              count(8) (id(8) ttl in ms(8) deadline in ms(8) implicit(1))*     by unsigned id
+ *   history  = limit(8) oldest revision(8) count(8) change*
+ *   change   = length(2) key revision(8) (0 | 1 cell) (0 | 1 cell)  before, after
  *   session  = id(16) expiry in ms(8) first incomplete(8)
  *              count(2) answer*                     in order of sequences
  *   answer   = sequence(8) result
@@ -42,13 +45,16 @@ import org.jspecify.annotations.Nullable;
  *            | 3                                                      overflow
  *            | 4                                                      not a number
  *            | 5 | 6 | 7 | 8 | 9                                      rejected restore step
+ *            | 10 revision(8) failed comparison(8) deleted(8)         transaction
+ *            | (11 + position of the cause) revision(8)               declined
  *   restored = 0 | 1 id(16) revision before the restore(8)
  *   staging  = 0 | 1 id(16) items(8) bytes(8) digest(8)               the announced totals
  *                    next batch(8) expiry in ms(8)
  *                    count(8) (length(2) key length(4) value)*        in order of keys, unsigned
  * </pre>
  *
- * Version 2 is written if the store has a committed or staged restore, and version 1 otherwise.
+ * Version 3 is written from feature level 2 on. Before that, version 2 is written if the store has
+ * a committed or staged restore, and version 1 otherwise.
  *
  * <p>Writing and parsing are streamed, so their memory use does not depend on the size of the
  * state. {@link StateReader} validates all input.
@@ -56,6 +62,7 @@ import org.jspecify.annotations.Nullable;
 public final class StateCodec {
     static final byte PLAIN = 1;
     static final byte WITH_RESTORES = 2;
+    static final byte WITH_HISTORY = 3;
     static final byte WRITTEN = 1;
     static final byte COMPARE_FAILED = 2;
     static final byte OVERFLOW = 3;
@@ -65,6 +72,8 @@ public final class StateCodec {
     static final byte OUT_OF_ORDER = 7;
     static final byte TOO_LARGE = 8;
     static final byte INCOMPLETE = 9;
+    static final byte EXECUTED = 10;
+    static final byte FIRST_DECLINED = 11;
 
     private static final int BUFFER_BYTES = 64 << 10;
 
@@ -74,22 +83,40 @@ public final class StateCodec {
      * Writes the store, which must not change meanwhile. Flushes the stream but does not close it.
      */
     static void write(KeyValueStore store, OutputStream to) throws IOException {
+        Items items = store.items();
+        write(store, to, out -> {
+            out.writeLong(items.cells().size());
+            items.cells().forEach((key, cell) -> {
+                write(key, cell, items.keepsHistory(), out);
+                return true;
+            });
+        });
+    }
+
+    /** Writes a part of the state. */
+    private interface Section {
+        void writeTo(DataOutputStream out) throws IOException;
+    }
+
+    private static void write(KeyValueStore store, OutputStream to, Section cells)
+            throws IOException {
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(to, BUFFER_BYTES));
         Items items = store.items();
         Sessions sessions = store.sessions();
-        boolean plain = items.restored() == null && items.staging() == null;
-        out.writeByte(plain ? PLAIN : WITH_RESTORES);
+        boolean plain =
+                !items.keepsHistory() && items.restored() == null && items.staging() == null;
+        out.writeByte(plain ? PLAIN : items.keepsHistory() ? WITH_HISTORY : WITH_RESTORES);
         out.writeLong(store.appliedIndex());
         out.writeLong(store.clusterTimeMs());
         if (!plain) {
             write(items.restored(), out);
         }
         out.writeLong(items.revisionSinceRestore());
-        out.writeLong(items.cells().size());
-        items.cells().forEach((key, cell) -> {
-            write(key, cell, out);
-            return true;
-        });
+        if (items.keepsHistory()) {
+            write(items.leases(), out);
+            write(items.history(), out);
+        }
+        cells.writeTo(out);
         out.writeLong(sessions.byId().size());
         sessions.byId().forEach((id, session) -> {
             write(session, out);
@@ -143,11 +170,57 @@ public final class StateCodec {
         out.write(value);
     }
 
-    private static void write(byte[] key, Cell cell, DataOutputStream out) throws IOException {
-        write(key, cell.value(), out);
+    private static void write(byte[] key, Cell cell, boolean withLease, DataOutputStream out)
+            throws IOException {
+        out.writeShort(key.length);
+        out.write(key);
+        write(cell, withLease, out);
+    }
+
+    private static void write(Cell cell, boolean withLease, DataOutputStream out)
+            throws IOException {
+        out.writeInt(cell.value().length);
+        out.write(cell.value());
         out.writeLong(cell.createRevision());
         out.writeLong(cell.modRevision());
         out.writeLong(cell.version());
+        if (withLease) {
+            out.writeLong(cell.lease());
+        }
+    }
+
+    private static void write(@Nullable Cell cell, DataOutputStream out) throws IOException {
+        out.writeBoolean(cell != null);
+        if (cell != null) {
+            write(cell, true, out);
+        }
+    }
+
+    private static void write(LeaseTable leases, DataOutputStream out) throws IOException {
+        out.writeLong(leases.term());
+        out.writeLong(leases.clockMs());
+        out.writeLong(leases.byId().size());
+        leases.byId().forEach((id, lease) -> {
+            out.writeLong(lease.id());
+            out.writeLong(lease.ttlMs());
+            out.writeLong(lease.deadlineMs());
+            out.writeBoolean(lease.implicit());
+            return true;
+        });
+    }
+
+    private static void write(ChangeHistory history, DataOutputStream out) throws IOException {
+        out.writeLong(history.limit());
+        out.writeLong(history.oldest());
+        out.writeLong(history.size());
+        for (int i = 0; i < history.size(); i++) {
+            ChangeHistory.Kept change = history.get(i);
+            out.writeShort(change.key().length);
+            out.write(change.key());
+            out.writeLong(change.revision());
+            write(change.before(), out);
+            write(change.after(), out);
+        }
     }
 
     private static void write(SessionState session, DataOutputStream out) throws IOException {
@@ -176,13 +249,25 @@ public final class StateCodec {
             out.writeLong(f.createRevision());
             out.writeLong(f.modRevision());
             out.writeLong(f.version());
+        } else if (answer instanceof CommandResult.Executed e) {
+            out.writeByte(EXECUTED);
+            out.writeLong(e.revision());
+            out.writeLong(e.failed());
+            out.writeLong(e.deleted());
+        } else if (answer instanceof Declined d) {
+            out.writeByte(code(d));
+            out.writeLong(d.revision());
         } else {
             out.writeByte(code(answer));
         }
     }
 
-    /** Returns the code of a result that has no fields. */
+    /** Returns the code of a result that reports a rejection. */
+    @SuppressWarnings("EnumOrdinal") // the enum documents that its order is fixed
     static byte code(CommandResult answer) {
+        if (answer instanceof Declined declined) {
+            return (byte) (FIRST_DECLINED + declined.cause().ordinal());
+        }
         if (answer instanceof NotRestored refused) {
             return switch (refused) {
                 case NO_STAGING -> NO_STAGING;
@@ -202,19 +287,32 @@ public final class StateCodec {
      *     offset and the problem.
      */
     static KeyValueStore read(InputStream in) throws IOException {
-        Loader loader = new Loader();
-        StateSummary read = new StateReader(in, loader).read();
-        Restored restored = loader.restored;
-        return new KeyValueStore(
-                new Items(
-                        loader.cells.build(),
-                        read.revision() - (restored == null ? 0 : restored.before()),
-                        loader.sums(),
-                        restored,
-                        loader.staging()),
-                loader.sessions,
-                read.appliedIndex(),
-                read.clusterTimeMs());
+        StateLoader loader = new StateLoader(true);
+        return loader.store(new StateReader(in, loader).read());
+    }
+
+    /** Opens a serialized state at its start. */
+    @FunctionalInterface
+    public interface StateSource {
+        InputStream open() throws IOException;
+    }
+
+    /**
+     * Writes the result of {@link KeyValueStore#forNewCluster} without holding the items in memory.
+     * The source is read twice.
+     */
+    public static void copyForNewCluster(StateSource source, OutputStream to) throws IOException {
+        StateLoader loader = new StateLoader(false);
+        StateSummary summary = new StateReader(source.open(), loader).read();
+        KeyValueStore store = loader.store(summary).forNewCluster();
+        write(store, to, out -> {
+            out.writeLong(summary.items());
+            StateReader.Sink copy =
+                    (key, cell) -> write(key, cell, store.items().keepsHistory(), out);
+            if (!new StateReader(source.open(), copy).read().equals(summary)) {
+                throw new IOException("the state changed while it was being copied");
+            }
+        });
     }
 
     /** Validates a state and returns its summary, without loading it into memory. */
@@ -232,79 +330,16 @@ public final class StateCodec {
         void item(byte[] key, byte[] value) throws IOException;
     }
 
-    /** Works like {@link #summarize(InputStream)}, and also passes each item to the visitor. */
+    /**
+     * Works like {@link #summarize(InputStream)}, and also passes each item that does not expire to
+     * the visitor.
+     */
     public static StateSummary summarize(InputStream in, ItemVisitor visitor) throws IOException {
-        return new StateReader(in, new VisitorSink(visitor)).read();
-    }
-
-    /** Passes items to a visitor and discards everything else. */
-    private record VisitorSink(ItemVisitor visitor) implements StateReader.Sink {
-        @Override
-        public void restored(Restored restored) {}
-
-        @Override
-        public void item(byte[] key, Cell cell) throws IOException {
-            visitor.item(key, cell.value());
-        }
-
-        @Override
-        public void session(SessionState session) {}
-
-        @Override
-        public void staged(byte[] key, Cell cell) {}
-
-        @Override
-        public void staging(Begin begin, Mark mark) {}
-    }
-
-    /** Collects the parts from which a store is built. */
-    private static final class Loader implements StateReader.Sink {
-        private final OrderedMap.Builder<Cell> cells = new OrderedMap.Builder<>();
-        private final Sessions sessions = new Sessions();
-        private final OrderedMap.Builder<Cell> staged = new OrderedMap.Builder<>();
-        private long itemsDigest;
-        private long itemsBytes;
-        private @Nullable Restored restored;
-        private @Nullable Begin begin;
-        private @Nullable Mark mark;
-
-        @Override
-        public void restored(Restored last) {
-            restored = last;
-        }
-
-        @Override
-        public void item(byte[] key, Cell cell) {
-            cells.add(key, cell);
-            itemsDigest += cell.hash();
-            itemsBytes += Pair.bytes(key, cell.value());
-        }
-
-        @Override
-        public void session(SessionState session) {
-            sessions.add(session);
-        }
-
-        @Override
-        public void staged(byte[] key, Cell cell) {
-            staged.add(key, cell);
-        }
-
-        @Override
-        public void staging(Begin announced, Mark reached) {
-            begin = announced;
-            mark = reached;
-        }
-
-        Sums sums() {
-            return new Sums(itemsDigest, itemsBytes);
-        }
-
-        @Nullable
-        StagedRestore staging() {
-            return begin == null || mark == null
-                    ? null
-                    : new StagedRestore(begin, staged.build(), mark);
-        }
+        StateReader.Sink sink = (key, cell) -> {
+            if (cell.lease() == 0) {
+                visitor.item(key, cell.value());
+            }
+        };
+        return new StateReader(in, sink).read();
     }
 }

@@ -6,6 +6,7 @@ import io.raftd.kv.Command.Increment;
 import io.raftd.kv.Command.Put;
 import io.raftd.kv.Items.Cell;
 import io.raftd.kv.RestoreStep.Pair;
+import java.util.List;
 
 /**
  * Estimates how many bytes a successful command would add to the heap size of the store's items.
@@ -40,6 +41,47 @@ record StateGrowth(Items items) implements Command.Handler<Long> {
     @Override
     public Long restore(RestoreStep step) {
         return 0L;
+    }
+
+    /**
+     * Commands that add nothing count as freeing memory, so that leases are renewed and expire even
+     * if the state is full.
+     */
+    @Override
+    public Long coordinate(CoordinationCommand command) {
+        if (command instanceof Transaction transaction) {
+            return atMost(transaction);
+        }
+        if (command instanceof CoordinationCommand.Fenced fenced) {
+            return fenced.command().accept(this);
+        }
+        return command instanceof CoordinationCommand.Grant ? LeaseTable.LEASE_BYTES : -1L;
+    }
+
+    private long atMost(TransactionOp op) {
+        if (op instanceof Transaction t) {
+            return t.comparisons().isEmpty()
+                    ? atMost(t.then())
+                    : Math.max(atMost(t.then()), atMost(t.otherwise()));
+        }
+        if (op instanceof TransactionOp.Put put) {
+            long link = (long) LeaseTable.LINK_BYTES + put.key().length;
+            long lease = switch (put.expiry()) {
+                case NEVER, KEEP -> 0;
+                case LEASE -> link;
+                case TTL -> link + LeaseTable.LEASE_BYTES;
+            };
+            Cell old = items.cells().get(put.key());
+            return (old != null && old.lease() != 0 ? 0 : lease)
+                    + (put.value() == null
+                            ? 0
+                            : Pair.bytes(put.key(), put.value()) - bytes(put.key()));
+        }
+        return op instanceof TransactionOp.Delete ? -1 : 0;
+    }
+
+    private long atMost(List<TransactionOp> branch) {
+        return branch.stream().mapToLong(this::atMost).sum();
     }
 
     private long bytes(byte[] key) {

@@ -28,18 +28,28 @@ final class StateReader {
     /** Receives the parts of the state in the order in which they are stored. */
     interface Sink {
         /** Receives the last committed restore. */
-        void restored(Restored restored);
+        default void restored(Restored restored) {}
+
+        /** Receives the container for the leases that follow. */
+        default void leases(LeaseTable empty) {}
+
+        default void lease(LeaseTable.Granted lease) {}
+
+        /** Receives the container for the changes that follow. */
+        default void history(ChangeHistory empty) {}
+
+        default void change(ChangeHistory.Kept change) {}
 
         void item(byte[] key, Cell cell) throws IOException;
 
         /** Receives a session. The sink may keep it, because the reader no longer modifies it. */
-        void session(SessionState session);
+        default void session(SessionState session) {}
 
         /** Receives an item of the restore in progress. */
-        void staged(byte[] key, Cell cell);
+        default void staged(byte[] key, Cell cell) {}
 
         /** Receives the metadata of the restore in progress, after all of its items. */
-        void staging(Begin begin, Mark mark);
+        default void staging(Begin begin, Mark mark) {}
     }
 
     private static final int SESSION_ID_BYTES = 16;
@@ -51,6 +61,7 @@ final class StateReader {
     /** The copy-on-write token that lets this reader modify the sessions it creates in place. */
     private final Object owner = new Object();
 
+    private byte format;
     private long clusterTimeMs;
     private @Nullable Restored restored;
     /** The store's revision, relative to the last restore. */
@@ -70,18 +81,22 @@ final class StateReader {
     }
 
     StateSummary read() throws IOException {
-        byte version = in.int8();
-        if (version != StateCodec.PLAIN && version != StateCodec.WITH_RESTORES) {
-            throw in.refusal("version " + version + " is not known to this version");
+        format = in.int8();
+        if (format < StateCodec.PLAIN || format > StateCodec.WITH_HISTORY) {
+            throw in.refusal("version " + format + " is not known to this version");
         }
         long appliedIndex = natural("applied index");
         clusterTimeMs = natural("cluster time");
-        if (version == StateCodec.WITH_RESTORES && flag("restored")) {
+        if (format >= StateCodec.WITH_RESTORES && flag("restored")) {
             restored();
         }
         long before = restored == null ? 0 : restored.before();
         revision = within(restored == null ? 0 : 1, Long.MAX_VALUE - before, "revision");
         fullRevision = before + revision;
+        if (format >= StateCodec.WITH_HISTORY) {
+            leases();
+            history();
+        }
         long items = natural("number of items");
         for (long i = 0; i < items; i++) {
             item();
@@ -91,7 +106,7 @@ final class StateReader {
         for (long i = 0; i < sessions; i++) {
             session();
         }
-        if (version == StateCodec.WITH_RESTORES) {
+        if (format >= StateCodec.WITH_RESTORES) {
             staging();
         }
         digest += KeyValueStore.hash(fullRevision, clusterTimeMs);
@@ -116,14 +131,61 @@ final class StateReader {
         return new UUID(in.int64(), in.int64());
     }
 
+    private void leases() throws IOException {
+        LeaseTable table = new LeaseTable(natural("term"), within(0, clusterTimeMs, "lease clock"));
+        digest += table.digest();
+        sink.leases(table);
+        last = new byte[Long.BYTES];
+        for (long left = natural("number of leases"); left > 0; left--) {
+            long id = ByteWords.at(ascending(Long.BYTES, "lease"), 0);
+            long ttlMs = within(1, CoordinationCommand.MAX_TTL_MS, "ttl");
+            LeaseTable.Granted lease = new LeaseTable.Granted(
+                    id,
+                    ttlMs,
+                    within(ttlMs, table.clockMs() + ttlMs, "deadline"),
+                    flag("implicit"));
+            digest += lease.hash();
+            sink.lease(lease);
+        }
+        last = LEAST;
+    }
+
+    private void history() throws IOException {
+        ChangeHistory history = new ChangeHistory(
+                atLeastOne("history limit"), within(0, fullRevision + 1, "oldest revision"));
+        digest += history.digest();
+        sink.history(history);
+        long changed = history.oldest();
+        for (long left = natural("number of changes"); left > 0; left--) {
+            byte[] key = key();
+            last = LEAST;
+            changed = within(changed, fullRevision, "revision of a change");
+            ChangeHistory.Kept change = new ChangeHistory.Kept(
+                    key,
+                    changed,
+                    flag("before") ? cell(key) : null,
+                    flag("after") ? cell(key) : null);
+            digest += change.hash();
+            sink.change(change);
+        }
+    }
+
     private void item() throws IOException {
         byte[] key = key();
-        byte[] value = value(key);
-        long created = within(1, revision, "create revision");
-        long modified = within(created, revision, "mod revision");
-        Cell cell = Cell.of(key, value, created, modified, atLeastOne("version"));
+        Cell cell = cell(key);
         digest += cell.hash();
         sink.item(key, cell);
+    }
+
+    private Cell cell(byte[] key) throws IOException {
+        byte[] value = value(key);
+        boolean leases = format >= StateCodec.WITH_HISTORY;
+        // A key with a lease survives a restore, so its relative revisions can be below 1.
+        long created =
+                within(leases ? 1 + revision - fullRevision : 1, revision, "create revision");
+        long modified = within(created, revision, "mod revision");
+        return Cell.of(
+                key, value, created, modified, atLeastOne("version"), leases ? in.int64() : 0);
     }
 
     private byte[] key() throws IOException {
@@ -146,7 +208,7 @@ final class StateReader {
 
     private void staging() throws IOException {
         if (!flag("staging")) {
-            if (restored == null) {
+            if (restored == null && format == StateCodec.WITH_RESTORES) {
                 throw in.refusal("this format version needs a restore, but none is recorded");
             }
             return;
@@ -222,8 +284,25 @@ final class StateReader {
             case StateCodec.OUT_OF_ORDER -> NotRestored.OUT_OF_ORDER;
             case StateCodec.TOO_LARGE -> NotRestored.TOO_LARGE;
             case StateCodec.INCOMPLETE -> NotRestored.INCOMPLETE;
-            default -> throw in.refusal("result " + kind + " is not known to this version");
+            default -> coordinationAnswer(kind);
         };
+    }
+
+    private CommandResult coordinationAnswer(byte kind) throws IOException {
+        Declined.Cause[] causes = Declined.Cause.values();
+        if (format < StateCodec.WITH_HISTORY
+                || kind < StateCodec.EXECUTED
+                || kind >= StateCodec.FIRST_DECLINED + causes.length) {
+            throw in.refusal("result " + kind + " is not known to this version");
+        }
+        return kind == StateCodec.EXECUTED
+                ? new CommandResult.Executed(
+                        within(0, fullRevision, "revision"),
+                        (int) within(-1, Integer.MAX_VALUE, "failed comparison"),
+                        natural("number of deleted keys"))
+                : new Declined(
+                        causes[kind - StateCodec.FIRST_DECLINED],
+                        within(0, fullRevision + 1, "revision"));
     }
 
     private boolean flag(String what) throws IOException {

@@ -81,6 +81,7 @@ public final class Node {
         final Raft raft;
         final AppliedState machine;
         final StateLimit limit;
+        final Upkeep upkeep;
         final PendingRequests requests;
         final SnapshotCoordinator snapshots;
         final MemberCapabilities capabilities;
@@ -105,6 +106,7 @@ public final class Node {
             capabilities = new MemberCapabilities(
                     raft.self(), options.capabilities(), raft.configuration());
             limit = new StateLimit(raft, machine, options.state(), capabilities::maxStateBytes);
+            upkeep = new Upkeep(raft, machine, limit);
             FeatureLevelRaiser levelRaiser = new FeatureLevelRaiser(raft, capabilities);
             requests = new PendingRequests(raft, machine, options.inboxBytes(), limit, levelRaiser);
             snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
@@ -218,6 +220,7 @@ public final class Node {
         if (removed) {
             return;
         }
+        c.upkeep.addTo(c.requests);
         c.requests.submit();
         Ready ready = c.raft.ready();
         long leaderTerm = c.raft.roleName() == RoleName.LEADER ? c.raft.term() : 0;
@@ -427,6 +430,11 @@ public final class Node {
         boolean isStored = m instanceof Message.InstallSnapshot
                 || m instanceof Message.AppendEntries a && !a.entries().isEmpty();
         return isStored ? raft.configuration().featureLevel() : Configuration.FIRST_LEVEL;
+    }
+
+    /** Answers a query from this node's own state, which may be stale. */
+    public StateMachine.Answer query(StateMachine.Query query) {
+        return cluster == null ? ports.machine().query(query) : cluster.machine.query(query);
     }
 
     /** Returns the node's status after the last turn. */

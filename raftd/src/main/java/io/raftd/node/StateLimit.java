@@ -49,7 +49,7 @@ final class StateLimit {
     }
 
     /** Returns the limit that applies, which is the lowest limit of any member. */
-    private long maxBytes() {
+    long maxBytes() {
         return Math.min(own.maxBytes(), others.getAsLong());
     }
 
@@ -101,7 +101,7 @@ final class StateLimit {
      * Returns true until this leader has applied an entry of its own term. Before that, the leader
      * does not know the size of the state.
      */
-    private boolean isNewLeader() {
+    boolean isNewLeader() {
         Entry last = machine.last();
         return last == null || last.term() != raft.term();
     }

@@ -4,6 +4,7 @@ import io.raftd.raft.Entry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated state machine, to which a node applies committed entries. The machine is
@@ -56,6 +57,17 @@ public interface StateMachine {
      * The result may be zero or negative.
      */
     long growth(byte[] command);
+
+    /**
+     * Returns a command that the leader should propose now on the machine's behalf, or null. The
+     * leader calls this often, once it has applied an entry of its own term.
+     *
+     * @param nowMs the current cluster time
+     * @param maxStateBytes the lowest size limit of any member
+     */
+    default byte @Nullable [] upkeep(long nowMs, long maxStateBytes) {
+        return null;
+    }
 
     /**
      * Captures the current state in O(1). Another thread may serialize the view while this machine

@@ -1,15 +1,21 @@
 package io.raftd.security;
 
 import com.google.protobuf.ByteString;
+import io.raftd.keys.LockKeys;
+import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.ChangeMembers;
+import io.raftd.protocol.wire.HistoryOp;
+import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Txn;
 import io.raftd.text.Advice;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.Certificates;
 import java.security.cert.X509Certificate;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +33,10 @@ public final class Permissions {
             // A reader may take a snapshot, because that is the first step of saving one.
             case GET, SCAN, SNAPSHOT_TAKE, SNAPSHOT_READ, BACKUP_MADE -> AccessRole.READER;
             case PUT, DELETE, COMPARE_AND_SET, INCREMENT -> AccessRole.WRITER;
+            case TXN -> Txns.writes(request.getTxn()) ? AccessRole.WRITER : AccessRole.READER;
+            case LEASE -> request.getLease().hasRead() ? AccessRole.READER : AccessRole.WRITER;
+            case HISTORY ->
+                request.getHistory().hasCompact() ? AccessRole.WRITER : AccessRole.READER;
             // Only an admin may read the log, because the log still holds deleted values.
             case LOG_READ,
                     LOG_VERIFY,
@@ -53,7 +63,7 @@ public final class Permissions {
                     + needed;
         } else if (needed != AccessRole.MONITOR
                 && !caller.prefix().isEmpty()
-                && !scope(request).startsWith(caller.prefix())) {
+                && !staysWithin(request, caller.prefix())) {
             problem = " allows only keys that start with '" + caller.prefix().toStringUtf8() + "'";
         } else {
             return null;
@@ -63,7 +73,51 @@ public final class Permissions {
                 "raftctl tls client DIR NAME --role " + needed);
     }
 
-    /** Returns the common prefix of all keys that the request can touch. */
+    private static Stream<Txn.Op> operations(Txn txn) {
+        return Stream.concat(txn.getThenList().stream(), txn.getOtherwiseList().stream());
+    }
+
+    private static boolean staysWithin(Request request, ByteString prefix) {
+        // The key of a lock is the only key outside the prefix that a write may depend on.
+        ByteString fence = request.getFence().getKey();
+        if (request.hasFence()
+                && !fence.startsWith(prefix)
+                && !fence.toStringUtf8().startsWith(LockKeys.PREFIX)) {
+            return false;
+        }
+        HistoryOp history = request.getHistory();
+        return switch (request.getOpCase()) {
+            case TXN -> staysWithin(request.getTxn(), prefix);
+            // Only the store knows the keys of a lease, so it checks them.
+            case LEASE -> true;
+            case HISTORY ->
+                switch (history.getKindCase()) {
+                    case READ -> staysWithin(history.getRead().getKeys(), prefix);
+                    case WATCH -> staysWithin(history.getWatch().getKeys(), prefix);
+                    case ENABLE, CANCEL -> true;
+                    case COMPACT, KIND_NOT_SET -> false;
+                };
+            default -> scope(request).startsWith(prefix);
+        };
+    }
+
+    private static boolean staysWithin(Txn txn, ByteString prefix) {
+        return txn.getComparesList().stream()
+                        .allMatch(compare -> staysWithin(compare.getKeys(), prefix))
+                && operations(txn).allMatch(op -> switch (op.getKindCase()) {
+                    case RANGE -> staysWithin(op.getRange().getKeys(), prefix);
+                    case PUT -> op.getPut().getKey().startsWith(prefix);
+                    case DELETE -> staysWithin(op.getDelete().getKeys(), prefix);
+                    case TXN -> staysWithin(op.getTxn(), prefix);
+                    case KIND_NOT_SET -> false;
+                });
+    }
+
+    private static boolean staysWithin(KeySpan keys, ByteString prefix) {
+        return ByteString.copyFrom(Txns.range(keys).commonPrefix()).startsWith(prefix);
+    }
+
+    /** Returns the common prefix of all keys that any other request can touch. */
     private static ByteString scope(Request request) {
         return switch (request.getOpCase()) {
             case GET -> request.getGet().getKey();

@@ -35,11 +35,15 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
 
     static final long MAX_WAITING_BYTES = 8 << 20;
 
+    /** Watches pause while this many bytes are unsent. */
+    private static final long MAX_STREAMED_BYTES = 512 << 10;
+
     private static final ClientResponse TOO_MANY_UNSENT = ClientResponse.failed(
             ErrorCode.BUSY, "too many answers are waiting for clients to read them");
 
     private final ClientService service;
     private final Caller caller;
+    private final ClientWatches watches;
 
     /** The descriptions of unanswered requests that will be audited, by request id. */
     private final LongObjectMap<String> audited = new LongObjectHashMap<>();
@@ -57,6 +61,15 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
     ClientConnection(ClientService service, Caller caller) {
         this.service = service;
         this.caller = caller;
+        this.watches = new ClientWatches(this, service.requests().watches());
+    }
+
+    Caller caller() {
+        return caller;
+    }
+
+    ClientWatches watches() {
+        return watches;
     }
 
     @Override
@@ -69,6 +82,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
     public void handlerRemoved(ChannelHandlerContext ctx) {
         context = null;
         waiting.clear();
+        watches.close();
         audited.values()
                 .forEach(action -> caller.record(
                         action, ErrorCode.UNKNOWN_OUTCOME, "the client disconnected"));
@@ -83,7 +97,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
         if (frame.kind() != FrameKind.REQUEST) {
             throw new FrameException(ErrorCode.INVALID, frame.kind() + " frame from a client");
         }
-        if (waiting.containsKey(frame.id())) {
+        if (waiting.containsKey(frame.id()) || watches.contains(frame.id())) {
             throw new FrameException(
                     ErrorCode.INVALID, "request id " + frame.id() + " is already in use");
         }
@@ -168,9 +182,10 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
         audit(pending.id(), answer);
         waitingBytes -= pending.bytes();
         Frame frame = answer.frame(pending.id());
-        boolean fits =
-                pending.isWrite() || service.hasRoom(unsent, frame.prefix().rest());
-        write(fits ? frame : TOO_MANY_UNSENT.frame(pending.id()));
+        if (!service.hasRoom(unsent, frame.prefix().rest())) {
+            frame = (pending.isWrite() ? answer.shortened() : TOO_MANY_UNSENT).frame(pending.id());
+        }
+        write(frame);
         updateAutoRead();
     }
 
@@ -186,6 +201,15 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
      */
     void welcome(byte[] welcome) {
         write(Frame.of(FrameKind.WELCOME, 0, welcome, Frame.EMPTY));
+    }
+
+    boolean hasRoomToStream(long bytes) {
+        return unsent < MAX_STREAMED_BYTES && service.hasRoom(unsent, (int) bytes);
+    }
+
+    /** Sends a further response to a request that has been answered before. */
+    void stream(long id, ClientResponse response) {
+        write(response.frame(id));
     }
 
     private void write(Frame frame) {
@@ -215,6 +239,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
         updateUnsent(ctx);
         updateAutoRead();
+        watches.resume();
         ctx.fireChannelWritabilityChanged();
     }
 
@@ -262,6 +287,10 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
                 }
             }
             late.forEach(p -> p.expire(status));
+            flush();
+        }
+        if (status.leader() != null) {
+            watches.reportProgress(now);
             flush();
         }
         if (context != null && stuck && now - stuckSince > ClientService.MAX_STUCK_NS) {

@@ -1,12 +1,13 @@
 package io.raftd.server;
 
 import com.google.protobuf.UnsafeByteOperations;
-
 import io.raftd.kv.CommandResult;
+import io.raftd.kv.Declined;
 import io.raftd.kv.Item;
 import io.raftd.kv.QueryResult.Got;
 import io.raftd.kv.QueryResult.Page;
 import io.raftd.kv.RestoreStep;
+import io.raftd.kv.TransactionResult;
 import io.raftd.node.Refusal;
 import io.raftd.node.StateMachine;
 import io.raftd.protocol.ErrorCode;
@@ -19,8 +20,8 @@ import io.raftd.protocol.wire.Written;
 import io.raftd.raft.Entry;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReadLease;
+import io.raftd.server.coordination.ResultEncoder;
 import io.raftd.text.Phrases;
-
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -57,6 +58,14 @@ record ClientResponse(Response.Builder header, byte[] body) {
                 code.compareTo(KNOWN_TO_ALL) <= 0
                         ? header.setCode(code.number())
                         : header.setCode(ErrorCode.FAILED.number()).setPreciseCode(code.number()));
+    }
+
+    /** Drops the items from the result of a transaction. The client still learns the outcome. */
+    ClientResponse shortened() {
+        if (header.hasTxn()) {
+            header.getTxnBuilder().clearResults().setResultsOmitted(true);
+        }
+        return this;
     }
 
     Frame frame(long id) {
@@ -129,6 +138,18 @@ record ClientResponse(Response.Builder header, byte[] body) {
         }
         if (result instanceof CommandResult.NotRestored r) {
             return notRestored(r);
+        }
+        if (result instanceof TransactionResult t) {
+            return of(ResultEncoder.transaction(t));
+        }
+        if (result instanceof CommandResult.Executed e) {
+            return of(ResultEncoder.executed(e));
+        }
+        if (result instanceof CommandResult.Renewed r) {
+            return of(ResultEncoder.leases(r.leases(), false, r.revision()));
+        }
+        if (result instanceof Declined d) {
+            return of(ResultEncoder.declined(d));
         }
         throw new IllegalStateException("a command had the unexpected result " + result);
     }

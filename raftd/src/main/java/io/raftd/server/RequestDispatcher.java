@@ -3,6 +3,7 @@ package io.raftd.server;
 import com.google.protobuf.ByteString;
 import io.raftd.kv.Command;
 import io.raftd.kv.CommandCodec;
+import io.raftd.kv.CoordinationCommand;
 import io.raftd.kv.Proposal;
 import io.raftd.kv.Query;
 import io.raftd.kv.SessionStamp;
@@ -23,10 +24,13 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Scan;
 import io.raftd.protocol.wire.Session;
 import io.raftd.protocol.wire.Transferred;
+import io.raftd.raft.Configuration;
 import io.raftd.raft.ReplicaId;
 import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.server.ClientRequest.Kind;
+import io.raftd.server.coordination.TxnDecoder;
 import io.raftd.text.Phrases;
+import io.raftd.watch.Watches;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
@@ -42,12 +46,16 @@ public final class RequestDispatcher {
      */
     private static final Query BARRIER_QUERY = new Query.Get(new byte[1]);
 
-    private static final Refusal BUSY =
+    /** How much larger than its limit for key and value the encoding of a transaction may be. */
+    private static final int TRANSACTION_OVERHEAD = 64 << 10;
+
+    static final Refusal BUSY =
             new Refusal(Refusal.Reason.BUSY, "too many requests in progress; nothing changed");
 
     private final Inbox inbox;
     private final StatusReport report;
     private final LogRequests logs;
+    private final CoordinationRequests coordination;
     private final EventJournal journal;
     private final PeerAddresses addresses;
     private final int maxBytes;
@@ -74,8 +82,13 @@ public final class RequestDispatcher {
         this.journal = journal;
         this.addresses = addresses;
         this.logs = new LogRequests(report);
+        this.coordination = new CoordinationRequests(this, report);
         this.maxBytes = maxBytes;
         this.completions = completions;
+    }
+
+    Watches watches() {
+        return report.coordination().watches();
     }
 
     void carryOut(Arrival arrival, Request request, byte[] body) {
@@ -106,7 +119,12 @@ public final class RequestDispatcher {
             return "the key has " + key + " bytes; the limit is " + Command.MAX_KEY_BYTES;
         }
         int value = Math.max(body.length, request.getCompareAndSet().getValue().size());
-        if (key + value > maxBytes) {
+        int pair = request.hasTxn()
+                ? TxnDecoder.largestPut(
+                        request.getTxn(),
+                        put -> put.getKey().size() + put.getValue().size())
+                : key + value;
+        if (pair > maxBytes) {
             return "key and value are larger than " + Phrases.size(maxBytes);
         }
         return null;
@@ -128,7 +146,11 @@ public final class RequestDispatcher {
                 Math.max(
                         request.getScan().getPrefix().size(),
                         request.getScan().getAfter().size());
+            case TXN ->
+                TxnDecoder.largestPut(request.getTxn(), put -> put.getKey().size());
             case BARRIER,
+                    LEASE,
+                    HISTORY,
                     STATUS,
                     TRANSFER,
                     LOG_READ,
@@ -167,6 +189,9 @@ public final class RequestDispatcher {
                         scan(request.getScan()),
                         request.getScan().getStale(),
                         ClientResponse::page);
+            case TXN -> coordination.transaction(arrival, request);
+            case LEASE -> coordination.lease(arrival, request);
+            case HISTORY -> coordination.history(arrival, request);
             case BARRIER -> read(arrival, BARRIER_QUERY, false, ClientResponse::done);
             case STATUS -> arrival.answer(report.answer());
             case TRANSFER -> transfer(arrival, request.getTransfer().getTarget());
@@ -197,17 +222,39 @@ public final class RequestDispatcher {
         }
     }
 
-    private void propose(Arrival arrival, Request request, Command command) {
+    private static SessionStamp stamp(Request request, Command command) {
         if (!request.hasSession()) {
+            if (command instanceof CoordinationCommand) {
+                return SessionStamp.NONE;
+            }
             throw new IllegalArgumentException("a write needs a session");
         }
         Session session = request.getSession();
-        SessionStamp stamp = new SessionStamp(
+        return new SessionStamp(
                 new UUID(session.getHigh(), session.getLow()),
                 session.getSequence(),
                 session.getFirstIncomplete(),
                 session.getClusterTimeMs());
-        byte[] encoded = CommandCodec.encode(new Proposal(stamp, command));
+    }
+
+    void propose(Arrival arrival, Request request, Command write) {
+        Command command = request.hasFence()
+                ? new CoordinationCommand.Fenced(
+                        request.getFence().getKey().toByteArray(),
+                        request.getFence().getToken(),
+                        write)
+                : write;
+        byte[] encoded = CommandCodec.encode(new Proposal(stamp(request, write), command));
+        if (write instanceof CoordinationCommand
+                && encoded.length > maxBytes + TRANSACTION_OVERHEAD) {
+            arrival.answer(ClientResponse.failed(
+                    ErrorCode.TOO_LARGE,
+                    "the transaction is larger than " + Phrases.size(maxBytes)));
+            return;
+        }
+        int level = command instanceof CoordinationCommand
+                ? CoordinationCommand.LEVEL
+                : Configuration.FIRST_LEVEL;
         boolean traced = request.getTrace();
         ClientRequest<StateMachine.Result> pending =
                 new ClientRequest<>(arrival, Kind.WRITE, result -> {
@@ -215,7 +262,7 @@ public final class RequestDispatcher {
                     ClientResponse written = ClientResponse.written(result);
                     return traced ? TraceRequests.locate(written, report.node()) : written;
                 });
-        submit(pending, new Input.Propose(encoded, pending));
+        submit(pending, new Input.Propose(encoded, level, pending));
     }
 
     private static Command command(Request request, byte[] body) {
@@ -251,7 +298,7 @@ public final class RequestDispatcher {
                 Query.Scan.PAGE_BYTES);
     }
 
-    private void read(
+    void read(
             Arrival arrival,
             Query query,
             boolean stale,

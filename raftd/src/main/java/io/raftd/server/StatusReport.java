@@ -15,6 +15,7 @@ import io.raftd.raft.Event.RoleName;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Snapshot;
+import io.raftd.server.coordination.Coordination;
 import io.raftd.server.housekeeping.Housekeeping;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +35,7 @@ public final class StatusReport {
     private final Housekeeping housekeeping;
     private final @Nullable FaultInjection faults;
     private final String version;
+    private final Coordination coordination;
     private final long startedAt = System.nanoTime();
 
     /** Creates the report. {@code faults} is null if fault injection is off. */
@@ -42,12 +44,18 @@ public final class StatusReport {
             Gauges gauges,
             Housekeeping housekeeping,
             @Nullable FaultInjection faults,
-            String version) {
+            String version,
+            Coordination coordination) {
+        this.coordination = coordination;
         this.node = node;
         this.gauges = gauges;
         this.housekeeping = housekeeping;
         this.faults = faults;
         this.version = version;
+    }
+
+    Coordination coordination() {
+        return coordination;
     }
 
     NodeStatus node() {
@@ -102,6 +110,7 @@ public final class StatusReport {
         }
         addMembers(status, members.configuration());
         addLevel(status, now);
+        status.setCoordination(coordination.status());
         for (NodeStatus.Peer p : members.peers()) {
             status.addPeers(peer(p, members.capabilities().get(p.replica())));
         }

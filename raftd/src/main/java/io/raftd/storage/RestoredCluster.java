@@ -9,7 +9,6 @@ import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
 import io.raftd.storage.Identity.Parent;
-
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
@@ -18,9 +17,9 @@ import java.util.function.Supplier;
 /**
  * Creates the data directory of a new one-voter cluster that starts from another cluster's state.
  *
- * <p>The new cluster keeps the log index, the term, the store's revision, the client sessions and
- * the cluster's clock. The membership is new. The chain of log checksums gets a new seed from the
- * new cluster id, so the new log cannot pass for a continuation of the old log.
+ * <p>The new cluster keeps the log index, the term, the client sessions and the cluster's clock.
+ * The membership is new. The chain of log checksums gets a new seed from the new cluster id, so the
+ * new log cannot pass for a continuation of the old log.
  *
  * @param self the only voter, with a disk id that has never been in a cluster
  * @param address the address at which other nodes reach the voter

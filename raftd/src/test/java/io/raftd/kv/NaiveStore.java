@@ -387,4 +387,9 @@ final class NaiveStore implements Command.Handler<CommandResult> {
                 .putLong(id.getLeastSignificantBits())
                 .array();
     }
+
+    @Override
+    public CommandResult coordinate(CoordinationCommand command) {
+        throw new IllegalStateException("this model covers only feature level 1: " + command);
+    }
 }

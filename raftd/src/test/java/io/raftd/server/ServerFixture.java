@@ -8,6 +8,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.raftd.kv.CommandCodec;
 import io.raftd.kv.CommandResult;
 import io.raftd.kv.Item;
+import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.Proposal;
 import io.raftd.kv.QueryResult;
 import io.raftd.node.Input;
@@ -36,6 +37,7 @@ import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
 import io.raftd.security.Caller;
+import io.raftd.server.coordination.Coordination;
 import io.raftd.server.housekeeping.Housekeeping;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,14 +94,20 @@ final class ServerFixture {
     final ClientService service;
     private final EmbeddedChannel loop = new EmbeddedChannel();
 
+    /** The state that watches and the status read. Requests do not reach it by themselves. */
+    final KeyValueStore store = new KeyValueStore();
+
+    final Coordination coordination = new Coordination(
+            store::query, input -> !inboxFull && inputs.add(input), loop.eventLoop(), () -> {});
+
     ServerFixture() {
         this(false);
     }
 
     ServerFixture(boolean takesFaults) {
         faults = takesFaults ? new RecordedFaults() : null;
-        StatusReport report =
-                new StatusReport(this::status, new FixedGauges(), housekeeping(), faults, "1.2.3");
+        StatusReport report = new StatusReport(
+                this::status, new FixedGauges(), housekeeping(), faults, "1.2.3", coordination);
         RequestDispatcher requests = new RequestDispatcher(
                 input -> !inboxFull && inputs.add(input),
                 report,

@@ -1,0 +1,142 @@
+package io.raftd.server;
+
+import io.raftd.keys.KeyRange;
+import io.raftd.kv.Declined;
+import io.raftd.kv.QueryResult;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.ChangePage;
+import io.raftd.protocol.wire.HistoryOp;
+import io.raftd.protocol.wire.Rejection;
+import io.raftd.protocol.wire.Response;
+import io.raftd.server.coordination.ResultEncoder;
+import io.raftd.server.coordination.TxnDecoder;
+import io.raftd.text.Phrases;
+import io.raftd.watch.Watch;
+import io.raftd.watch.Watcher;
+import io.raftd.watch.Watches;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The watches of one client connection. Each watch sends any number of responses under the id of
+ * its request.
+ */
+final class ClientWatches {
+    private final ClientConnection connection;
+    private final Watches watches;
+    private final Map<Long, Opened> open = new HashMap<>();
+
+    private record Opened(Watch watch, Sender sender) {}
+
+    ClientWatches(ClientConnection connection, Watches watches) {
+        this.connection = connection;
+        this.watches = watches;
+    }
+
+    boolean contains(long id) {
+        return !open.isEmpty() && open.containsKey(id);
+    }
+
+    /** Opens a watch and returns its first response. */
+    ClientResponse open(long id, HistoryOp.Watch request) {
+        KeyRange keys = TxnDecoder.range(request.getKeys());
+        if (!watches.totals().keepsHistory()) {
+            return ClientResponse.failed(ErrorCode.BUSY, "this node keeps no history yet");
+        }
+        Sender sender = new Sender(id, request);
+        Watch watch = watches.open(keys, request.getFrom(), request.getPrevious(), sender);
+        if (watch == null) {
+            return ClientResponse.failed(ErrorCode.BUSY, "this node has too many watches");
+        }
+        open.put(id, new Opened(watch, sender));
+        return ClientResponse.of(Response.newBuilder().setChanges(progress(watch)));
+    }
+
+    /**
+     * Ends a watch if it is still open, and returns the response to the request that cancels it.
+     */
+    ClientResponse cancel(long id) {
+        Opened opened = open.remove(id);
+        if (opened != null) {
+            opened.sender.send(
+                    Response.newBuilder().setChanges(progress(opened.watch).setCancelled(true)));
+            watches.close(opened.watch);
+        }
+        return ClientResponse.of(Response.newBuilder());
+    }
+
+    /** Reports the progress of the watches that have been silent for as long as they asked. */
+    void reportProgress(long now) {
+        for (Opened opened : open.values()) {
+            Sender sender = opened.sender;
+            if (sender.progressNs != 0
+                    && now - sender.sentAt >= sender.progressNs
+                    && sender.hasRoom(0)) {
+                sender.send(Response.newBuilder().setChanges(progress(opened.watch)));
+            }
+        }
+    }
+
+    private ChangePage.Builder progress(Watch watch) {
+        QueryResult.Totals totals = watches.totals();
+        return ChangePage.newBuilder()
+                .setThrough(watches.through(watch))
+                .setRevision(totals.revision())
+                .setOldest(totals.oldest());
+    }
+
+    void resume() {
+        watches.resume();
+    }
+
+    void close() {
+        open.values().forEach(opened -> watches.close(opened.watch));
+        open.clear();
+    }
+
+    private final class Sender implements Watcher {
+        private final long id;
+        private final boolean previous;
+        private final long progressNs;
+        private long sentAt = System.nanoTime();
+
+        Sender(long id, HistoryOp.Watch request) {
+            this.id = id;
+            previous = request.getPrevious();
+            progressNs =
+                    TimeUnit.MILLISECONDS.toNanos(Integer.toUnsignedLong(request.getProgressMs()));
+        }
+
+        @Override
+        public boolean hasRoom(long bytes) {
+            return connection.hasRoomToStream(bytes);
+        }
+
+        @Override
+        public void changes(QueryResult.Changes page) {
+            send(ResultEncoder.changes(page, previous));
+        }
+
+        @Override
+        public void compacted(long oldest) {
+            open.remove(id);
+            send(ResultEncoder.declined(new Declined(Declined.Cause.COMPACTED, oldest)));
+        }
+
+        @Override
+        public void tooSlow() {
+            open.remove(id);
+            send(ResultEncoder.rejected(
+                    ErrorCode.FAILED,
+                    Rejection.Cause.SLOW_READER,
+                    "the watch was cancelled, because " + Phrases.size(Watches.MAX_WAITING_BYTES)
+                            + " of changes were waiting to be read"));
+        }
+
+        void send(Response.Builder response) {
+            sentAt = System.nanoTime();
+            connection.stream(id, ClientResponse.of(response));
+        }
+    }
+}

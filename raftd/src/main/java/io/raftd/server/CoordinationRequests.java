@@ -1,0 +1,156 @@
+package io.raftd.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.ByteString;
+import io.raftd.keys.KeyRange;
+import io.raftd.kv.CommandResult;
+import io.raftd.kv.CoordinationCommand;
+import io.raftd.kv.Declined;
+import io.raftd.kv.Query;
+import io.raftd.kv.QueryResult;
+import io.raftd.kv.Transaction;
+import io.raftd.node.StateMachine;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.HistoryOp;
+import io.raftd.protocol.wire.LeaseOp;
+import io.raftd.protocol.wire.Rejection;
+import io.raftd.protocol.wire.Request;
+import io.raftd.server.ClientRequest.Arrival;
+import io.raftd.server.ClientRequest.Kind;
+import io.raftd.server.coordination.RenewalBatcher;
+import io.raftd.server.coordination.ResultEncoder;
+import io.raftd.server.coordination.TxnDecoder;
+import java.util.List;
+
+/**
+ * Handles the requests for transactions, leases and the history. The methods throw
+ * IllegalArgumentException for an invalid request.
+ */
+record CoordinationRequests(RequestDispatcher dispatcher, StatusReport report) {
+    void transaction(Arrival arrival, Request request) {
+        Transaction transaction = TxnDecoder.transaction(request.getTxn());
+        if (transaction.isTooLong()) {
+            reject(
+                    arrival,
+                    Rejection.Cause.TOO_MANY_OPERATIONS,
+                    "a transaction may have at most " + Transaction.MAX_OPERATIONS
+                            + " conditions and as many operations");
+            return;
+        }
+        byte[] duplicate = transaction.duplicateKey();
+        if (duplicate != null) {
+            reject(
+                    arrival,
+                    Rejection.Cause.DUPLICATE_KEY,
+                    "the transaction writes the key '" + new String(duplicate, UTF_8) + "' twice");
+        } else if (transaction.isReadOnly()) {
+            dispatcher.read(
+                    arrival,
+                    new Query.ReadOnly(transaction),
+                    request.getTxn().getStale(),
+                    answer -> ClientResponse.written((CommandResult) answer));
+        } else {
+            dispatcher.propose(arrival, request, transaction);
+        }
+    }
+
+    private static void reject(Arrival arrival, Rejection.Cause cause, String message) {
+        arrival.answer(
+                ClientResponse.of(ResultEncoder.rejected(ErrorCode.INVALID, cause, message)));
+    }
+
+    void lease(Arrival arrival, Request request) {
+        LeaseOp op = request.getLease();
+        ByteString allowed = arrival.connection().caller().prefix();
+        byte[] prefix = (allowed.isEmpty() ? op.getPrefix() : allowed).toByteArray();
+        switch (op.getKindCase()) {
+            case GRANT ->
+                dispatcher.propose(
+                        arrival,
+                        request,
+                        new CoordinationCommand.Grant(
+                                op.getGrant().getId(), op.getGrant().getTtlMs()));
+            case REVOKE ->
+                dispatcher.propose(
+                        arrival,
+                        request,
+                        new CoordinationCommand.Revoke(op.getRevoke().getId(), prefix));
+            case RENEW -> renew(arrival, op.getRenew().getIdsList());
+            case READ -> readLeases(arrival, op.getRead(), prefix);
+            case KIND_NOT_SET -> throw TxnDecoder.unsupported("request");
+        }
+    }
+
+    private void renew(Arrival arrival, List<Long> ids) {
+        if (ids.size() > RenewalBatcher.MAX_IDS) {
+            throw new IllegalArgumentException("the request renews " + ids.size()
+                    + " leases; the limit is " + RenewalBatcher.MAX_IDS);
+        }
+        ClientRequest<StateMachine.Result> pending =
+                new ClientRequest<>(arrival, Kind.WRITE, ClientResponse::written);
+        if (pending.await()) {
+            report.coordination().renewals().renew(ids, pending);
+        } else {
+            pending.reject(RequestDispatcher.BUSY);
+        }
+    }
+
+    private void readLeases(Arrival arrival, LeaseOp.Read read, byte[] prefix) {
+        Query query = new Query.Leases(
+                read.getId(),
+                read.getKeys() ? KeyRange.prefix(prefix) : null,
+                report.node().machine().clusterTimeMs());
+        dispatcher.read(arrival, query, false, answer -> {
+            QueryResult.Leases found = (QueryResult.Leases) answer;
+            return ClientResponse.of(
+                    ResultEncoder.leases(found.leases(), found.more(), found.revision()));
+        });
+    }
+
+    void history(Arrival arrival, Request request) {
+        HistoryOp op = request.getHistory();
+        if (op.getRead().getFrom() < 0 || op.getWatch().getFrom() < 0) {
+            throw new IllegalArgumentException("the revision is negative");
+        }
+        switch (op.getKindCase()) {
+            case ENABLE -> enable(arrival, request);
+            case READ -> readChanges(arrival, op.getRead());
+            case WATCH ->
+                arrival.answer(arrival.connection().watches().open(arrival.id(), op.getWatch()));
+            case CANCEL ->
+                arrival.answer(
+                        arrival.connection().watches().cancel(op.getCancel().getRequest()));
+            case COMPACT ->
+                dispatcher.propose(
+                        arrival,
+                        request,
+                        new CoordinationCommand.Compact(op.getCompact().getRevision()));
+            case KIND_NOT_SET -> throw TxnDecoder.unsupported("request");
+        }
+    }
+
+    private void enable(Arrival arrival, Request request) {
+        QueryResult.Totals totals = report.coordination().watches().totals();
+        if (totals.keepsHistory()) {
+            arrival.answer(
+                    ClientResponse.written(new CommandResult.Written(totals.revision(), false, 0)));
+        } else {
+            // Any command of the new level raises it, and this one has no other effect.
+            dispatcher.propose(arrival, request, new CoordinationCommand.Expire());
+        }
+    }
+
+    private void readChanges(Arrival arrival, HistoryOp.Read read) {
+        Query query = new Query.Changes(
+                TxnDecoder.range(read.getKeys()), read.getFrom(), read.getPrevious());
+        dispatcher.read(
+                arrival,
+                query,
+                false,
+                answer -> ClientResponse.of(
+                        answer instanceof QueryResult.Changes page
+                                ? ResultEncoder.changes(page, read.getPrevious())
+                                : ResultEncoder.declined((Declined) answer)));
+    }
+}
