@@ -1,0 +1,30 @@
+package io.raftd.etcd.rpc;
+
+import io.raftd.security.Caller;
+import java.util.List;
+
+/** The methods that a node serves. A node creates its API when the first HTTP client connects. */
+public interface RpcApi {
+    /** The version of etcd whose behaviour the API keeps. */
+    String ETCD_VERSION = "3.5.16";
+
+    /**
+     * The size of the largest message that reaches a service. The service itself refuses a write of
+     * more than 1.5 MiB, as etcd does.
+     */
+    int MAX_REQUEST_BYTES = 2 << 20;
+
+    /**
+     * Lists the methods. {@code GET /health} is answered from {@code Maintenance/Alarm},
+     * {@code Maintenance/Status} and {@code KV/Range}.
+     */
+    List<RpcMethod> methods();
+
+    /** Returns the answer to a call of a gRPC path that {@link #methods} does not list. */
+    default RpcStatus unknownMethod(String path) {
+        return new RpcStatus(RpcCode.UNIMPLEMENTED, "unknown method " + path);
+    }
+
+    /** Creates the service for a new connection. */
+    RpcService connect(Caller caller);
+}

@@ -1,0 +1,25 @@
+package io.raftd.etcd.rpc;
+
+import com.google.protobuf.Message;
+
+/**
+ * Receives the events of one call. No event follows {@link RpcCall#close} or {@link #onCancel}, and
+ * no event is delivered from within a method of {@link RpcCall}.
+ */
+@FunctionalInterface
+public interface RpcListener {
+    /** Receives a request of the method's type. Only a bidirectional call has more than one. */
+    void onRequest(Message request);
+
+    /** Reports that a bidirectional call has no more requests. The call stays open. */
+    default void onHalfClose() {}
+
+    /** Reports that there is room again, after {@link RpcCall#hasRoom} has returned false. */
+    default void onRoom() {}
+
+    /**
+     * Reports that the transport has ended the call: the client cancelled it, sent an invalid
+     * message or disconnected, the deadline passed, or the node is stopping.
+     */
+    default void onCancel() {}
+}
