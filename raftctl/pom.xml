@@ -68,6 +68,9 @@
   <build>
     <resources>
       <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
         <!-- The scripts that "raftctl completion" prints. -->
         <directory>../completions</directory>
         <targetPath>io/raftctl/shell</targetPath>

@@ -73,7 +73,7 @@ record ErrorReporter(Globals globals) {
             globals.console().err().println(globals.wantsJson() ? located.json() : located.text());
             globals.reported();
         }
-        return failure.code().exit();
+        return failure.exit();
     }
 
     /** Corrects "nothing changed" in a script whose earlier lines have changed something. */

@@ -10,7 +10,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Advice;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.TerminalText;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
@@ -18,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The exception that a command throws when it fails. The exception holds the error code and the
@@ -35,13 +35,14 @@ public final class Failure extends CodedException {
             "check the network, and the addresses in RAFTCTL_ENDPOINTS";
 
     private final transient List<Endpoint> endpoints;
+    private final @Nullable CommandExit commandExit;
 
     public Failure(ErrorCode code, String message) {
         this(code, message, List.of());
     }
 
     public Failure(ErrorCode code, String message, List<Endpoint> endpoints) {
-        this(code, message, endpoints, List.of(), List.of());
+        this(code, message, endpoints, List.of(), List.of(), null);
     }
 
     private Failure(
@@ -49,25 +50,45 @@ public final class Failure extends CodedException {
             String message,
             List<Endpoint> endpoints,
             List<String> details,
-            List<String> next) {
+            List<String> next,
+            @Nullable CommandExit commandExit) {
         super(code, message, details, next);
         this.endpoints = List.copyOf(endpoints);
+        this.commandExit = commandExit;
     }
 
     /** Returns a copy of this failure with another message. */
     public Failure withMessage(String message) {
-        return new Failure(code(), message, endpoints, details(), next());
+        return new Failure(code(), message, endpoints, details(), next(), commandExit);
     }
 
     /** Returns a copy of this failure with lines that explain the message. */
     public Failure withDetails(List<String> lines) {
-        return new Failure(code(), String.valueOf(getMessage()), endpoints, lines, next());
+        return new Failure(
+                code(), String.valueOf(getMessage()), endpoints, lines, next(), commandExit);
     }
 
     /** Returns a copy of this failure that advises the user to take these steps. */
     public Failure withNext(String... steps) {
         return new Failure(
-                code(), String.valueOf(getMessage()), endpoints, details(), List.of(steps));
+                code(),
+                String.valueOf(getMessage()),
+                endpoints,
+                details(),
+                List.of(steps),
+                commandExit);
+    }
+
+    /** Returns a copy with the exit code of a verb that runs a command, unless it has one. */
+    public Failure withExit(CommandExit exit) {
+        return commandExit != null
+                ? this
+                : new Failure(
+                        code(), String.valueOf(getMessage()), endpoints, details(), next(), exit);
+    }
+
+    int exit() {
+        return commandExit == null ? code().exit() : commandExit.exit();
     }
 
     /** Converts the outcome of a failed request, and adds general advice for its error code. */
@@ -80,7 +101,8 @@ public final class Failure extends CodedException {
                         .map(c -> new Endpoint(c.endpoint().toString(), c.cause()))
                         .toList(),
                 List.of(),
-                reported.steps().isEmpty() ? advice(outcome.code()) : reported.steps());
+                reported.steps().isEmpty() ? advice(outcome.code()) : reported.steps(),
+                null);
     }
 
     private static List<String> advice(ErrorCode code) {
@@ -155,7 +177,7 @@ public final class Failure extends CodedException {
     }
 
     /** Converts an exception that a command threw. A closed output pipe gets the code OK. */
-    static Failure of(Exception e) {
+    public static Failure of(Exception e) {
         if (e instanceof Failure failure) {
             return failure;
         }
@@ -165,7 +187,8 @@ public final class Failure extends CodedException {
                     String.valueOf(e.getMessage()),
                     List.of(),
                     coded.details(),
-                    coded.next());
+                    coded.next(),
+                    null);
         }
         if (e instanceof InvalidInputException input) {
             return usage(String.valueOf(input.getMessage())).withNext(input.next());
@@ -209,7 +232,7 @@ public final class Failure extends CodedException {
 
     /** Formats the failure as text: the message, the endpoints, the details and the advice. */
     String text() {
-        if (code() == ErrorCode.DENIED && details().isEmpty()) {
+        if (code() == ErrorCode.DENIED && details().isEmpty() && commandExit == null) {
             // Every node gives the same reason, so one line says it all.
             return TerminalText.escape(
                     Advice.join("raftctl: " + getMessage(), next().toArray(String[]::new)));
@@ -218,18 +241,29 @@ public final class Failure extends CodedException {
         lines.add("raftctl: " + getMessage());
         endpoints.forEach(e -> lines.add("  " + e.endpoint() + "  " + e.cause()));
         details().forEach(detail -> lines.add("  " + detail));
+        if (commandExit == CommandExit.NOT_STARTED) {
+            lines.add("  the command did not run; cause: " + code() + " (" + code().exit() + ")");
+        }
         lines.addAll(TextPage.advice(next()));
         lines.replaceAll(TerminalText::escape);
         return String.join("\n", lines);
     }
 
+    private Json codes(Json json) {
+        return commandExit == null
+                ? json.put("error", code().name())
+                : json.put("error", commandExit.name())
+                        .put("cause", code().name())
+                        .put("causeExitCode", code().exit());
+    }
+
     /** Formats the failure as one JSON object. */
     String json() {
-        return Json.object(json -> json.put("error", code().name())
+        return Json.object(json -> codes(json)
                 .put("message", getMessage())
                 .strings("details", details())
                 .put("next", next().isEmpty() ? null : String.join("\n", next()))
-                .put("exitCode", code().exit())
+                .put("exitCode", exit())
                 .array(
                         "endpoints",
                         endpoints,

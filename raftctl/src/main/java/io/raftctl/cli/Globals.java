@@ -181,6 +181,11 @@ public final class Globals {
         return origin;
     }
 
+    /** Returns whether this line belongs to a script that the shell reads from standard input. */
+    public boolean isScriptOnStdin() {
+        return origin.startsWith("stdin:");
+    }
+
     /**
      * Records that the verb's change has taken effect. A later error, such as a failure to print
      * the result, is then not reported as "nothing changed".

@@ -8,6 +8,7 @@ import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +79,13 @@ public final class TlsOptions {
         if ("".equals(directory)) {
             throw Failure.usage("--tls is empty").withNext("--tls DIR or --tls off");
         }
+        if (!isTyped() && variable().isEmpty() && fileVariable("RAFTCTL_CACERT") != null) {
+            return TlsFiles.of(
+                    null,
+                    fileVariable("RAFTCTL_CACERT"),
+                    fileVariable("RAFTCTL_CERT"),
+                    fileVariable("RAFTCTL_KEY_FILE"));
+        }
         ClusterContext context = source();
         if (context != null) {
             return filesOf(context.tls());
@@ -88,6 +96,43 @@ public final class TlsOptions {
                 : named.isEmpty() ? defaultDirectory() : TypedPath.parse(named, "raftctl");
         boolean plain = OFF.equalsIgnoreCase(directory) || chosen == null && !isOnCommandLine();
         return plain ? null : TlsFiles.of(chosen, ca, certificate, key);
+    }
+
+    private boolean isTyped() {
+        return isOnCommandLine() || globals.contexts().isExplicit();
+    }
+
+    private @Nullable Path fileVariable(String name) {
+        String value = globals.console().environment().getOrDefault(name, "");
+        return value.isEmpty() ? null : Path.of(value);
+    }
+
+    /** Sets the variables with which another raftctl uses the files that the options select. */
+    public void export(Map<String, String> variables) {
+        if (!isTyped()) {
+            return;
+        }
+        variables
+                .keySet()
+                .removeAll(List.of(
+                        "RAFTCTL_TLS", "RAFTCTL_CACERT", "RAFTCTL_CERT", "RAFTCTL_KEY_FILE"));
+        TlsFiles files = files();
+        Path parent = files == null ? null : files.ca().getParent();
+        if (files == null) {
+            variables.put("RAFTCTL_TLS", OFF);
+        } else if (parent != null && files.equals(TlsFiles.in(parent))) {
+            export(variables, "RAFTCTL_TLS", parent);
+        } else {
+            export(variables, "RAFTCTL_CACERT", files.ca());
+            export(variables, "RAFTCTL_CERT", files.certificate());
+            export(variables, "RAFTCTL_KEY_FILE", files.key());
+        }
+    }
+
+    private static void export(Map<String, String> variables, String name, @Nullable Path file) {
+        if (file != null) {
+            variables.put(name, file.toAbsolutePath().toString());
+        }
     }
 
     private String variable() {

@@ -97,6 +97,7 @@ class LayeringTest {
     private static final String TIMELINE = "io.raftctl.events.timeline";
     private static final String LOG = "io.raftctl.log";
     private static final String PLAYGROUND = "io.raftctl.playground";
+    private static final String PROCESS = "io.raftctl.process";
     private static final String RECOVER = "io.raftctl.recover";
     private static final String SHELL = "io.raftctl.shell";
     private static final String SNAPSHOT = "io.raftctl.snapshot";
@@ -153,11 +154,12 @@ class LayeringTest {
             Map.entry(CLI, Set.of(TLS, PROTOCOL, CLIENT, OUTPUT, FILES, UNITS, SIGNALS)),
             Map.entry(OFFLINE, Set.of(RAFT, NODE, STORAGE, KV, FILES, PROTOCOL, CLI)),
             Map.entry(TIMELINE, Set.of()),
+            Map.entry(PROCESS, Set.of(CLI, PROTOCOL, SIGNALS)),
             Map.entry(DASHBOARD_UI, Set.of(PROTOCOL, CLIENT, OUTPUT, TIMELINE, LOG, CLUSTER, CLI)));
 
     /** The layers that every verb package may use. */
     private static final Set<String> FOR_ALL_VERBS =
-            Set.of(TLS, CLI, OUTPUT, CLUSTER, CLIENT, PROTOCOL, FILES, UNITS);
+            Set.of(TLS, CLI, OUTPUT, CLUSTER, PROCESS, CLIENT, PROTOCOL, FILES, UNITS);
 
     /** Maps a verb package to the layers it may use in addition to {@link #FOR_ALL_VERBS}. */
     private static final Map<String, Set<String>> FOR_SOME_VERBS = Map.ofEntries(

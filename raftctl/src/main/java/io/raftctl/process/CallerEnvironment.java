@@ -1,0 +1,74 @@
+package io.raftctl.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.config.ClusterContext;
+import io.raftctl.cli.config.ContextFile;
+import io.raftd.protocol.Endpoint;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+
+/** Builds the environment of a command from the one in which the user started raftctl. */
+final class CallerEnvironment {
+    /** The launcher saves its initial environment in Base64, in variables numbered from 1. */
+    private static final String SAVED = "RAFTCTL_ENVIRON_";
+
+    private CallerEnvironment() {}
+
+    /** Returns the caller's variables, plus those that select the same cluster as the options. */
+    static Map<String, String> of(Globals globals) {
+        Map<String, String> variables = restore(globals.console().environment());
+        ClusterContext context = globals.context();
+        if (context != null && context.name() != null) {
+            variables.put("RAFTCTL_CONTEXT", context.name());
+        } else if (globals.contexts().isExplicit()) {
+            variables.put("RAFTCTL_CONTEXT", ContextFile.NONE);
+        }
+        if (globals.hasEndpoints() || globals.contexts().isExplicit()) {
+            variables.put(
+                    "RAFTCTL_ENDPOINTS",
+                    String.join(
+                            ",",
+                            globals.endpoints().stream().map(Endpoint::toString).toList()));
+        }
+        UUID cluster = globals.cluster();
+        if (cluster != null) {
+            variables.put("RAFTCTL_CLUSTER", cluster.toString());
+        }
+        globals.tls().export(variables);
+        return variables;
+    }
+
+    private static Map<String, String> restore(Map<String, String> own) {
+        if (!own.containsKey(SAVED + 1)) {
+            return new HashMap<>(own);
+        }
+        StringBuilder saved = new StringBuilder();
+        for (int part = 1; own.containsKey(SAVED + part); part++) {
+            saved.append(own.get(SAVED + part));
+        }
+        Map<String, String> variables = new HashMap<>();
+        for (String entry :
+                new String(Base64.getDecoder().decode(saved.toString()), UTF_8).split("\0", -1)) {
+            int equals = entry.indexOf('=');
+            if (equals > 0) {
+                variables.putIfAbsent(entry.substring(0, equals), entry.substring(equals + 1));
+            }
+        }
+        return variables;
+    }
+
+    /** Sets the environment. Unchanged values keep their bytes, which need not be UTF-8. */
+    static void apply(Map<String, String> variables, ProcessBuilder builder) {
+        Map<String, String> target = builder.environment();
+        target.keySet().retainAll(variables.keySet());
+        variables.forEach((name, value) -> {
+            if (!value.equals(target.get(name))) {
+                target.put(name, value);
+            }
+        });
+    }
+}

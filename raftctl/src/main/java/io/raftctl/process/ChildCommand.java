@@ -1,0 +1,141 @@
+package io.raftctl.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.raftctl.cli.CommandExit;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.ShellWord;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A user's command, which runs with the caller's streams, directory and environment. It can be run
+ * repeatedly.
+ */
+public final class ChildCommand {
+    /** The default time between TERM and KILL. */
+    public static final Duration GRACE = Duration.ofSeconds(5);
+
+    /** Marks the processes of a run. It holds one word for each enclosing run. */
+    private static final String JOB = "RAFTCTL_JOB";
+
+    /**
+     * How a run has ended.
+     *
+     * @param status the command's exit code, or 128 plus the number of the signal that killed it
+     * @param signalled whether raftctl was told to stop, and has passed that signal on
+     * @param expired whether the time limit was reached
+     */
+    public record Result(int status, boolean signalled, boolean expired) {}
+
+    private final Globals globals;
+    private final List<String> words;
+    private final Duration grace;
+    private final Map<String, String> environment;
+
+    /** Fails with exit code 126 or 127 unless the first word names an executable file. */
+    public ChildCommand(Globals globals, List<String> words, Duration grace) {
+        this.globals = globals;
+        this.words = List.copyOf(words);
+        this.grace = grace;
+        environment = CallerEnvironment.of(globals);
+        checkProgram(words.get(0));
+    }
+
+    private static void checkProgram(String name) {
+        List<File> files = new ArrayList<>();
+        if (name.contains("/")) {
+            files.add(new File(name));
+        } else {
+            for (String directory :
+                    System.getenv().getOrDefault("PATH", "/bin:/usr/bin").split(":", -1)) {
+                files.add(new File(directory.isEmpty() ? "." : directory, name));
+            }
+            files.removeIf(File::isDirectory);
+        }
+        files.removeIf(file -> !file.exists());
+        if (files.isEmpty()) {
+            throw new Failure(ErrorCode.NOT_FOUND, "command '" + name + "' not found")
+                    .withNext(
+                            name.contains(" ")
+                                    ? "to use a shell, write: -- sh -c " + ShellWord.of(name)
+                                    : "check the name and PATH, or give the full path")
+                    .withExit(CommandExit.NO_SUCH_COMMAND);
+        }
+        if (files.stream().noneMatch(file -> file.isFile() && file.canExecute())) {
+            File file = files.get(0);
+            throw new Failure(ErrorCode.FAILED, "'" + file + "' is not an executable file")
+                    .withNext(file.isFile() ? "chmod +x " + ShellWord.of(file) : "name a program")
+                    .withExit(CommandExit.CANNOT_EXECUTE);
+        }
+    }
+
+    /** Returns the variables of the next run. The caller may change them. */
+    public Map<String, String> environment() {
+        return environment;
+    }
+
+    /** Runs the command without a time limit. The command need not read {@code input}. */
+    public Result run(StopSignals signals, byte[] input) {
+        return run(signals, input, () -> null);
+    }
+
+    /**
+     * Runs the command on the caller's standard input. {@code limit} is polled and must not block.
+     */
+    public Result run(StopSignals signals, Supplier<@Nullable TimeLeft> limit) {
+        return run(signals, globals.isScriptOnStdin() ? new byte[0] : null, limit);
+    }
+
+    private Result run(
+            StopSignals signals, byte @Nullable [] input, Supplier<@Nullable TimeLeft> limit) {
+        // A new session has no controlling terminal, which programs such as sudo need.
+        boolean ownSession = input != null || !globals.console().isTerminal("STDIN");
+        List<String> command = new ArrayList<>(ownSession ? List.of("setsid", "--") : List.of());
+        command.addAll(words);
+        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+        if (input != null) {
+            builder.redirectInput(ProcessBuilder.Redirect.PIPE);
+        }
+        String job = UUID.randomUUID().toString();
+        CallerEnvironment.apply(environment, builder);
+        builder.environment().merge(JOB, job, (outer, inner) -> outer + " " + inner);
+        try (GuardedRun run = new GuardedRun(job, grace, ownSession, limit, globals::say)) {
+            Failure.checkInterrupted();
+            Process process = builder.start();
+            if (input != null) {
+                feed(process, input);
+            }
+            return run.await(process, signals);
+        } catch (IOException e) {
+            throw new Failure(ErrorCode.FAILED, "cannot run '" + words.get(0) + "'")
+                    .withDetails(List.of(String.valueOf(e.getMessage())))
+                    .withNext("check that it runs by itself, and that setsid is installed")
+                    .withExit(CommandExit.CANNOT_EXECUTE);
+        }
+    }
+
+    private static void feed(Process process, byte[] input) {
+        Thread feeder = new Thread(
+                () -> {
+                    // A PrintStream tolerates a command that closes its input unread.
+                    try (PrintStream pipe =
+                            new PrintStream(process.getOutputStream(), false, UTF_8)) {
+                        pipe.writeBytes(input);
+                    }
+                },
+                "command input");
+        feeder.setDaemon(true);
+        feeder.start();
+    }
+}

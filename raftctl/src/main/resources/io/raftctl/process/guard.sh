@@ -1,0 +1,155 @@
+# shellcheck shell=sh disable=SC2086,SC2013 # lists of process ids are split on purpose
+# Usage: setsid sh guard.sh JOB GRACE
+#
+# Stops the process tree of one command, and exits when the tree is gone. JOB is a unique word in
+# the command's environment. Times are in hundredths of a second, on the clock of /proc/uptime,
+# which also counts while the machine is suspended. Standard input is a pipe with these orders:
+#
+#   started PID SESSION   the command runs as PID in this session
+#   deadline TERM KILL    send the two signals at these times, unless a new deadline arrives
+#   signal NAME [GROUP]   send a signal, except to this process group; send KILL after GRACE
+#   exited                the command has exited; stop what it has left in its session
+#
+# The end of the input means that the parent has died, and acts like "signal TERM".
+# Standard output reports "ready", "expired", "leftovers PID..." and "survivors PID...".
+job=$1 grace=$2
+never=999999999999 poll=5 second=100
+root='' session='' group='' tree=''
+term_at=$never kill_at=$never grace_end=$never cleanup_at=$never warn_at=$never alarm_at=$never
+stopping='' terminated='' killed='' orphaned='' spare_daemons=''
+
+# A service manager sends its signals to every process of a service.
+trap '' INT TERM HUP PIPE
+# The shell exits early if it cannot fork.
+trap 'kill -s KILL -- $group $tree' EXIT
+exec 3<&0
+cd /proc || exit
+
+read_clock() {
+    read -r now _ <uptime
+    now=$((${now%.*} * 100 + 1${now#*.} - 100))
+}
+
+# matching FILE PATTERN PID...: sets $found to the processes whose /proc/PID/FILE matches.
+matching() {
+    file=$1 pattern=$2 files='' found=''
+    shift 2
+    for pid; do files="$files $pid/$file"; done
+    for file in $(grep -lsE "$pattern" /dev/null $files); do found="$found ${file%/*}"; done
+}
+
+# Sets $any to a pattern that matches each of the arguments.
+any_of() { IFS='|' && any="(${*:-none})" && unset IFS; }
+
+# Updates $tree. A process belongs to it if it did before, if its parent does, if it is in the
+# command's own session, or if it has JOB in its environment. The fields of "stat" are the id, the
+# name in parentheses, the state, the parent, the group and the session.
+find_tree() {
+    alive='\) [^ZX]'
+    matching environ "$job" [0-9]*
+    found="$found $tree" tree=unknown rounds=0
+    if [ -n "$spare_daemons" ]; then
+        # A daemon leaves the session, perhaps only after the command has exited.
+        matching stat "$alive [0-9]+ [0-9]+ $session [^)]*\$" $found
+    fi
+    until [ "$found" = "$tree" ] || [ $((rounds += 1)) -gt 32 ]; do
+        tree=$found
+        any_of $tree
+        matching stat "(^$any .*$alive|$alive ($any|[0-9]+ [0-9]+ ${root:-none})) [^)]*\$" [0-9]*
+    done
+    tree=$found
+}
+
+# send SIGNAL [GROUP]: signals each process once, and starts the grace period.
+send() {
+    find_tree
+    matching stat "\) . [0-9]+ ${2:-${group#-}} [^)]*\$" $tree
+    kill -s "$1" -- $group
+    for pid in $tree; do
+        case "$found " in *" $pid "*) ;; *) kill -s "$1" "$pid" ;; esac
+    done
+    stopping=1
+    [ "$1" != TERM ] || terminated=1
+    [ $grace_end != $never ] || grace_end=$((now + grace))
+}
+
+# The processes are frozen first, so that they neither work nor fork during the search.
+kill_tree() {
+    kill -s STOP -- $group $tree
+    find_tree
+    kill -s KILL -- $group $tree
+    [ -n "$killed" ] || warn_at=$((now + 2 * second))
+    stopping=1 terminated=1 killed=1
+}
+
+obey() {
+    case $1 in
+    started)
+        root=$2 session=$3 tree=$2
+        [ "$root" != "$session" ] || group=-$root
+        ;;
+    deadline) term_at=$2 kill_at=$3 ;;
+    signal) send $2 $3 ;;
+    exited)
+        # A filter such as tee needs a moment to write the command's last output.
+        cleanup_at=$((now + second))
+        [ -n "$stopping" ] || [ $now -ge $term_at ] || spare_daemons=1
+        stopping=1
+        ;;
+    alarm) [ $2 != $alarm_at ] || alarm_at=$never ;;
+    esac
+}
+
+enforce_deadlines() {
+    [ $now -lt $term_at ] || [ -n "$terminated" ] || echo expired
+    if [ $now -ge $kill_at ] || [ $now -ge $grace_end ]; then
+        kill_tree
+    elif [ -z "$terminated" ] && { [ $now -ge $term_at ] || [ $now -ge $cleanup_at ]; }; then
+        send TERM
+        [ -z "$spare_daemons" ] || [ -z "$tree" ] || echo leftovers $tree
+    fi
+    [ $now -lt $warn_at ] || { warn_at=$never poll=$second && echo survivors $tree; }
+}
+
+# "read" has no timeout, so a background job writes an order into the pipe at time $1.
+set_alarm() {
+    [ $1 -lt $alarm_at ] || return 0
+    alarm_at=$1
+    jobs >/dev/null # forgets finished jobs
+    { pause $(($1 - now)) && echo alarm $1 >self/fd/3; } >/dev/null &
+}
+
+pause() { [ $1 -le 0 ] || sleep $(($1 / 100)).$(($1 / 10 % 10))$(($1 % 10)); }
+
+echo ready
+while :; do
+    if [ -n "$orphaned" ]; then
+        pause $((next - now))
+    elif read -r order; then
+        read_clock
+        obey $order
+    else
+        orphaned=1
+        # The parent may have died while it was starting the command.
+        [ -n "$root" ] || pause 20
+        read_clock
+        [ -n "$terminated" ] || send TERM
+    fi
+    read_clock
+    enforce_deadlines
+    if [ -n "$stopping" ]; then
+        find_tree
+        [ -n "$tree" ] || [ -z "$root$orphaned" ] || break
+        read_clock
+        next=$((kill_at > now && kill_at < now + poll ? kill_at : now + poll))
+    else
+        # Sleep in steps, because "sleep" does not count the time of a suspension.
+        next=$((term_at == never || term_at < now + second ? term_at : now + second))
+    fi
+    [ -n "$orphaned" ] || set_alarm $next
+done
+
+# Cancel the alarms.
+trap '' EXIT USR1
+kill -s USR1 -- -$$
+wait

@@ -1,0 +1,117 @@
+package io.raftctl.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.raftctl.cli.Cli;
+import io.raftctl.process.ChildCommand.Result;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs real process trees under the guard. */
+@Timeout(120)
+class ChildCommandTest {
+    private static final Duration LONG = Duration.ofMinutes(10);
+
+    @TempDir
+    Path directory;
+
+    private volatile TimeLeft left = new TimeLeft(LONG, LONG);
+
+    private static ChildCommand command(Duration grace, List<String> words) {
+        return new ChildCommand(new Cli().with("PATH", "/usr/bin:/bin").globals(), words, grace);
+    }
+
+    private Result run(String script, byte[] input) {
+        try (StopSignals signals = new StopSignals()) {
+            return command(LONG, List.of("sh", "-c", "cd \"$0\"; " + script, directory.toString()))
+                    .run(signals, input);
+        }
+    }
+
+    private FutureTask<Result> start(Duration grace, List<String> words) {
+        FutureTask<Result> task = new FutureTask<>(() -> {
+            try (StopSignals signals = new StopSignals()) {
+                return command(grace, words).run(signals, () -> left);
+            }
+        });
+        new Thread(task).start();
+        return task;
+    }
+
+    @Test
+    void reportsTheStatusOrTheSignal() {
+        assertThat(run("read code; exit $code", "7\n".getBytes(UTF_8)))
+                .isEqualTo(new Result(7, false, false));
+        assertThat(run("kill -9 $$", new byte[1 << 20]).status()).isEqualTo(137);
+    }
+
+    @Test
+    void termReachesEveryDescendant() throws Exception {
+        try (ProcessTree tree = new ProcessTree(directory)) {
+            FutureTask<Result> run = start(LONG, tree.command(""));
+            tree.awaitStart();
+            left = new TimeLeft(Duration.ZERO, LONG);
+            assertThat(run.get()).isEqualTo(new Result(143, false, true));
+            assertThat(tree.running()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 600000", "600000, 0"})
+    void killFollowsTheGracePeriodOrTheDeadline(long graceMs, long killMs) throws Exception {
+        try (ProcessTree tree = new ProcessTree(directory)) {
+            FutureTask<Result> run =
+                    start(Duration.ofMillis(graceMs), tree.command("trap '' TERM"));
+            tree.awaitStart();
+            left = new TimeLeft(Duration.ZERO, Duration.ofMillis(killMs));
+            assertThat(run.get()).isEqualTo(new Result(137, false, true));
+            assertThat(tree.running()).isEmpty();
+        }
+    }
+
+    @Test
+    void killedGuardIsReplaced() throws Exception {
+        try (ProcessTree tree = new ProcessTree(directory)) {
+            FutureTask<Result> run = start(LONG, tree.command(""));
+            tree.awaitStart();
+            ProcessHandle first = guards().get(0);
+            first.destroyForcibly();
+            await().atMost(ProcessTree.BOUND)
+                    .until(ChildCommandTest::guards, now -> !now.isEmpty() && !now.contains(first));
+            tree.awaitStart();
+            left = new TimeLeft(Duration.ZERO, LONG);
+            assertThat(run.get().expired()).isTrue();
+            assertThat(tree.running()).isEmpty();
+        }
+    }
+
+    private static List<ProcessHandle> guards() {
+        return ProcessHandle.current()
+                .children()
+                .filter(child -> child.info().commandLine().orElse("").contains("$GUARD"))
+                .toList();
+    }
+
+    @Test
+    void normalExitStopsBackgroundJobsButNotDaemons() throws IOException {
+        Result result = run(
+                "sleep 300 & echo $! >job; mkfifo up;"
+                        + " setsid sh -c 'echo $$ >up; exec sleep 300' & cat up >daemon",
+                new byte[0]);
+        List<ProcessHandle> daemons = ProcessTree.running(directory.resolve("daemon"));
+        daemons.forEach(ProcessHandle::destroyForcibly);
+        assertThat(result.status()).isZero();
+        assertThat(daemons).hasSize(1);
+        assertThat(ProcessTree.running(directory.resolve("job"))).isEmpty();
+    }
+}
