@@ -90,13 +90,27 @@
  * <p>{@link io.raftd.kv.RestoreStep#MAX_BYTES} limits the staged data. Every replica holds both the
  * old and the new items in memory until the last snapshot of the old items has been written.
  *
+ * <h2>Transactions, leases and the history</h2>
+ *
+ * These exist from feature level 2 on. The configuration entry that raises the level takes one
+ * revision. Before that entry, the state, its digest and its snapshots are exactly those of level
+ * 1.
+ *
+ * <p>All changes of one command share a revision, except that each expired lease takes its own.
+ * {@link io.raftd.kv.ChangeHistory} records every change, for watches and for reads at an old
+ * revision. Its limit is replicated state, so every replica drops the same changes.
+ *
+ * <p>Renewal and expiry of leases are commands. The leader proposes an expiry when
+ * {@link io.raftd.kv.KeyValueStore#upkeep} asks for one. {@link io.raftd.kv.LeaseTable} explains
+ * the clock. A restore keeps the keys that have a lease, and empties the history.
+ *
  * <h2>Snapshots</h2>
  *
  * A store loaded from a snapshot must behave exactly like the original and have the same digest.
- * The snapshot therefore holds the items, the revision, the cluster time, the last restore and the
- * restore in progress. It also holds all sessions with their cached results, including expired
- * sessions that are not yet removed. It holds no tree structure or history, so equal states produce
- * equal bytes (see {@link io.raftd.kv.StateCodec}).
+ * The snapshot therefore holds the items, the leases, the history, the revision, the cluster time,
+ * the last restore and the restore in progress. It also holds all sessions with their cached
+ * results, including expired sessions that are not yet removed. It holds no tree structure, so
+ * equal states produce equal bytes (see {@link io.raftd.kv.StateCodec}).
  *
  * <p>A snapshot is written from a fork of the store. Another thread may use the fork for any length
  * of time. Shared data never changes. Items and results are immutable, and tree nodes and sessions

@@ -144,7 +144,7 @@ class CommandCodecTest {
                 "0 00 this raftd does not know command version 0",
                 "0 02 this raftd does not know command version 2",
                 "1 00 command kind 0 is not known to this version",
-                "1 09 command kind 9 is not known to this version",
+                "1 0a command kind 10 is not known to this version",
                 "25 00 the first incomplete sequence number is 258, but must be between 1"
                         + " and the command's sequence number 256",
                 "18 80 the first incomplete sequence number is 258, but must be between 1"

@@ -19,6 +19,8 @@ import io.raftd.kv.Query.Scan;
 import io.raftd.kv.QueryResult.Got;
 import io.raftd.kv.QueryResult.Page;
 import io.raftd.node.StateMachine;
+import io.raftd.raft.Configuration;
+import io.raftd.raft.ConfigurationCodec;
 import io.raftd.raft.Entry;
 import io.raftd.raft.EntryType;
 import java.nio.charset.StandardCharsets;
@@ -249,7 +251,9 @@ class KeyValueStoreTest {
     void nonCommandEntriesChangeNoKey() {
         put("a", "1");
         assertThat(store.apply(log.noop())).isEqualTo(new Nothing());
-        assertThat(store.apply(log.entry(EntryType.CONFIGURATION, bytes("ignored here"))))
+        assertThat(store.apply(log.entry(
+                        EntryType.CONFIGURATION,
+                        ConfigurationCodec.encode(Configuration.of(List.of())))))
                 .isEqualTo(new Nothing());
         assertThat(get("a").revision()).isEqualTo(1);
         assertThat(put("a", "2")).isEqualTo(new Written(2, true, 0));

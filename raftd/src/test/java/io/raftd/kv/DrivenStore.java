@@ -1,0 +1,62 @@
+package io.raftd.kv;
+
+import io.raftd.raft.Configuration;
+import io.raftd.raft.ConfigurationCodec;
+import io.raftd.raft.EntryType;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A store that a test writes to directly, without a node. The store starts by raising its feature
+ * level.
+ */
+public final class DrivenStore {
+    private final TestLog log = new TestLog();
+    private KeyValueStore store;
+
+    public DrivenStore(KeyValueStore empty) {
+        store = empty;
+        store.apply(log.entry(
+                EntryType.CONFIGURATION,
+                ConfigurationCodec.encode(
+                        Configuration.of(List.of()).atLevel(CoordinationCommand.LEVEL))));
+    }
+
+    public QueryResult query(Query query) {
+        return store.query(query);
+    }
+
+    public CommandResult apply(CoordinationCommand command) {
+        return apply(CommandCodec.encode(new Proposal(SessionStamp.NONE, command)));
+    }
+
+    public CommandResult apply(byte[] proposal) {
+        return store.apply(log.entry(EntryType.COMMAND, proposal));
+    }
+
+    /** Writes the keys in one revision, and returns that revision. */
+    public long put(int valueBytes, String... keys) {
+        Transaction puts = Transaction.of(Stream.of(keys)
+                .map(key -> new TransactionOp.Put(
+                        TestLog.bytes(key),
+                        new byte[valueBytes],
+                        TransactionOp.Expiry.NEVER,
+                        0,
+                        false))
+                .toArray(TransactionOp[]::new));
+        return ((TransactionResult) apply(puts)).revision();
+    }
+
+    /** Runs the writes on another replica, and then installs that replica's snapshot. */
+    public void installAfter(Runnable writes) throws IOException {
+        KeyValueStore own = store;
+        store = own.fork();
+        writes.run();
+        ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+        store.view().writeTo(snapshot);
+        store = (KeyValueStore) own.read(new ByteArrayInputStream(snapshot.toByteArray()));
+    }
+}

@@ -1,0 +1,180 @@
+package io.raftd.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.TextFormat;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.raftd.kv.CoordinationCommand;
+import io.raftd.kv.DrivenStore;
+import io.raftd.kv.Query;
+import io.raftd.node.Input;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Frame;
+import io.raftd.protocol.wire.Rejection.Cause;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
+import io.raftd.security.AuditTrail;
+import io.raftd.security.Caller;
+import io.raftd.tls.AccessRole;
+import io.raftd.tls.CertificateAuthority;
+import io.raftd.watch.Watches;
+import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Sends transactions, lease requests and watches through a connection to a real store. */
+class CoordinationRequestsTest {
+    private final ServerFixture server = new ServerFixture();
+    private final Watches watches = server.coordination.watches();
+    private final DrivenStore store = new DrivenStore(server.store.listen(watches::changed));
+    private EmbeddedChannel client = server.client();
+
+    private void send(long id, String text) throws IOException {
+        client.writeInbound(ServerFixture.frame(
+                id, TextFormat.parse(text, Request.class).toBuilder(), Frame.EMPTY));
+    }
+
+    private void turn() {
+        for (Input input = server.inputs.poll(); input != null; input = server.inputs.poll()) {
+            if (input instanceof Input.Propose write) {
+                assertThat(write.featureLevel()).isEqualTo(CoordinationCommand.LEVEL);
+                write.reply().done(store.apply(write.command()));
+            } else if (input instanceof Input.Read read) {
+                read.reply().done(store.query((Query) read.query()));
+            }
+        }
+        watches.deliver();
+        server.service.flush();
+    }
+
+    private Response call(String text, ErrorCode expected) throws IOException {
+        send(1, text);
+        turn();
+        return ServerFixture.expect(client, 1, expected);
+    }
+
+    @Test
+    void retryOfATransactionReportsItsOutcomeWithoutValues() throws IOException {
+        store.put(3, "a");
+        String delete = "session {high: 1 sequence: 1 first_incomplete: 1}"
+                + " txn {then {delete {keys {key: 'a'} previous: true}}}";
+        var first = call(delete, ErrorCode.OK).getTxn();
+        assertThat(first.getResults(0).getItems(0).getValue()).hasSize(3);
+        assertThat(first.getDeleted()).isOne();
+        assertThat(call(delete, ErrorCode.OK).getTxn())
+                .isEqualTo(
+                        first.toBuilder().clearResults().setResultsOmitted(true).build());
+    }
+
+    @Test
+    void invalidTransactionsChangeNothing() throws IOException {
+        String put = " then {put {key: 'b'}}";
+        for (String conflict : List.of(
+                put,
+                "then {delete {keys {key: 'a' end: 'c'}}}",
+                "then {txn {otherwise {put {key: 'b'}}}}")) {
+            assertThat(call("txn {" + put + conflict + "}", ErrorCode.INVALID)
+                            .getRejection()
+                            .getCause())
+                    .isEqualTo(Cause.DUPLICATE_KEY);
+            assertThat(call("txn {" + conflict + put + "}", ErrorCode.INVALID)
+                            .getRejection()
+                            .getCause())
+                    .isEqualTo(Cause.DUPLICATE_KEY);
+        }
+        assertThat(call("txn {" + put.repeat(129) + "}", ErrorCode.INVALID)
+                        .getRejection()
+                        .getCause())
+                .isEqualTo(Cause.TOO_MANY_OPERATIONS);
+        for (String broken : List.of("", "put {}", "range {}", "put {key: 'a' ttl_ms: 0}")) {
+            call("txn {" + put + " then {" + broken + "}}", ErrorCode.INVALID);
+        }
+        call("txn {" + put + " then {put {key: 'c' lease: 5}}}", ErrorCode.NOT_FOUND);
+        call("txn {then {put {key: '" + "k".repeat(4097) + "'}}}", ErrorCode.TOO_LARGE);
+        assertThat(watches.totals().revision()).isOne();
+    }
+
+    @Test
+    void renewalsOfManyClientsShareOneEntry() throws IOException {
+        store.apply(new CoordinationCommand.Grant(7, 5000));
+        send(1, "lease {renew {ids: 7}}");
+        send(2, "lease {renew {ids: 8}}");
+        server.pass(1);
+        assertThat(server.inputs).hasSize(1);
+        turn();
+        assertThat(ServerFixture.expect(client, 1, ErrorCode.OK)
+                        .getLeases()
+                        .getLeases(0)
+                        .getTtlMs())
+                .isEqualTo(5000);
+        assertThat(ServerFixture.expect(client, 2, ErrorCode.OK).getLeases().getLeasesList())
+                .isEmpty();
+    }
+
+    @Test
+    void watchEndsWhenItIsCancelledOrItsConnectionCloses() throws IOException {
+        assertThat(call("history {watch {keys {key: 'a'}}}", ErrorCode.OK)
+                        .getChanges()
+                        .getThrough())
+                .isOne();
+        store.put(1, "a", "b");
+        turn();
+        assertThat(ServerFixture.expect(client, 1, ErrorCode.OK).getChanges().getChangesList())
+                .hasSize(1);
+        send(2, "history {cancel {request: 1}}");
+        assertThat(ServerFixture.expect(client, 1, ErrorCode.OK).getChanges().getCancelled())
+                .isTrue();
+        send(3, "history {watch {keys {key: 'a'}}}");
+        assertThat(watches.size()).isOne();
+        client.finishAndReleaseAll();
+        assertThat(watches.size()).isZero();
+    }
+
+    @Test
+    void certificatesPrefixAndRoleHoldForEveryPartOfARequest() throws IOException {
+        store.apply(new CoordinationCommand.Grant(7, 5000));
+        call(
+                "txn {then {put {key: 'web/a' lease: 7}} then {put {key: 'x' lease: 7}}}",
+                ErrorCode.OK);
+        connect(AccessRole.WRITER);
+        for (String request : List.of(
+                "txn {compares {keys {%s}}}",
+                "txn {otherwise {txn {then {range {keys {%s}}}}}}",
+                "txn {otherwise {delete {keys {%s}}}}",
+                "history {read {keys {%s}}}")) {
+            call(request.formatted("key: 'web/' end: 'web0'"), ErrorCode.OK);
+            for (String outside :
+                    List.of("key: 'x'", "key: 'web/' end: 'web1'", "key: 'web/' end: '\\0'")) {
+                call(request.formatted(outside), ErrorCode.DENIED);
+            }
+        }
+        assertThat(call("lease {read {id: 7 keys: true} prefix: 'x'}", ErrorCode.OK)
+                        .getLeases()
+                        .getLeases(0)
+                        .getKeysList())
+                .containsExactly(ServerFixture.bytes("web/a"));
+        for (String request : List.of(
+                "lease {revoke {id: 7}}",
+                "history {compact {revision: 2}}",
+                "history {watch {keys {key: 'x'}}}",
+                "fence {key: 'x'} txn {then {put {key: 'web/a'}}}")) {
+            call(request, ErrorCode.DENIED);
+        }
+        connect(AccessRole.READER);
+        call("txn {otherwise {txn {then {put {key: 'web/a'}}}}}", ErrorCode.DENIED);
+        call("lease {renew {ids: 7}}", ErrorCode.DENIED);
+    }
+
+    private void connect(AccessRole role) {
+        X509Certificate certificate = CertificateAuthority.create(
+                        CertificateAuthority.Validity.days(1))
+                .certificate();
+        client = new EmbeddedChannel(server.service.connection(new Caller(
+                certificate,
+                role,
+                ServerFixture.bytes("web/"),
+                "",
+                new AuditTrail((type, fields) -> {}))));
+    }
+}
