@@ -19,8 +19,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The event loop of {@link ClusterClient} and {@link LoadClient}. It runs {@link RequestPipeline}s
- * on one selector.
+ * The event loop of the clients in this package. It runs {@link RequestPipeline}s on one selector.
  *
  * <p>The engine has no thread of its own. Callers wait in {@link #execute}, and one of them polls
  * on behalf of all. When the polling thread's request finishes, another waiting thread takes over.
@@ -28,6 +27,12 @@ import org.jspecify.annotations.Nullable;
  * the lock while it waits in the selector. Times are System.nanoTime values.
  */
 final class ClientEngine implements Closeable {
+    /** The engine counts as idle if it has not polled for this long, in ns. */
+    private static final long IDLE = 1_000_000;
+
+    /** Limits the reads after an idle period, so that a talkative node cannot delay a request. */
+    private static final int CATCH_UP_READS = 16;
+
     final Hello hello;
 
     /** The time allowed for connecting to a node, including the handshake, in ns. */
@@ -92,11 +97,28 @@ final class ClientEngine implements Closeable {
             if (closed) {
                 throw new ClosedSelectorException();
             }
+            if (!selecting && System.nanoTime() - now > IDLE) {
+                catchUp();
+            }
             pipeline.submit(call);
             await(pipeline, call);
             memory.remember(routes);
         } finally {
             lock.unlock();
+        }
+    }
+
+    /**
+     * Reads what arrived while no thread was polling. A node may have closed its connection, and a
+     * write sent over that connection would have an unknown outcome.
+     */
+    private void catchUp() {
+        try {
+            for (int i = 0; i < CATCH_UP_READS && selector.selectNow() > 0; i++) {
+                readSelected();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -139,8 +161,7 @@ final class ClientEngine implements Closeable {
         }
     }
 
-    private void poll(long until) {
-        select(Math.min(until, sendDue()));
+    private void readSelected() {
         for (SelectionKey key : selector.selectedKeys()) {
             if (key.isValid() && key.isReadable()) {
                 now = System.nanoTime();
@@ -148,6 +169,11 @@ final class ClientEngine implements Closeable {
             }
         }
         selector.selectedKeys().clear();
+    }
+
+    private void poll(long until) {
+        select(Math.min(until, sendDue()));
+        readSelected();
         for (RequestPipeline pipeline : pipelines) {
             // Handling an answer may have queued a retry. Send the retry now, because the next poll
             // may not happen until the caller makes another request.

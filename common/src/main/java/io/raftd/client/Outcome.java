@@ -2,10 +2,9 @@ package io.raftd.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Response;
-
 import java.util.List;
 
 /**
@@ -25,6 +24,17 @@ public record Outcome(
     /** Returns whether the request succeeded. */
     public boolean ok() {
         return code == ErrorCode.OK;
+    }
+
+    /**
+     * Returns whether the request failed for a reason that may pass by itself, such as an outage.
+     */
+    public boolean isTemporary() {
+        return switch (code) {
+            case UNREACHABLE, NO_LEADER, NO_QUORUM, NOT_LEADER, UNKNOWN_OUTCOME -> true;
+            case BUSY, NO_SPACE, SESSION_EXPIRED, REMOVED -> true;
+            default -> response.getRejection().getCause() == Rejection.Cause.SLOW_READER;
+        };
     }
 
     static Outcome answered(ErrorCode code, Response response, byte[] body) {

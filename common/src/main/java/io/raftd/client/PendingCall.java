@@ -1,5 +1,6 @@
 package io.raftd.client;
 
+import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Request;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,14 @@ final class PendingCall {
     long sequence;
     boolean sent;
     boolean finished;
+
+    /** The node that answered last, or null. */
+    @Nullable
+    Endpoint answeredBy;
+
+    /** Runs after the call has left the pipeline. It is null if a thread waits for the call. */
+    @Nullable
+    Runnable whenFinished;
 
     /** One transmission of the request. Its frame ends at {@code endOffset} in the stream. */
     record Attempt(NodeConnection connection, long endOffset, long sentAt) {}

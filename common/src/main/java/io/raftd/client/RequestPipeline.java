@@ -185,11 +185,15 @@ final class RequestPipeline {
             attempt.connection().abandoned(attempt.sentAt());
         }
         call.driver.finished();
+        if (call.whenFinished != null) {
+            call.whenFinished.run();
+        }
     }
 
     /**
      * Cleans up when a caller stops waiting. Interrupts the call if it is unfinished. Closes any
-     * silent connections, because TCP takes about 15 minutes to notice that a peer has vanished.
+     * silent connections, because TCP takes about 15 minutes to notice that a peer has vanished. A
+     * connection stays open while it carries a request that cannot be sent again.
      */
     void release(PendingCall call, long now) {
         if (!call.finished) {
@@ -197,9 +201,32 @@ final class RequestPipeline {
             advance(call, now);
         }
         for (NodeConnection connection : connections) {
-            if (connection.isSilentSince(now - SILENCE)) {
+            if (connection.isSilentSince(now - SILENCE) && !carriesUnrepeatable(connection)) {
                 connection.fail(ErrorCode.UNREACHABLE, "no answer");
             }
+        }
+    }
+
+    private boolean carriesUnrepeatable(NodeConnection connection) {
+        for (PendingCall call : calls.values()) {
+            if (call.policy == RetryPolicy.ONCE && call.attemptOn(connection) >= 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Sends a request to each node that still owes the call an answer, and ignores the replies. */
+    void followUp(PendingCall call, Request request) {
+        for (Attempt attempt : call.attempts) {
+            attempt.connection().send(FrameKind.REQUEST, ++lastId, request, Frame.EMPTY);
+        }
+    }
+
+    /** Interrupts all calls. */
+    void releaseAll(long now) {
+        for (PendingCall call : List.copyOf(calls.values())) {
+            release(call, now);
         }
     }
 
@@ -249,6 +276,7 @@ final class RequestPipeline {
             if (call.driver.isLastAnswer(response)) {
                 call.attempts.remove(attempt);
             }
+            call.answeredBy = from.endpoint;
             call.driver.answered(from.endpoint, response, body, now);
             advance(call, now);
         }

@@ -52,6 +52,7 @@ final class RetryingRequest implements RequestDriver {
     private final long deadline;
     private final RequestOutcome result;
     private final Map<Endpoint, PeerState> asked = new HashMap<>();
+    private long hedgeDelay = HEDGE_DELAY;
     private long lastSent;
     private boolean expired;
     private boolean renewed;
@@ -112,6 +113,11 @@ final class RetryingRequest implements RequestDriver {
             }
         }
         return new RequestStep.Wait(nextChange(now));
+    }
+
+    /** Replaces {@link #HEDGE_DELAY} for this request. */
+    void hedgeAfter(long delay) {
+        hedgeDelay = delay;
     }
 
     /** Returns the final outcome. Call this only after {@link RequestStep.End}. */
@@ -197,7 +203,7 @@ final class RetryingRequest implements RequestDriver {
             return only != null && isFree(only, now) ? only : null;
         }
         boolean waiting = isWaiting();
-        boolean sentRecently = waiting && now - lastSent < HEDGE_DELAY;
+        boolean sentRecently = waiting && now - lastSent < hedgeDelay;
         if (policy == RetryPolicy.ONCE ? waiting : policy == RetryPolicy.READ && sentRecently) {
             return null;
         }
@@ -286,12 +292,12 @@ final class RetryingRequest implements RequestDriver {
     private boolean hasEnoughConnections(long now) {
         Peer best = target == null ? routes.leader() : routes.find(target);
         if (best != null && isOpen(best)) {
-            return !at(best).waiting || now - lastSent < HEDGE_DELAY;
+            return !at(best).waiting || now - lastSent < hedgeDelay;
         }
         return policy == RetryPolicy.READ
                 && target == null
                 && isWaiting()
-                && now - lastSent < HEDGE_DELAY;
+                && now - lastSent < hedgeDelay;
     }
 
     /** Returns the time at which the next timer of this request expires. */
@@ -302,7 +308,7 @@ final class RetryingRequest implements RequestDriver {
             long change = switch (peer.state) {
                 case CLOSED -> isBarred(peer) ? deadline : peer.redialAt;
                 case DIALING -> peer.since + LEADER_WAIT;
-                case OPEN -> at(peer).waiting ? lastSent + HEDGE_DELAY : at(peer).retryAt;
+                case OPEN -> at(peer).waiting ? lastSent + hedgeDelay : at(peer).retryAt;
             };
             if (change > now) {
                 next = Math.min(next, change);

@@ -1,9 +1,10 @@
 /**
- * The Java client of a raftd cluster. Two public clients share one engine.
+ * The clients that work with wire messages. Applications use {@link io.raftd.client.api}, which is
+ * built on them. Three clients share one engine.
  *
  * <pre>
- *   ClusterClient (blocking, thread-safe)     LoadClient (callbacks, for benchmarks)
- *                        \                   /
+ *   ClusterClient (blocking)   AsyncClient (futures)   LoadClient (for benchmarks)
+ *                        \            |            /
  *   ClientEngine      one selector and one lock; a waiting caller polls for all callers
  *   RequestPipeline   the requests in flight, their session and their connections
  *   NodeConnection    handshake and frames
@@ -11,11 +12,11 @@
  * </pre>
  *
  * <p>Each request has a {@code RequestDriver}, which decides where the request goes and when the
- * request is finished. A driver may accept many answers. There are three drivers:
+ * request is finished. A driver may accept many answers. There are four drivers:
  * {@code RetryingRequest} looks for a node that can serve the request, {@code Broadcast} asks every
- * node, and {@code PinnedConnection} keeps a benchmark's requests on one connection. They all read
- * the members and the leader from the {@code RoutingTable}. {@code RequestOutcome} decides whether
- * a retry is safe.
+ * node, {@code ChangeFeed} receives a watch, and {@code PinnedConnection} keeps a benchmark's
+ * requests on one connection. They all read the members and the leader from the
+ * {@code RoutingTable}. {@code RequestOutcome} decides whether a retry is safe.
  *
  * <p>One endpoint is enough to find the cluster. A node greets each client with a WELCOME frame,
  * which lists the members and the leader. The node sends a new WELCOME when the members change.

@@ -1,0 +1,174 @@
+package io.raftd.client;
+
+import static java.util.Objects.requireNonNull;
+
+import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Frame;
+import io.raftd.protocol.wire.ChangePage;
+import io.raftd.protocol.wire.HistoryOp;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A watch that moves from node to node without losing or repeating a change. It opens at a node
+ * that has just served a linearizable read, and moves when that node fails, falls silent or cancels
+ * the watch. The cluster must keep a history. Use this class only on the client's I/O thread.
+ */
+public final class ChangeFeed {
+    /** The pause before another attempt after a temporary failure. */
+    public static final Duration RETRY_DELAY = Duration.ofMillis(100);
+
+    private final AsyncClient client;
+    private final HistoryOp.Watch.Builder watch;
+    private final Consumer<ChangePage> pages;
+    private final Consumer<Outcome> failure;
+
+    /** A node is given up after this much silence, in ns. */
+    private final long maxSilence;
+
+    /** The current attempt, or null while the feed is stopped. */
+    private @Nullable Subscription current;
+
+    /**
+     * Creates a stopped feed.
+     *
+     * @param watch a watch with a first revision and a progress interval
+     * @param pages receives each page that advances the position
+     * @param failure receives an error that no retry can fix, after the feed has stopped
+     */
+    public ChangeFeed(
+            AsyncClient client,
+            HistoryOp.Watch watch,
+            Consumer<ChangePage> pages,
+            Consumer<Outcome> failure) {
+        this.client = client;
+        this.watch = watch.toBuilder();
+        this.pages = pages;
+        this.failure = failure;
+        maxSilence = TimeUnit.MILLISECONDS.toNanos(2L * watch.getProgressMs() + 1000);
+    }
+
+    /** Starts the feed, or continues it where it was stopped. */
+    public void start() {
+        if (current == null) {
+            current = new Subscription();
+            current.open();
+        }
+    }
+
+    /** Cancels the watch at the node. No callback runs until the next {@link #start}. */
+    public void stop() {
+        Subscription stopped = current;
+        current = null;
+        if (stopped != null) {
+            client.execute(stopped::cancel);
+        }
+    }
+
+    /** The watch at one node. */
+    private final class Subscription implements RequestDriver {
+        private @Nullable PendingCall call;
+        private @Nullable Endpoint node;
+        private @Nullable Outcome error;
+        private long heardAt;
+        private boolean sent;
+        private boolean ended;
+
+        void open() {
+            if (current == this) {
+                client.findCurrentNode(this::openAt);
+            }
+        }
+
+        private void openAt(Outcome found, @Nullable Endpoint at) {
+            if (!found.ok()) {
+                error = found;
+                replace();
+            } else if (current == this) {
+                node = at;
+                Request.Builder request =
+                        Request.newBuilder().setHistory(HistoryOp.newBuilder().setWatch(watch));
+                call = new PendingCall(this, request, Frame.EMPTY, System.nanoTime() + maxSilence);
+                client.submit(call, this::replace);
+            }
+        }
+
+        void cancel() {
+            if (call != null) {
+                client.pipeline.release(call, System.nanoTime());
+            }
+        }
+
+        private void replace() {
+            if (current != this) {
+                return;
+            }
+            if (error == null || error.isTemporary()) {
+                current = new Subscription();
+                client.schedule(RETRY_DELAY, current::open);
+            } else {
+                current = null;
+                failure.accept(error);
+            }
+        }
+
+        @Override
+        public RequestStep next(long now) {
+            RoutingTable.Peer peer = client.routes.peer(requireNonNull(node));
+            if (ended
+                    || peer.state != RoutingTable.LinkState.OPEN
+                    || sent && now - heardAt >= maxSilence) {
+                return new RequestStep.End();
+            }
+            return sent ? new RequestStep.Wait(heardAt + maxSilence) : new RequestStep.Send(node);
+        }
+
+        @Override
+        public void sent(Endpoint to, long now) {
+            sent = true;
+            heardAt = now;
+        }
+
+        @Override
+        public boolean isLastAnswer(Response response) {
+            return response.getCode() != 0 || response.getChanges().getCancelled();
+        }
+
+        @Override
+        public void answered(Endpoint from, Response response, byte[] body, long now) {
+            heardAt = now;
+            ended = isLastAnswer(response);
+            ErrorCode code = ErrorCode.of(response.getCode());
+            ChangePage page = response.getChanges();
+            if (code != ErrorCode.OK) {
+                error = Outcome.answered(code == null ? ErrorCode.FAILED : code, response, body);
+            } else if (current == this && page.getThrough() >= watch.getFrom()) {
+                watch.setFrom(page.getThrough() + 1);
+                pages.accept(page);
+            }
+            ended |= current != this;
+        }
+
+        @Override
+        public void lost(Endpoint from, boolean complete, String cause, long now) {
+            ended = true;
+        }
+
+        @Override
+        public void interrupted() {
+            ended = true;
+        }
+
+        @Override
+        public void finished() {
+            Request.Builder cancel = Request.newBuilder();
+            cancel.getHistoryBuilder().getCancelBuilder().setRequest(requireNonNull(call).id);
+            client.pipeline.followUp(call, cancel.build());
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package io.raftd.client.api;
+
+import com.google.protobuf.ByteString;
+import io.raftd.client.AsyncClient;
+import io.raftd.client.ChangeFeed;
+import io.raftd.client.Outcome;
+import io.raftd.client.UpgradeAdvice;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Sends the requests of one {@link RaftdClient}, and tracks what must end with it. The futures of
+ * this class complete on the I/O thread, so applications get them only through {@link #handOver}.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // the callbacks pass on both results and failures
+final class ClusterCalls {
+    /** Runs the application's callbacks. A callback that blocks delays no other. */
+    static final Executor CALLBACKS = Executors.newCachedThreadPool(action -> {
+        Thread thread = new Thread(action, "raftd-callback");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    private static final long LINGER_MS = 2000;
+
+    final AsyncClient wire;
+    final KeyReads reads;
+    private final Set<Resource> resources = new LinkedHashSet<>();
+    private final Set<CompletableFuture<?>> revocations = new HashSet<>();
+    private boolean closed;
+
+    /** Something that ends with the client. It is registered and called on the I/O thread. */
+    interface Resource {
+        void clientClosed();
+    }
+
+    ClusterCalls(AsyncClient wire) {
+        this.wire = wire;
+        reads = new KeyReads(this);
+        when(wire.stopped(), outcome -> closeResources());
+    }
+
+    /** Sends a request that nodes of the first release do not know. */
+    CompletableFuture<Response> send(Request.Builder request) {
+        return wire.call(request.build(), ByteString.EMPTY)
+                .thenCompose(outcome -> UpgradeAdvice.explain(wire, outcome))
+                .thenApply(ClusterCalls::check);
+    }
+
+    static Response check(Outcome outcome) {
+        if (!outcome.ok()) {
+            throw RaftdException.of(outcome);
+        }
+        return outcome.response();
+    }
+
+    /** Revokes a lease. The result says whether it existed. */
+    CompletableFuture<Boolean> revoke(Request.Builder request, long lease) {
+        request.getLeaseBuilder().getRevokeBuilder().setId(lease);
+        return wire.call(request.build(), ByteString.EMPTY)
+                .thenApply(outcome ->
+                        outcome.code() != ErrorCode.NOT_FOUND && check(outcome).hasWritten());
+    }
+
+    /** Passes a future's result or failure to a task on the I/O thread. */
+    <T> void when(CompletableFuture<T> future, Consumer<T> done, Consumer<RaftdException> failed) {
+        future.whenComplete((value, failure) -> wire.execute(() -> {
+            if (failure == null) {
+                done.accept(value);
+            } else {
+                failed.accept(RaftdException.of(failure));
+            }
+        }));
+    }
+
+    /** Passes the result of a future that cannot fail to a task on the I/O thread. */
+    <T> void when(CompletableFuture<T> future, Consumer<T> done) {
+        when(future, done, impossible -> {
+            throw impossible;
+        });
+    }
+
+    /** Runs {@code again} after a pause if the error is temporary, and otherwise {@code failed}. */
+    void retry(RaftdException error, Runnable again, Consumer<RaftdException> failed) {
+        if (error.outcome().isTemporary()) {
+            wire.schedule(ChangeFeed.RETRY_DELAY, again);
+        } else {
+            failed.accept(error);
+        }
+    }
+
+    /** Returns a copy of the future that completes on the executor. */
+    static <T> CompletableFuture<T> handOver(CompletableFuture<T> future, Executor executor) {
+        return future.whenCompleteAsync((value, failure) -> {}, executor);
+    }
+
+    /** Also discards the result if the copy was cancelled or has timed out. */
+    static <T> CompletableFuture<T> handOver(
+            CompletableFuture<T> future, Executor executor, Consumer<T> discard) {
+        CompletableFuture<T> copy = new CompletableFuture<>();
+        future.whenCompleteAsync(
+                (value, failure) -> {
+                    if (failure != null) {
+                        copy.completeExceptionally(failure);
+                    } else if (!copy.complete(value)) {
+                        discard.accept(value);
+                    }
+                },
+                executor);
+        return copy;
+    }
+
+    /** Returns {@code future}, and cancels its source as soon as it is done. */
+    static <T> CompletableFuture<T> cancelling(
+            CompletableFuture<?> source, CompletableFuture<T> future) {
+        future.whenComplete((value, failure) -> source.cancel(false));
+        return future;
+    }
+
+    /** Returns a future that says, after 2 s at most, whether a revocation has succeeded. */
+    static CompletableFuture<Boolean> settled(CompletableFuture<?> revocation) {
+        return revocation
+                .handle((value, failure) -> failure == null)
+                .completeOnTimeout(false, LINGER_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Waits for {@link #settled}, even if the thread is interrupted. */
+    static void linger(CompletableFuture<?> revocation) {
+        settled(revocation).join();
+    }
+
+    /** Makes {@link #close} wait until the revocation is {@link #settled}. */
+    void delayClose(CompletableFuture<?> revocation) {
+        CompletableFuture<Boolean> settled = settled(revocation);
+        wire.execute(() -> revocations.add(settled));
+        when(settled, succeeded -> revocations.remove(settled));
+    }
+
+    /** Adds a resource. If the client is closed, ends the resource and returns false. */
+    boolean register(Resource resource) {
+        if (closed) {
+            resource.clientClosed();
+        } else {
+            resources.add(resource);
+        }
+        return !closed;
+    }
+
+    void unregister(Resource resource) {
+        resources.remove(resource);
+    }
+
+    private void closeResources() {
+        closed = true;
+        List.copyOf(resources).forEach(Resource::clientClosed);
+        resources.clear();
+    }
+
+    void close() {
+        CompletableFuture.runAsync(this::closeResources, wire)
+                .thenComposeAsync(
+                        none -> CompletableFuture.allOf(
+                                revocations.toArray(CompletableFuture<?>[]::new)),
+                        wire)
+                .join();
+        wire.close();
+    }
+}

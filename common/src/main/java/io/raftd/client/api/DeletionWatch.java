@@ -1,0 +1,75 @@
+package io.raftd.client.api;
+
+import io.raftd.client.ChangeFeed;
+import io.raftd.protocol.wire.ChangePage;
+import io.raftd.protocol.wire.HistoryOp;
+import org.jspecify.annotations.Nullable;
+
+/** Waits until one key is deleted, across compactions. Use this class only on the I/O thread. */
+final class DeletionWatch {
+    private final ClusterCalls calls;
+    private final KeyItem item;
+    private final int progressMs;
+    private final Runnable deleted;
+    private @Nullable ChangeFeed feed;
+    private boolean stopped;
+
+    DeletionWatch(ClusterCalls calls, KeyItem item, int progressMs, Runnable deleted) {
+        this.calls = calls;
+        this.item = item;
+        this.progressMs = progressMs;
+        this.deleted = deleted;
+    }
+
+    /** Starts after a revision at which the key existed. */
+    void startAfter(long revision) {
+        HistoryOp.Watch watch = HistoryOp.Watch.newBuilder()
+                .setKeys(Keys.of(item.key()).wire)
+                .setFrom(revision + 1)
+                .setProgressMs(progressMs)
+                .build();
+        feed = new ChangeFeed(calls.wire, watch, this::changed, failure -> readSoon());
+        feed.start();
+    }
+
+    private void changed(ChangePage page) {
+        if (page.getChangesList().stream().map(KeyEvent::of).anyMatch(KeyEvent::isDelete)) {
+            report();
+        }
+    }
+
+    /** After any failure, the key itself shows whether a deletion was missed. */
+    private void readSoon() {
+        if (!stopped) {
+            calls.wire.schedule(
+                    ChangeFeed.RETRY_DELAY,
+                    () -> calls.when(
+                            calls.reads.page(TxnOp.get(Keys.of(item.key())).keysOnly()),
+                            this::read,
+                            failure -> readSoon()));
+        }
+    }
+
+    private void read(KeyListing found) {
+        if (stopped) {
+            return;
+        }
+        if (found.items().stream().anyMatch(now -> now.createRevision() == item.createRevision())) {
+            startAfter(found.revision());
+        } else {
+            report();
+        }
+    }
+
+    private void report() {
+        stop();
+        deleted.run();
+    }
+
+    void stop() {
+        stopped = true;
+        if (feed != null) {
+            feed.stop();
+        }
+    }
+}

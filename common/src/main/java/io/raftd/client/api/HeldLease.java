@@ -1,0 +1,62 @@
+package io.raftd.client.api;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A lease that the client renews in the background. The cluster deletes the lease's keys when it is
+ * released, or when it has not been renewed for its ttl. This class is thread-safe.
+ */
+public sealed class HeldLease implements AutoCloseable permits HeldLock {
+    final LeaseKeeper keeper;
+    private final CompletableFuture<LossReason> lost;
+
+    HeldLease(LeaseKeeper keeper) {
+        this.keeper = keeper;
+        lost = keeper.lost;
+    }
+
+    /** Returns the lease's id, for {@link TxnOp.Write#lease}. */
+    public long id() {
+        return keeper.id;
+    }
+
+    /** Returns how long the lease lasts without a renewal. */
+    public Duration ttl() {
+        return keeper.ttl;
+    }
+
+    /**
+     * Returns the instant just before the last confirmed renewal was sent. The lease does not
+     * expire within its ttl from then.
+     */
+    public ClockReading renewedAt() {
+        return keeper.renewedAt();
+    }
+
+    /** Returns false from the moment of a loss on. This reads the clocks and sends no request. */
+    public boolean isHeld() {
+        return keeper.isHeld();
+    }
+
+    /** Returns a future that completes when this is no longer held, for whatever reason. */
+    public CompletableFuture<LossReason> lost() {
+        return lost.isDone()
+                ? lost.copy()
+                : lost.thenApplyAsync(reason -> reason, ClusterCalls.CALLBACKS);
+    }
+
+    /** Stops renewing and revokes the lease. The result says whether the lease still existed. */
+    public CompletableFuture<Boolean> release() {
+        return ClusterCalls.handOver(keeper.revoke(), ClusterCalls.CALLBACKS);
+    }
+
+    /**
+     * Calls {@link #release} and waits up to 2 s for the cluster. This never fails, because a lease
+     * that cannot be revoked expires.
+     */
+    @Override
+    public void close() {
+        ClusterCalls.linger(keeper.revoke());
+    }
+}

@@ -1,0 +1,27 @@
+package io.raftd.client.api;
+
+import io.raftd.protocol.wire.TxnResult;
+import java.util.List;
+
+/**
+ * Keys in ascending order, as they were at one revision.
+ *
+ * @param more whether a limit cut off further keys
+ */
+public record KeyListing(List<KeyItem> items, long revision, boolean more) {
+    /** Copies the list. */
+    public KeyListing {
+        items = List.copyOf(items);
+    }
+
+    static KeyListing of(TxnResult.OpResult wire, long revision) {
+        return new KeyListing(
+                wire.getItemsList().stream().map(KeyItem::of).toList(),
+                revision == 0 ? wire.getRevision() : revision,
+                wire.getMore());
+    }
+
+    Bytes lastKey() {
+        return items.get(items.size() - 1).key();
+    }
+}

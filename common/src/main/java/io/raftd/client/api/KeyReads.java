@@ -1,0 +1,118 @@
+package io.raftd.client.api;
+
+import com.google.protobuf.ByteString;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.ChangePage;
+import io.raftd.protocol.wire.Get;
+import io.raftd.protocol.wire.Got;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
+import io.raftd.protocol.wire.Txn;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Reads keys and their history, in as many pages as needed. */
+final class KeyReads {
+    /**
+     * How often a listing of the current keys starts, if its revision keeps leaving the history.
+     */
+    private static final int LISTING_ATTEMPTS = 3;
+
+    private final ClusterCalls calls;
+
+    KeyReads(ClusterCalls calls) {
+        this.calls = calls;
+    }
+
+    CompletableFuture<Optional<KeyItem>> get(Bytes key) {
+        return calls.wire
+                .call(request(TxnOp.get(Keys.of(key))).build(), ByteString.EMPTY)
+                .thenCompose(outcome -> outcome.code() == ErrorCode.INVALID
+                        ? getFromOldNode(key)
+                        : CompletableFuture.completedFuture(
+                                first(listing(ClusterCalls.check(outcome), 0))));
+    }
+
+    /** This request does not report the lease, but a cluster with an old node has no leases. */
+    private CompletableFuture<Optional<KeyItem>> getFromOldNode(Bytes key) {
+        Request request =
+                Request.newBuilder().setGet(Get.newBuilder().setKey(key.wire)).build();
+        return calls.wire.call(request, ByteString.EMPTY).thenApply(outcome -> {
+            if (outcome.code() == ErrorCode.NOT_FOUND) {
+                return Optional.empty();
+            }
+            Got got = ClusterCalls.check(outcome).getGot();
+            return Optional.of(new KeyItem(
+                    key,
+                    new Bytes(outcome.body()),
+                    got.getCreateRevision(),
+                    got.getModRevision(),
+                    got.getVersion(),
+                    0));
+        });
+    }
+
+    static Optional<KeyItem> first(KeyListing listing) {
+        return listing.items().stream().findFirst();
+    }
+
+    CompletableFuture<KeyListing> page(TxnOp.Read read) {
+        return calls.send(request(read))
+                .thenApply(response -> listing(response, read.wire.getRange().getRevision()));
+    }
+
+    private static Request.Builder request(TxnOp.Read read) {
+        return Request.newBuilder().setTxn(Txn.newBuilder().addThen(read.wire));
+    }
+
+    private static KeyListing listing(Response response, long revision) {
+        return KeyListing.of(response.getTxn().getResults(0), revision);
+    }
+
+    /** Reads all pages at the revision of the first. */
+    CompletableFuture<KeyListing> all(TxnOp.Read read) {
+        return all(read, read.wire.getRange().getRevision() == 0 ? LISTING_ATTEMPTS : 1);
+    }
+
+    private CompletableFuture<KeyListing> all(TxnOp.Read read, int attempts) {
+        return collect(read, new ArrayList<>())
+                .exceptionallyCompose(failure ->
+                        attempts > 1 && RaftdException.of(failure) instanceof CompactedException
+                                ? all(read, attempts - 1)
+                                : CompletableFuture.failedFuture(failure));
+    }
+
+    private CompletableFuture<KeyListing> collect(TxnOp.Read read, List<KeyItem> items) {
+        return page(read).thenCompose(page -> {
+            items.addAll(page.items());
+            return page.more()
+                    ? collect(read.after(page), items)
+                    : CompletableFuture.completedFuture(
+                            new KeyListing(items, page.revision(), false));
+        });
+    }
+
+    CompletableFuture<List<KeyEvent>> history(Keys keys, long from) {
+        return history(keys, from, Long.MAX_VALUE, new ArrayList<>());
+    }
+
+    private CompletableFuture<List<KeyEvent>> history(
+            Keys keys, long from, long until, List<KeyEvent> events) {
+        Request.Builder request = Request.newBuilder();
+        request.getHistoryBuilder()
+                .getReadBuilder()
+                .setKeys(keys.wire)
+                .setFrom(from)
+                .setPrevious(true);
+        return calls.send(request).thenCompose(response -> {
+            ChangePage page = response.getChanges();
+            page.getChangesList().forEach(change -> events.add(KeyEvent.of(change)));
+            long end = Math.min(until, page.getRevision());
+            return page.getThrough() < end
+                    ? history(keys, page.getThrough() + 1, end, events)
+                    : CompletableFuture.completedFuture(List.copyOf(events));
+        });
+    }
+}

@@ -1,0 +1,185 @@
+package io.raftd.client.api;
+
+import io.raftd.client.AsyncClient;
+import io.raftd.client.ChangeFeed;
+import io.raftd.client.Outcome;
+import io.raftd.protocol.wire.Request;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Renews one lease until it is lost. Renewals run on the I/O thread, and any thread may ask whether
+ * the lease is held.
+ */
+final class LeaseKeeper implements ClusterCalls.Resource {
+    /**
+     * Timers stand still while the machine is suspended, so the clocks are read at least this
+     * often.
+     */
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
+    final ClusterCalls calls;
+    final long id;
+    final Duration ttl;
+    final CompletableFuture<LossReason> lost = new CompletableFuture<>();
+    private final Duration interval;
+
+    /** How long a renewal is trusted. The rest of the ttl allows for clocks that differ in rate. */
+    private final Duration validity;
+
+    private final AtomicBoolean revoking = new AtomicBoolean();
+    private final CompletableFuture<Boolean> revoked = new CompletableFuture<>();
+    private ClockReading renewedAt;
+    private boolean claimed;
+    private boolean overdue;
+    private boolean renewing;
+    private AsyncClient.@Nullable Task timer;
+
+    private LeaseKeeper(ClusterCalls calls, long id, LockOptions options, ClockReading sentAt) {
+        this.calls = calls;
+        this.id = id;
+        ttl = options.ttl;
+        interval = options.interval;
+        validity = ttl.minus(ttl.dividedBy(20));
+        renewedAt = sentAt;
+    }
+
+    static Duration checkTtl(Duration ttl) {
+        if (ttl.toMillis() < 1) {
+            throw new IllegalArgumentException("ttl " + ttl + " must be at least 1 ms");
+        }
+        return ttl;
+    }
+
+    static CompletableFuture<LeaseKeeper> grant(ClusterCalls calls, LockOptions options) {
+        Request.Builder request = Request.newBuilder();
+        request.getLeaseBuilder().getGrantBuilder().setTtlMs(options.ttl.toMillis());
+        ClockReading sentAt = ClockReading.now();
+        return calls.send(request)
+                .thenApplyAsync(
+                        response -> {
+                            LeaseKeeper keeper = new LeaseKeeper(
+                                    calls, response.getWritten().getValue(), options, sentAt);
+                            if (calls.register(keeper)) {
+                                keeper.tick();
+                            }
+                            return keeper;
+                        },
+                        calls.wire);
+    }
+
+    /**
+     * Starts to rely on the lease, after renewing it if a renewal is due. Until then only the
+     * cluster can end the lease, so a waiter for a lock keeps its place through an outage.
+     */
+    CompletableFuture<LeaseKeeper> claim() {
+        if (renewedAt().elapsed().compareTo(interval) < 0) {
+            return CompletableFuture.completedFuture(markClaimed());
+        }
+        return renew().thenApply(outcome -> {
+            ClusterCalls.check(outcome);
+            return markClaimed();
+        });
+    }
+
+    private synchronized LeaseKeeper markClaimed() {
+        claimed = true;
+        return this;
+    }
+
+    synchronized ClockReading renewedAt() {
+        return renewedAt;
+    }
+
+    /** Once this is true, it stays true, even if a late renewal is confirmed. */
+    private synchronized boolean isOverdue() {
+        overdue |= claimed && renewedAt.elapsed().compareTo(validity) >= 0;
+        return overdue;
+    }
+
+    private synchronized void confirm(ClockReading sentAt) {
+        if (!isOverdue() && sentAt.nanoTime() - renewedAt.nanoTime() > 0) {
+            renewedAt = sentAt;
+        }
+    }
+
+    boolean isHeld() {
+        if (isOverdue()) {
+            lost.complete(LossReason.TTL_PASSED);
+        }
+        return !lost.isDone();
+    }
+
+    private void tick() {
+        if (timer != null) {
+            timer.cancel();
+        }
+        if (!isHeld()) {
+            calls.unregister(this);
+            return;
+        }
+        Duration age = renewedAt().elapsed();
+        if (!renewing && age.compareTo(interval) >= 0) {
+            renewing = true;
+            calls.when(
+                    renew(),
+                    outcome -> calls.wire.schedule(
+                            outcome.ok() ? Duration.ZERO : ChangeFeed.RETRY_DELAY, () -> {
+                                renewing = false;
+                                tick();
+                            }));
+        }
+        Duration wait = (renewing ? validity : interval).minus(age);
+        timer = calls.wire.schedule(
+                wait.isNegative() || wait.compareTo(CHECK_INTERVAL) > 0 ? CHECK_INTERVAL : wait,
+                this::tick);
+    }
+
+    private CompletableFuture<Outcome> renew() {
+        Request.Builder request = Request.newBuilder();
+        request.getLeaseBuilder().getRenewBuilder().addIds(id);
+        ClockReading sentAt = ClockReading.now();
+        return calls.wire
+                .callUrgently(
+                        request.build(),
+                        clamp(ttl.dividedBy(3), 1000, 10_000),
+                        clamp(interval.dividedBy(10), 100, 500))
+                .thenApply(outcome -> {
+                    if (outcome.ok() && outcome.response().getLeases().getLeasesCount() == 0) {
+                        lost.complete(LossReason.LEASE_GONE);
+                    } else if (outcome.ok()) {
+                        confirm(sentAt);
+                    }
+                    return outcome;
+                });
+    }
+
+    static Duration clamp(Duration time, long minMs, long maxMs) {
+        return Duration.ofMillis(Math.max(minMs, Math.min(maxMs, time.toMillis())));
+    }
+
+    /** Gives up the lease, and revokes it in the background. */
+    void release() {
+        if (revoking.compareAndSet(false, true)) {
+            lost.complete(isOverdue() ? LossReason.TTL_PASSED : LossReason.RELEASED);
+            calls.delayClose(revoked);
+            calls.when(
+                    calls.revoke(Request.newBuilder(), id),
+                    revoked::complete,
+                    revoked::completeExceptionally);
+        }
+    }
+
+    /** Works like {@link #release}. The result says whether the lease still existed. */
+    CompletableFuture<Boolean> revoke() {
+        release();
+        return revoked;
+    }
+
+    @Override
+    public void clientClosed() {
+        release();
+    }
+}

@@ -1,0 +1,45 @@
+package io.raftd.client.api;
+
+import java.time.Duration;
+
+/** The settings of a lock or an election. Instances are immutable. */
+public final class LockOptions {
+    /** A ttl of 15 s and an empty holder value. */
+    public static final LockOptions DEFAULT = ttl(Duration.ofSeconds(15));
+
+    final Duration ttl;
+    final Duration interval;
+    final Bytes holder;
+
+    private LockOptions(Duration ttl, Duration interval, Bytes holder) {
+        this.ttl = ttl;
+        this.interval = interval;
+        this.holder = holder;
+    }
+
+    /** Returns options for a lock that ends this long after its last renewal. */
+    public static LockOptions ttl(Duration ttl) {
+        return new LockOptions(LeaseKeeper.checkTtl(ttl), ttl.dividedBy(3), Bytes.EMPTY);
+    }
+
+    /** Sets the value of the lock's key, which tells others who holds the lock. */
+    public LockOptions holder(String value) {
+        return holder(Bytes.of(value));
+    }
+
+    /** Sets the value of the lock's key, which tells others who holds the lock. */
+    public LockOptions holder(Bytes value) {
+        return new LockOptions(ttl, interval, value);
+    }
+
+    /**
+     * Sets the time between renewals. The default is a third of the ttl, and the maximum is half.
+     */
+    public LockOptions renewEvery(Duration time) {
+        if (time.isNegative() || time.isZero() || time.compareTo(ttl.dividedBy(2)) > 0) {
+            throw new IllegalArgumentException("renewal interval " + time
+                    + " must be above zero and at most half of the ttl " + ttl);
+        }
+        return new LockOptions(ttl, time, holder);
+    }
+}
