@@ -8,7 +8,9 @@ import io.raftctl.cli.VersionCommand;
 import io.raftctl.cluster.HealthCommand;
 import io.raftctl.cluster.StatusCommand;
 import io.raftctl.cluster.WaitCommand;
+import io.raftctl.context.ContextCommand;
 import io.raftctl.dashboard.DashboardCommand;
+import io.raftctl.debug.DebugCommand;
 import io.raftctl.doctor.DoctorCommand;
 import io.raftctl.drill.DrillCommand;
 import io.raftctl.events.ElectionsCommand;
@@ -44,6 +46,7 @@ public final class Raftctl extends VerbGroup {
         if (name.is("elections")) return new ElectionsCommand();
         if (name.is("log")) return new LogCommand();
         if (name.is("trace")) return new TraceCommand();
+        if (name.is("debug")) return new DebugCommand();
 
         name.heading("Change the cluster");
         if (name.is("member")) return new MemberCommand();
@@ -65,6 +68,7 @@ public final class Raftctl extends VerbGroup {
         if (name.is("bench")) return new BenchCommand();
 
         name.heading("Use raftctl");
+        if (name.is("context")) return new ContextCommand();
         if (name.is("shell")) return new ShellCommand();
         if (name.is("completion")) return new CompletionCommand();
         if (name.is("version")) return new VersionCommand();

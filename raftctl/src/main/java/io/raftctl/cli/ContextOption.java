@@ -80,11 +80,11 @@ public final class ContextOption implements Consumer<String> {
      * Returns whether the command line selects the context, which then overrides the environment.
      */
     public boolean isExplicit() {
-        return name != null || given != null;
+        return name != null && !name.equals(ContextFile.NONE) || given != null;
     }
 
     /** Returns the option after a space, for a suggested command, or "" if it was not typed. */
-    String typed() {
+    public String typed() {
         return name == null ? "" : " --context " + ShellWord.of(name);
     }
 
@@ -99,6 +99,10 @@ public final class ContextOption implements Consumer<String> {
             file = new ContextFile(path, console.environment().getOrDefault("HOME", "~"));
         }
         return file;
+    }
+
+    public synchronized List<String> names() {
+        return hasFile() ? file().names() : List.of();
     }
 
     private @Nullable Path path() {

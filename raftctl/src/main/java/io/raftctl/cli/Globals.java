@@ -308,7 +308,7 @@ public final class Globals {
         return contexts;
     }
 
-    /** Makes this command use the cluster and the certificate of a node's configuration file. */
+    /** Makes this command use a context, as if {@code --context} had selected it. */
     public void useContext(ClusterContext context) {
         contexts.set(context);
         memory = new ClusterMemory();

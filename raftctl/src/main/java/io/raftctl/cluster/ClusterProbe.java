@@ -53,7 +53,12 @@ public final class ClusterProbe implements Closeable {
 
     /** Returns the current view of the cluster. Fails if no node answers. */
     public ClusterView view(long maxLag, Duration timeout) {
-        ClusterView view = tryView(maxLag, timeout);
+        return answered(statuses(timeout), maxLag);
+    }
+
+    /** Combines the result of {@link #statuses} into a view. Fails if no node has answered. */
+    public ClusterView answered(List<Sighting> sightings, long maxLag) {
+        ClusterView view = ClusterView.of(client.cluster(), sightings, maxLag);
         if (!view.isAnswered()) {
             throw noAnswer(view, ErrorCode.UNREACHABLE);
         }

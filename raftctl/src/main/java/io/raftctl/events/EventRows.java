@@ -6,13 +6,12 @@ import io.raftctl.output.Column;
 import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
 import io.raftctl.output.Text;
-
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
 /** Defines the table columns and the JSON keys with which raftctl prints journal events. */
-final class EventRows {
+public final class EventRows {
     private static final Set<String> RESERVED_KEYS =
             Set.of("schema", "time", "node", "seq", "type", "term");
 
@@ -69,7 +68,8 @@ final class EventRows {
                 : line.substring(0, line.offsetByCodePoints(0, width - 3)) + "...";
     }
 
-    private static void json(Json json, NodeEvent event) {
+    /** Writes the JSON fields of an event. */
+    public static void json(Json json, NodeEvent event) {
         json.time("time", event.timeMs())
                 .put("node", event.node())
                 .put("seq", event.seq())

@@ -94,7 +94,7 @@ final class UpOptions {
     private static boolean isReachedByDefault(Globals globals, Playground playground) {
         try {
             return !globals.hasEndpoints()
-                    && !globals.contexts().isExplicit()
+                    && globals.contexts().typed().isEmpty()
                     && Endpoint.parseList(playground.endpoints()).containsAll(globals.endpoints());
         } catch (Failure | IllegalArgumentException invalidEndpoints) {
             return false;

@@ -12,4 +12,9 @@ interface LiveSuggestions {
 
     /** Returns a limited number of keys that start with the prefix. */
     List<String> keys(String prefix);
+
+    /** Returns the names of the user's contexts. */
+    default List<String> contexts() {
+        return List.of();
+    }
 }

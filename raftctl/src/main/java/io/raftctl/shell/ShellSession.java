@@ -152,6 +152,11 @@ final class ShellSession implements Closeable, LiveSuggestions {
         return keys;
     }
 
+    @Override
+    public List<String> contexts() {
+        return globals.contexts().names();
+    }
+
     private ClusterClient client() {
         if (client == null) {
             client = globals.client();

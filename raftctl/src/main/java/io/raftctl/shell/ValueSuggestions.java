@@ -54,6 +54,11 @@ final class ValueSuggestions {
                 live.keys(word).stream()
                         .map(key -> new Suggestion(key, "", true))
                         .toList();
+            case "CONTEXT" ->
+                live.contexts().stream()
+                        .filter(name -> name.startsWith(word))
+                        .map(name -> new Suggestion(name, "", true))
+                        .toList();
             case "COND" -> conditions(word);
             default -> List.of();
         };

@@ -9,7 +9,9 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,7 @@ public final class LaunchedDaemon {
     private final List<String> options;
     private final List<String> arguments = new ArrayList<>();
     private List<String> extraOptions = List.of();
+    private final Map<String, String> environment = new HashMap<>();
     private Path checkout = Launchers.ROOT;
     private @Nullable Process process;
 
@@ -86,6 +89,11 @@ public final class LaunchedDaemon {
         extraOptions = extra;
     }
 
+    /** Sets an environment variable, effective from the next start. */
+    void setVariable(String name, String value) {
+        environment.put(name, value);
+    }
+
     /** Starts the process without waiting until it is ready. */
     void launch() {
         if (isAlive()) {
@@ -96,8 +104,9 @@ public final class LaunchedDaemon {
             List<String> command = new ArrayList<>(arguments);
             command.addAll(extraOptions);
             command.add(0, checkout.resolve("raftd/bin/raftd").toString());
-            process = new ProcessBuilder(command)
-                    .redirectOutput(out().toFile())
+            ProcessBuilder builder = new ProcessBuilder(command);
+            builder.environment().putAll(environment);
+            process = builder.redirectOutput(out().toFile())
                     .redirectError(Redirect.appendTo(err().toFile()))
                     .start();
         } catch (IOException e) {

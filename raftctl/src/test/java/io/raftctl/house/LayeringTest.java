@@ -165,6 +165,7 @@ class LayeringTest {
     private static final Map<String, Set<String>> FOR_SOME_VERBS = Map.ofEntries(
             Map.entry(BENCH, Set.of(PLAYGROUND)),
             Map.entry(DASHBOARD, Set.of(DASHBOARD_UI, EVENTS, TIMELINE, LOG)),
+            Map.entry("io.raftctl.debug", Set.of(EVENTS, TIMELINE)),
             Map.entry(DOCTOR, Set.of(EVENTS, TIMELINE)),
             Map.entry(DRILL, Set.of(PLAYGROUND, OFFLINE)),
             Map.entry(EVENTS, Set.of(TIMELINE, OFFLINE)),

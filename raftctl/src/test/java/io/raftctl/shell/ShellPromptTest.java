@@ -2,11 +2,14 @@ package io.raftctl.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftctl.cli.config.ClusterContext;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.protocol.wire.Status;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests that text from a node cannot control the terminal through the shell's prompt. */
@@ -38,5 +41,13 @@ class ShellPromptTest {
                 List.of(node),
                 List.of());
         assertThat(ShellPrompt.of(view, false)).endsWith(" n1\\x1b[2J%%N\\x0a healthy> ");
+    }
+
+    @Test
+    void startsWithTheContextInItsColour() {
+        ClusterContext context =
+                new ClusterContext("prod", Path.of("f"), List.of(), Map.of(), "blue", true);
+        assertThat(ShellPrompt.label(context, true)).isEqualTo("\033[34mprod\033[0m ");
+        assertThat(ShellPrompt.label(context, false)).isEqualTo("prod ");
     }
 }

@@ -98,6 +98,10 @@ public final class ContextFile {
         return path;
     }
 
+    public List<String> names() {
+        return List.copyOf(contexts.keySet());
+    }
+
     /** Returns the contexts in the order of the file. */
     public List<ClusterContext> all() {
         return new ArrayList<>(contexts.values());

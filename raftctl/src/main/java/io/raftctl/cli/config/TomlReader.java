@@ -145,8 +145,9 @@ final class TomlReader {
         int radix = word.startsWith("0x")
                 ? 16
                 : word.startsWith("0o") ? 8 : word.startsWith("0b") ? 2 : 10;
+        String digits = word.substring(radix == 10 ? 0 : 2);
         try {
-            return Long.parseLong(word.substring(radix == 10 ? 0 : 2).replace("_", ""), radix);
+            return Long.parseLong(digits.endsWith("_") ? digits : digits.replace("_", ""), radix);
         } catch (NumberFormatException e) {
             throw error("the value " + word + " needs quotes");
         }

@@ -354,4 +354,27 @@ class DialogTest {
         assertThat(actions.planned).isEmpty();
         assertThat(actions.performed).isEmpty();
     }
+
+    @Test
+    void productionContextMustBeTypedForEachChange() {
+        actions.production = "prod";
+        Action transfer = new Action.TransferLeadership("n2");
+        screen.type("jT").on(planned(transfer, 0)).press(KeyType.ArrowRight, KeyType.Enter);
+        assertThat(screen.text()).contains("Type prod first.");
+        assertThat(actions.performed).isEmpty();
+        screen.type("prod").press(KeyType.Tab, KeyType.Tab, KeyType.Enter);
+        assertThat(actions.performed).containsExactly(transfer);
+    }
+
+    @Test
+    void removalInProductionRequiresContextAndId() {
+        actions.production = "prod";
+        screen.type("jjR")
+                .on(planned(REMOVE, 0))
+                .type("prod")
+                .press(KeyType.Tab, KeyType.Tab, KeyType.Enter);
+        assertThat(actions.performed).isEmpty();
+        screen.type("/n3").press(KeyType.Tab, KeyType.Tab, KeyType.Enter);
+        assertThat(actions.performed).containsExactly(REMOVE);
+    }
 }

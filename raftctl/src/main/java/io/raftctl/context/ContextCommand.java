@@ -1,0 +1,38 @@
+package io.raftctl.context;
+
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.cli.VerbGroup;
+import org.jspecify.annotations.Nullable;
+
+/** {@code raftctl context}: groups the subcommands for named clusters. */
+public final class ContextCommand extends VerbGroup {
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Switch between named clusters",
+                "Write your clusters into ~/.config/raftctl/config.toml:",
+                "",
+                "  [contexts.prod]",
+                "  endpoints = [\"10.0.0.1:7001\", \"10.0.0.2:7001\", \"10.0.0.3:7001\"]",
+                "  tls = \"~/pki/admin\"",
+                "  color = \"red\"",
+                "  production = true",
+                "",
+                "Only endpoints is required. The colour is for the prompt of raftctl shell. In a"
+                        + " production context, you confirm a dangerous verb by typing the"
+                        + " context's name.");
+        syntax.examples(
+                "raftctl context list",
+                "raftctl context use prod",
+                "raftctl --context prod status");
+    }
+
+    @Override
+    protected @Nullable Verb find(NameMatcher name) {
+        if (name.is("list")) return new ContextListCommand();
+        if (name.is("use")) return new ContextUseCommand();
+        if (name.is("show")) return new ContextShowCommand();
+        return null;
+    }
+}

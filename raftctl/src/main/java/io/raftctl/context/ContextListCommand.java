@@ -1,0 +1,51 @@
+package io.raftctl.context;
+
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.cli.config.ClusterContext;
+import io.raftctl.cli.config.ContextFile;
+import io.raftctl.output.Column;
+import io.raftctl.output.Listing;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/** {@code raftctl context list}: prints the user's contexts and marks the current one. */
+final class ContextListCommand extends Verb implements Callable<Integer> {
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about("List your contexts");
+        syntax.examples("raftctl context list", "raftctl context list -o wide");
+    }
+
+    @Override
+    public Integer call() {
+        ContextFile file = globals().contexts().file();
+        Listing<ClusterContext> listing =
+                globals().output().listing(shape(globals().contexts().currentName()));
+        listing.add(file.all());
+        listing.end();
+        if (file.all().isEmpty()) {
+            globals().say("No context is defined in " + file.path());
+            globals().say("  next: raftctl context --help");
+        }
+        return 0;
+    }
+
+    private static Listing.Shape<ClusterContext> shape(String current) {
+        return new Listing.Shape<>(
+                "contexts",
+                List.of(
+                        Column.of("NAME", ClusterContext::name),
+                        Column.of("CURRENT", row -> current.equals(row.name()) ? "yes" : "no"),
+                        Column.of("PRODUCTION", row -> row.production() ? "yes" : "no"),
+                        Column.of("ENDPOINTS", row -> String.join(",", row.endpoints())),
+                        Column.wide("TLS", row -> row.tls().get("tls")),
+                        Column.wide("COLOR", ClusterContext::color)),
+                (json, row) -> json.put("name", row.name())
+                        .put("current", current.equals(row.name()))
+                        .put("production", row.production())
+                        .strings("endpoints", row.endpoints())
+                        .put("tls", row.tls().get("tls"))
+                        .put("color", row.color()));
+    }
+}

@@ -1,0 +1,94 @@
+package io.raftctl.context;
+
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.cli.config.ClusterContext;
+import io.raftctl.output.Column;
+import io.raftctl.output.Document;
+import io.raftctl.output.Json;
+import io.raftctl.output.TextPage;
+import io.raftd.protocol.Endpoint;
+import io.raftd.tls.TlsFiles;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/** {@code raftctl context show}: prints which cluster a command would reach, and why. */
+final class ContextShowCommand extends Verb implements Callable<Integer> {
+    private @Nullable String name;
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Show which cluster your commands reach",
+                "Combines your options, environment and files. Contacts no node.");
+        syntax.optionalParameter("CONTEXT")
+                .about("show this context instead")
+                .takes(String.class, value -> name = value);
+        syntax.examples("raftctl context show", "raftctl context show prod -o json");
+    }
+
+    @Override
+    public Integer call() {
+        if (name != null) {
+            globals().contexts().accept(name);
+        }
+        ClusterContext context = globals().context();
+        TlsFiles tls = globals().tls().files();
+        globals()
+                .output()
+                .print(new Choice(
+                        context == null ? null : context.name(),
+                        globals().endpoints().stream().map(Endpoint::toString).toList(),
+                        source(),
+                        tls == null ? null : Objects.toString(tls.certificate(), null),
+                        context == null ? null : context.color(),
+                        globals().production() != null));
+        return 0;
+    }
+
+    private String source() {
+        ClusterContext source = globals().endpointsSource();
+        if (source != null) {
+            return source.file().toString();
+        }
+        return globals().hasEndpoints()
+                ? "--endpoints"
+                : globals().hasAddresses() ? "RAFTCTL_ENDPOINTS" : "default";
+    }
+
+    private record Row(String field, @Nullable String value) {}
+
+    private record Choice(
+            @Nullable String name,
+            List<String> endpoints,
+            String source,
+            @Nullable String certificate,
+            @Nullable String color,
+            boolean production)
+            implements Document {
+        @Override
+        public void text(TextPage page) {
+            page.table(
+                    List.of(Column.of("FIELD", Row::field), Column.of("VALUE", Row::value)),
+                    List.of(
+                            new Row("name", name),
+                            new Row("endpoints", String.join(",", endpoints)),
+                            new Row("source", source),
+                            new Row("certificate", certificate),
+                            new Row("color", color),
+                            new Row("production", production ? "yes" : "no")));
+        }
+
+        @Override
+        public void json(Json json) {
+            json.put("name", name)
+                    .strings("endpoints", endpoints)
+                    .put("source", source)
+                    .put("certificate", certificate)
+                    .put("color", color)
+                    .put("production", production);
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.raftctl.context;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.raftctl.cli.AtomicFile;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.cli.config.ClusterContext;
+import io.raftctl.cli.config.ContextFile;
+import io.raftd.text.ShellWord;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/** {@code raftctl context use}: stores the name of the current context in the user's file. */
+final class ContextUseCommand extends Verb implements Callable<Integer> {
+    private String name = "";
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Make a context the current one",
+                "The choice applies to all your terminals. For one terminal, set RAFTCTL_CONTEXT.");
+        syntax.parameter("CONTEXT")
+                .about("name of a context, or 'none'")
+                .takes(String.class, value -> name = value);
+        syntax.examples("raftctl context use prod", "raftctl context use none");
+    }
+
+    @Override
+    public Integer call() {
+        if (globals().isNested()) {
+            throw Failure.usage("a shell keeps the context that it started with")
+                    .withNext("add --context " + ShellWord.of(name)
+                            + " to a command, or to raftctl shell");
+        }
+        ContextFile file = globals().contexts().file();
+        ClusterContext context = file.get(name);
+        boolean unchanged = file.current().equals(name);
+        if (!unchanged) {
+            try (AtomicFile out = AtomicFile.create(AtomicFile.target(file.path(), true))) {
+                out.write(file.withCurrent(name).getBytes(UTF_8));
+                out.publish();
+            }
+            globals().changed();
+        }
+        String result = context == null
+                ? "No context is current now"
+                : "The current context is " + name + (context.production() ? " (production)" : "");
+        globals()
+                .output()
+                .print(
+                        unchanged ? "unchanged" : result,
+                        json -> json.put("current", context == null ? null : name)
+                                .put("unchanged", unchanged));
+        for (String variable : List.of("RAFTCTL_CONTEXT", "RAFTCTL_ENDPOINTS", "RAFTCTL_TLS")) {
+            if (context != null
+                    && !globals()
+                            .console()
+                            .environment()
+                            .getOrDefault(variable, "")
+                            .isEmpty()) {
+                globals().say(variable + " overrides the current context in this terminal");
+                globals().say("  next: unset " + variable);
+            }
+        }
+        return 0;
+    }
+}

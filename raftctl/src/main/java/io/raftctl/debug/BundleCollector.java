@@ -1,0 +1,212 @@
+package io.raftctl.debug;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.raftctl.cli.Console;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.events.CollectedEvents;
+import io.raftctl.events.timeline.EventOrder;
+import io.raftd.client.Outcome;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.client.view.Sighting;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Diagnose;
+import io.raftd.protocol.wire.Diagnostics;
+import io.raftd.protocol.wire.LogStats;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
+import io.raftd.text.Phrases;
+import io.raftd.text.TerminalText;
+import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+
+/**
+ * Collects the parts of a support bundle in parallel, so that the waits for a paused node overlap.
+ * A part that fails or is late is listed as missing.
+ */
+final class BundleCollector implements Closeable {
+    /** The time for the whole collection, as a multiple of the timeout. Doctor needs the most. */
+    private static final int TIMEOUTS = 6;
+
+    private static final int MAX_NAME = 48;
+
+    private final Globals globals;
+    private final Duration timeout;
+    private final ClusterProbe probe;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Map<String, Future<?>> parts = new LinkedHashMap<>();
+    private final Map<String, String> files = new ConcurrentHashMap<>();
+    private final List<String> missing = new CopyOnWriteArrayList<>();
+
+    BundleCollector(Globals globals, Duration timeout) {
+        this.globals = globals;
+        this.timeout = timeout;
+        this.probe = new ClusterProbe(globals, timeout);
+    }
+
+    /** Returns the bundle. Fails only if no node answers. */
+    SupportBundle collect() {
+        long deadline = System.nanoTime() + timeout.multipliedBy(TIMEOUTS).toNanos();
+        for (String verb : List.of("status", "doctor", "version")) {
+            start(verb, () -> runVerb(verb));
+        }
+        start("events", this::readEvents);
+        Set<String> names = new TreeSet<>();
+        List<Sighting> sightings = probe.statuses(timeout);
+        ClusterView view = probe.answered(sightings, ClusterProbe.MAX_LAG);
+        for (NodeView node : view.nodes()) {
+            if (!node.isReachable()) {
+                missing.add(node.name() + ": " + node.error());
+            }
+        }
+        for (Sighting node : sightings) {
+            if (node.status() != null) {
+                String name = directoryName(node.status().getNode(), names);
+                names.add(name);
+                files.put("nodes/" + name + "/status.json", BundleJson.of(node.status()));
+                start("the log statistics of " + name, () -> readLogStats(name, node.address()));
+                start(
+                        "the configuration, threads and JVM of " + name,
+                        () -> diagnose(name, node.address()));
+            }
+        }
+        parts.forEach((name, part) -> finish(name, part, deadline));
+        List<String> gaps = missing.stream().sorted().toList();
+        files.put("missing.txt", text(gaps));
+        return new SupportBundle(new TreeMap<>(files), List.copyOf(names), gaps);
+    }
+
+    /**
+     * Returns a safe and unused file name. Two nodes can have the same id, such as during a
+     * replacement.
+     */
+    static String directoryName(String id, Set<String> taken) {
+        String safe = id.substring(0, Math.min(id.length(), MAX_NAME))
+                .replaceAll("^\\.|[^\\w.-]|^$", "_");
+        String name = safe;
+        for (int copy = 2; taken.contains(name); copy++) {
+            name = safe + "+" + copy;
+        }
+        return name;
+    }
+
+    private void start(String name, Runnable part) {
+        parts.put(name, threads.submit(part));
+    }
+
+    private void finish(String name, Future<?> part, long deadline) {
+        try {
+            part.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            missing.add(name + ": not finished in time; try a longer --timeout");
+        } catch (ExecutionException e) {
+            missing.add(name + ": "
+                    + (e.getCause() instanceof Failure failure
+                            ? failure.getMessage()
+                            : e.getCause()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            Failure.checkInterrupted();
+        }
+    }
+
+    private void runVerb(String verb) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        Console console = new Console(
+                InputStream.nullInputStream(),
+                out,
+                new PrintStream(err, true, UTF_8),
+                globals.console().environment());
+        globals.runner()
+                .runNested(
+                        globals,
+                        console,
+                        "",
+                        verb,
+                        "--output=wide",
+                        "--color=never",
+                        "--quiet",
+                        "--timeout=" + timeout.toMillis() + "ms");
+        if (out.size() == 0) {
+            missing.add(verb + ": " + err.toString(UTF_8).lines().findFirst().orElse("no output"));
+        } else {
+            files.put(verb + ".txt", out.toString(UTF_8));
+        }
+    }
+
+    private void readEvents() {
+        CollectedEvents journals = CollectedEvents.of(globals, timeout);
+        files.put(
+                "events.jsonl",
+                EventOrder.ordered(journals.events()).stream()
+                        .map(BundleJson::of)
+                        .collect(Collectors.joining()));
+        if (!journals.unread().isEmpty()) {
+            missing.add("the events of "
+                    + Phrases.and(journals.unread().stream()
+                            .map(CollectedEvents.Unread::name)
+                            .sorted()
+                            .toList()));
+        }
+    }
+
+    private void readLogStats(String name, String address) {
+        Response answer =
+                ask(address, Request.newBuilder().setLogStats(LogStats.getDefaultInstance()));
+        files.put("nodes/" + name + "/log-stats.json", BundleJson.of(answer.getLogStats()));
+    }
+
+    private void diagnose(String name, String address) {
+        Diagnostics found = ask(
+                        address, Request.newBuilder().setDiagnose(Diagnose.getDefaultInstance()))
+                .getDiagnostics();
+        files.put("nodes/" + name + "/configuration.txt", text(found.getSettingsList()));
+        files.put("nodes/" + name + "/jvm.txt", text(found.getJvmList()));
+        files.put("nodes/" + name + "/threads.txt", text(found.getThreadsList()));
+    }
+
+    private Response ask(String address, Request.Builder request) {
+        // This node has just answered, so it gets more time than an unknown one.
+        Outcome outcome =
+                probe.client().ask(address, request.build(), timeout.multipliedBy(TIMEOUTS / 2));
+        if (outcome.code() == ErrorCode.DENIED) {
+            // The node's own message may quote the key prefix of the certificate.
+            throw new Failure(ErrorCode.DENIED, "only an admin may read them");
+        }
+        return Failure.check(outcome).response();
+    }
+
+    private static String text(List<String> lines) {
+        return lines.stream()
+                .map(line -> TerminalText.escape(line) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        probe.close();
+    }
+}

@@ -1,0 +1,91 @@
+package io.raftctl.debug;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.raftctl.events.EventRows;
+import io.raftctl.events.timeline.NodeEvent;
+import io.raftctl.output.Json;
+import io.raftd.protocol.Uuids;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts the answers of nodes to lines of JSON for a support bundle. New fields appear by
+ * themselves, but a field that could hold a key or a value is omitted until it is listed here.
+ */
+final class BundleJson {
+    private static final String OMITTED = "(omitted)";
+
+    /** The fields of type bytes that hold a UUID. The protocol also uses that type for keys. */
+    private static final Set<String> ID_FIELDS = Set.of("cluster", "disk");
+
+    /** The text fields of events that are known to hold no user data. */
+    private static final Set<String> EVENT_TEXTS =
+            Set.of(("action candidate cluster disk faults from heard hindrance kind leader learners"
+                            + " leaving message notes other reason refusals result silent state"
+                            + " target to version voter voters votes who")
+                    .split(" "));
+
+    private BundleJson() {}
+
+    static String of(NodeEvent event) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        event.fields().forEach((name, value) -> {
+            boolean text = value instanceof String || value instanceof List;
+            // The reason for a refusal can quote a certificate, and so its key prefix.
+            boolean harmless =
+                    EVENT_TEXTS.contains(name) && !(event.is("access") && name.equals("reason"));
+            fields.put(name, text && !harmless ? OMITTED : value);
+        });
+        NodeEvent safe = new NodeEvent(
+                event.timeMs(), event.node(), event.seq(), event.type(), event.term(), fields);
+        return Json.object(json -> EventRows.json(json, safe)) + "\n";
+    }
+
+    static String of(Message message) {
+        return Json.object(json -> write(json, message)) + "\n";
+    }
+
+    private static void write(Json json, Message message) {
+        for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+            String name = field.getJsonName();
+            Object value = message.getField(field);
+            if (field.hasPresence() && !message.hasField(field)) {
+                json.nothing(name);
+            } else if (value instanceof List<?> items) {
+                writeList(json, field, items);
+            } else if (value instanceof Message inner) {
+                json.object(name, () -> write(json, inner));
+            } else if (value instanceof Boolean flag) {
+                json.put(name, flag);
+            } else if (value instanceof Double number) {
+                json.put(name, number);
+            } else if (value instanceof Number number) {
+                json.put(name, number.longValue());
+            } else {
+                json.put(name, text(name, value));
+            }
+        }
+    }
+
+    private static void writeList(Json json, FieldDescriptor field, List<?> items) {
+        String name = field.getJsonName();
+        if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) {
+            json.array(name, items, (entry, item) -> write(entry, (Message) item));
+        } else {
+            json.strings(name, items.stream().map(item -> text(name, item)).toList());
+        }
+    }
+
+    private static String text(String name, Object value) {
+        if (!(value instanceof ByteString bytes)) {
+            return value.toString();
+        }
+        boolean id = ID_FIELDS.contains(name) && bytes.size() == Uuids.BYTES;
+        return id ? Uuids.uuid(bytes).toString() : bytes.isEmpty() ? "" : OMITTED;
+    }
+}

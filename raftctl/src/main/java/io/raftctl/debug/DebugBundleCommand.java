@@ -1,0 +1,76 @@
+package io.raftctl.debug;
+
+import io.raftctl.cli.AtomicFile;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftd.text.Phrases;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+
+/** {@code raftctl debug bundle}: saves what all reachable nodes report in one archive. */
+final class DebugBundleCommand extends Verb implements Callable<Integer> {
+    private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
+
+    private Path file = Path.of("");
+    private boolean overwrite;
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Save a support bundle",
+                "The bundle is a tar.gz file. It has the findings of doctor, and each node's"
+                        + " status, configuration, events, log statistics, threads and JVM facts."
+                        + " It has no keys, values or secrets.",
+                "A node that does not answer within --timeout (default 2s) is left out. The"
+                        + " collection ends after six times that timeout.");
+        syntax.parameter("FILE")
+                .about("file to write, or - for stdout")
+                .takes(Path.class, value -> file = value);
+        syntax.option("--overwrite").about("replace FILE if it exists").flag(on -> overwrite = on);
+        syntax.examples(
+                "raftctl debug bundle support.tar.gz",
+                "raftctl debug bundle support.tar.gz --timeout 10s");
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if (file.toString().equals("-")) {
+            if (globals().console().isTerminal("STDOUT")) {
+                throw Failure.usage("cannot write a bundle to a terminal")
+                        .withNext("raftctl debug bundle support.tar.gz");
+            }
+            globals().output().write(collect().archive());
+            globals().output().flush();
+            return 0;
+        }
+        try (AtomicFile out = AtomicFile.create(AtomicFile.target(file, overwrite))) {
+            SupportBundle bundle = collect();
+            byte[] archive = bundle.archive();
+            out.write(archive);
+            out.publish();
+            globals().changed();
+            globals()
+                    .output()
+                    .print(
+                            "Saved " + file + ": " + Phrases.size(archive.length) + " from "
+                                    + Phrases.and(bundle.nodes()),
+                            json -> json.put("file", file.toString())
+                                    .put("fileBytes", archive.length)
+                                    .strings("nodes", bundle.nodes())
+                                    .strings("missing", bundle.missing()));
+        }
+        return 0;
+    }
+
+    private SupportBundle collect() {
+        try (BundleCollector collector =
+                new BundleCollector(globals(), globals().timeout(NODE_TIMEOUT))) {
+            SupportBundle bundle = collector.collect();
+            bundle.missing().forEach(part -> globals().say("Left out " + part));
+            return bundle;
+        }
+    }
+}

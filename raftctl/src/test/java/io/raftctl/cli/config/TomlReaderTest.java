@@ -1,0 +1,73 @@
+package io.raftctl.cli.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.raftd.text.InvalidInputException;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.tomlj.Toml;
+import org.tomlj.TomlArray;
+import org.tomlj.TomlParseResult;
+import org.tomlj.TomlTable;
+
+/** Compares raftctl's TOML reader with the daemon's library, because both read the same file. */
+class TomlReaderTest {
+    private static final String SAMPLE = String.join(
+            "\n",
+            "# comment",
+            "a = \"x # \\\"y\\\" \\t \\u00e9 \\U0001F600\" # comment",
+            "'b c' = 'C:\\d'",
+            "empty = ''",
+            "list = [ # first",
+            "  \"one\",",
+            "  'two', ]",
+            "numbers = [1_000, -2, +3, 0x1f, 0o17, 0b11]",
+            "long = \"\"\"",
+            "p \\",
+            "   q\"\"\"\"",
+            "raw = '''it's'''",
+            "dotted . key = true",
+            "inline = { dir = '/b', keep = 2 }",
+            "[ roles ]",
+            "\"CN=a.b\" = 'admin'",
+            "[x.\"y.z\"]",
+            "none = []",
+            "");
+
+    private static Object plain(Object value) {
+        if (value instanceof TomlValue own) {
+            return plain(own.content() == null ? own.table() : own.content());
+        }
+        if (value instanceof Map<?, ?> map) {
+            Map<Object, Object> copy = new HashMap<>();
+            map.forEach((key, item) -> copy.put(key, plain(item)));
+            return copy;
+        }
+        return value instanceof TomlTable table
+                ? plain(table.toMap())
+                : value instanceof TomlArray array ? array.toList() : value;
+    }
+
+    @Test
+    void agreesWithTheLibraryOnEveryPrefixOfASample() {
+        assertThat(Toml.parse(SAMPLE).errors()).isEmpty();
+        for (int end = 0; end <= SAMPLE.length(); end++) {
+            String text = SAMPLE.substring(0, end);
+            TomlParseResult expected = Toml.parse(text);
+            if (expected.hasErrors()) {
+                assertThatThrownBy(() -> TomlReader.parse("f", text), "%s", text)
+                        .isInstanceOf(InvalidInputException.class);
+            } else {
+                assertThat(plain(TomlReader.parse("f", text))).as(text).isEqualTo(plain(expected));
+            }
+        }
+    }
+
+    @Test
+    void limitsNesting() {
+        assertThatThrownBy(() -> TomlReader.parse("f", "\na = " + "[".repeat(100_000)))
+                .hasMessage("f:2: the value is nested too deeply");
+    }
+}

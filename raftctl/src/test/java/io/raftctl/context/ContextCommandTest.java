@@ -1,0 +1,194 @@
+package io.raftctl.context;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonElement;
+import io.raftctl.cli.Cli;
+import io.raftctl.cli.FakeCluster;
+import io.raftctl.cli.Globals;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests how contexts and the files of an installed node select a cluster. */
+class ContextCommandTest {
+    private final FakeCluster prod = new FakeCluster();
+    private final FakeCluster test = new FakeCluster().leader("n2");
+    private final Cli cli = new Cli().with("RAFTCTL_TIMEOUT", "20s");
+
+    @TempDir
+    private Path home;
+
+    private Path file() {
+        return home.resolve(".config/raftctl/config.toml");
+    }
+
+    @BeforeEach
+    void writeContexts() throws IOException {
+        cli.with("HOME", home.toString());
+        Files.createDirectories(file().getParent());
+        Files.writeString(file(), """
+                current = 'prod' # mine
+                [contexts.prod]
+                endpoints = "%s"
+                production = true
+                [contexts.test]
+                endpoints = ["%s"]
+                [contexts.secure]
+                endpoints = ["a:1"]
+                tls = "~/pki"
+                color = "cyan"
+                """.formatted(prod.endpoints(), test.node(1).address()));
+    }
+
+    @AfterEach
+    void close() {
+        prod.close();
+        test.close();
+    }
+
+    private Cli.Result run(String line) {
+        return cli.run(line.split(" "));
+    }
+
+    private String shown(String key, String options) {
+        JsonElement value = run("context show -o json " + options).json().get(key);
+        return value.toString().replace("\"", "");
+    }
+
+    @Test
+    void optionOverridesEnvironmentWhichOverridesFile() {
+        assertThat(run("leader show").out()).isEqualTo("n1\n");
+        cli.with("RAFTCTL_CONTEXT", "test");
+        assertThat(run("leader show").out()).isEqualTo("n2\n");
+        cli.with("RAFTCTL_ENDPOINTS", prod.endpoints());
+        assertThat(run("leader show").out()).isEqualTo("n1\n");
+        assertThat(run("--context test leader show").out()).isEqualTo("n2\n");
+        assertThat(shown("endpoints", "--context test -e b:2")).isEqualTo("[b:2]");
+    }
+
+    @Test
+    void certificateGoesOnlyToItsOwnCluster() {
+        run("context use secure");
+        assertThat(shown("certificate", "-e a:1")).isEqualTo(home + "/pki/tls.crt");
+        assertThat(shown("certificate", "-e b:2")).isEqualTo("null");
+        cli.with("RAFTCTL_TLS", "/mine");
+        assertThat(shown("certificate", "")).isEqualTo("/mine/tls.crt");
+        assertThat(shown("certificate", "secure")).isEqualTo(home + "/pki/tls.crt");
+        assertThat(shown("certificate", "secure --tls off")).isEqualTo("null");
+    }
+
+    @Test
+    void useChangesOnlyTheCurrentName() throws IOException {
+        String before = Files.readString(file());
+        assertThat(run("context use test").out()).isEqualTo("The current context is test\n");
+        assertThat(run("context use test").out()).isEqualTo("unchanged\n");
+        assertThat(run("context use tset").exit()).isEqualTo(2);
+        assertThat(file()).hasContent(before.replace("'prod'", "\"test\""));
+        assertThat(run("context list").out())
+                .containsPattern("prod +no +yes")
+                .containsPattern("test +yes +no");
+        run("context use none");
+        assertThat(shown("source", "")).isEqualTo("default");
+    }
+
+    @Test
+    void useRepairsADanglingNameAndWarnsOfOverrides() throws IOException {
+        Files.writeString(file(), "current = 'gone'\ncontexts.a.endpoints = 'a:1'");
+        assertThat(run("context show").err())
+                .contains("no context 'gone'", "next: raftctl context list");
+        cli.with("RAFTCTL_ENDPOINTS", "b:2");
+        assertThat(run("context use a").err()).contains("next: unset RAFTCTL_ENDPOINTS");
+    }
+
+    @Test
+    void productionAsksForItsNameHoweverItIsReached() throws IOException {
+        run("context use test");
+        Path script = Files.writeString(home.resolve("script"), "member remove n3");
+        cli.with("RAFTCTL_STDIN_TTY", "1").stdin("y\n");
+        for (String line : List.of(
+                "--context prod member remove n3",
+                "member remove n3 -e " + prod.node(2).address(),
+                "--context prod shell " + script)) {
+            assertThat(run(line).err()).contains("prod is marked as production", "not confirmed");
+        }
+        assertThat(prod.members(true)).hasSize(3);
+        cli.stdin("prod\n");
+        assertThat(run("--context prod member remove n3").exit()).isZero();
+        assertThat(prod.members(true)).hasSize(2);
+    }
+
+    @Test
+    void shellLineMayNameAnotherContext() {
+        cli.stdin("leader show\nleader show --context test\nleader show\ncontext use test\n");
+        Cli.Result result = run("shell -e " + prod.endpoints());
+        assertThat(result.out()).isEqualTo("n1\nn2\nn1\n");
+        assertThat(result.err()).contains("a shell keeps the context");
+    }
+
+    @Test
+    void runningSessionIgnoresASwitchInAnotherTerminal() {
+        Globals session = cli.globals();
+        assertThat(session.production()).isEqualTo("prod");
+        run("context use test");
+        assertThat(Cli.RUNNER.runNested(
+                        session, session.console(), "", "member", "remove", "n3", "--yes"))
+                .isZero();
+        assertThat(prod.members(true)).hasSize(2);
+        assertThat(test.members(true)).hasSize(3);
+    }
+
+    @Test
+    void adviceNamesTheContext() {
+        prod.node(3).close();
+        assertThat(run("--context prod doctor").out()).contains("raftctl --context prod wait");
+        prod.close();
+        assertThat(run("status").err()).contains("the addresses in context prod of " + file());
+    }
+
+    @Test
+    void findsAnInstalledNodeAndPrefersTheUsersCertificate() throws IOException {
+        Files.delete(file());
+        cli.with("RAFTCTL_NODE_FILES", home + "/run.toml:" + home + "/etc.toml");
+        Files.writeString(home.resolve("etc.toml"), "# not configured yet");
+        assertThat(shown("source", "")).isEqualTo("default");
+        Files.writeString(home.resolve("etc.toml"), "id = 'n2'\nbootstrap = ['n1=a:1', 'n2=b:2']");
+        assertThat(shown("endpoints", "")).isEqualTo("[b:2,a:1]");
+        Files.writeString(
+                home.resolve("run.toml"),
+                "endpoints = '%s'\ntls = '%s/node'".formatted(test.endpoints(), home));
+        assertThat(run("status").err())
+                .contains("you cannot read " + home + "/node/tls.key", "sudo");
+        Path own = Files.createDirectory(file().resolveSibling("tls"));
+        assertThat(shown("certificate", "")).isEqualTo(own + "/tls.crt");
+        Files.writeString(home.resolve("run.toml"), "endpoints = [");
+        assertThat(run("context show").exit()).isEqualTo(2);
+        assertThat(shown("source", "-e a:1")).isEqualTo("--endpoints");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "prodution = true | prodution is not a setting",
+                "production = \"yes\" | production must be true or false",
+                "color = red | the value red needs quotes",
+                "color = \"pink\" | color cannot be 'pink'",
+                "endpoints = [] | endpoints is already set",
+                "[contexts.b] | b has no endpoints",
+                "[contexts.none] | none cannot be the name"
+            })
+    void mistakeIsReportedWithItsLine(String line, String message) throws IOException {
+        Files.writeString(file(), "\ufeff[contexts.a]\r\nendpoints = 'a:1'\r\n" + line);
+        Cli.Result result = run("context show");
+        assertThat(result.exit()).isEqualTo(2);
+        assertThat(result.err()).contains(file() + ":3: " + message, "next: ");
+    }
+}
