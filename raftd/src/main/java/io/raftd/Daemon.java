@@ -115,12 +115,13 @@ final class Daemon {
     private volatile long term;
 
     /**
-     * The storage that the node starts with.
+     * The storage and the settings that the node starts with.
      *
      * @param opened the opened data directory
      * @param events a second handle on the directory's files, used by the event journal's thread
+     * @param settings the settings as they were given, one per line
      */
-    record Start(DataDirectory.Opened opened, Files events) {}
+    record Start(DataDirectory.Opened opened, Files events, List<String> settings) {}
 
     /** The phases of a shutdown, in order. */
     private enum Phase {
@@ -163,7 +164,7 @@ final class Daemon {
                 Executors.newSingleThreadExecutor(DaemonThreads.named("raftd-bg"));
         boolean member = opened.recovered().cluster() != null;
         grace = new UpgradeGrace(config.data(), member, background);
-        housekeeping = new Housekeeping(config.housekeeping(), background, this::answerOnLoop);
+        housekeeping = housekeeping(start, background);
         NodeOptions options = options(config, member, grace);
         int maxRequest = config.limits().maxRequest();
         Duration timeout = config.timing().electionTimeout();
@@ -242,6 +243,11 @@ final class Daemon {
     @Nullable
     NodeTls tls() {
         return tls;
+    }
+
+    private Housekeeping housekeeping(Start start, ExecutorService background) {
+        return new Housekeeping(
+                config.housekeeping(), start.settings, background, this::answerOnLoop);
     }
 
     private EventJournal journal(Start start, Consumer<Throwable> broken) {

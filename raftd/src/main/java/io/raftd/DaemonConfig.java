@@ -243,8 +243,7 @@ record DaemonConfig(
                 options.backupInterval(),
                 file == null
                         ? null
-                        : new EndpointsFile(file, seeds.addresses(), TlsConfig.paths(options)),
-                options.describe());
+                        : new EndpointsFile(file, seeds.addresses(), TlsConfig.paths(options)));
     }
 
     private static boolean isWildcard(String host) {

@@ -97,7 +97,10 @@ final class Service {
         try {
             Sockets sockets = openSockets();
             startMonitors(disk);
-            start(new Daemon.Start(recover(files), files.forAnotherThread()), sockets, ready);
+            start(
+                    new Daemon.Start(recover(files), files.forAnotherThread(), options.describe()),
+                    sockets,
+                    ready);
             return exit.get();
         } catch (ExecutionException e) {
             throw ExitException.unwrapped(e);

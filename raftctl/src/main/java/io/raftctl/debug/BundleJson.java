@@ -26,8 +26,8 @@ final class BundleJson {
     /** The text fields of events that are known to hold no user data. */
     private static final Set<String> EVENT_TEXTS =
             Set.of(("action candidate cluster disk faults from heard hindrance kind leader learners"
-                            + " leaving message notes other reason refusals result silent state step"
-                            + " stepNode target to version voter voters votes who")
+                            + " leaving message notes other reason refusals result silent state"
+                            + " step stepNode target to version voter voters votes who")
                     .split(" "));
 
     private BundleJson() {}

@@ -19,7 +19,7 @@ class PermissionsTest {
     private static final String MONITOR =
             "barrier status log_stats snapshot_list events_read trace_read";
     private static final String READ = " get scan";
-    private static final String SAVE = " snapshot_take snapshot_read";
+    private static final String SAVE = " snapshot_take snapshot_read backup_made";
     private static final String WRITE = " put delete compare_and_set increment";
 
     /** Tries every kind of request, with {@code key} in its key or prefix field. */
@@ -53,7 +53,7 @@ class PermissionsTest {
                 "",
                 "secret",
                 MONITOR + READ + SAVE + WRITE + " transfer log_read log_verify change_members"
-                        + " restore snapshot_send inject_faults member_moved");
+                        + " restore snapshot_send inject_faults member_moved diagnose");
     }
 
     @Test

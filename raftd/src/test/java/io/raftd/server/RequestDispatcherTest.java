@@ -23,6 +23,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.BackupMade;
 import io.raftd.protocol.wire.Barrier;
 import io.raftd.protocol.wire.CompareAndSet;
 import io.raftd.protocol.wire.Delete;
@@ -188,16 +189,26 @@ class RequestDispatcherTest {
     }
 
     @Test
+    void statusReportsTheLastBackup() {
+        ask(Request.newBuilder().setBackupMade(BackupMade.getDefaultInstance()), Frame.EMPTY);
+        expect(client, 1, ErrorCode.OK);
+        ask(Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()), Frame.EMPTY);
+        Status status = expect(client, 1, ErrorCode.OK).getStatus();
+        assertThat(status.getBackupTimeMs()).isPositive();
+        assertThat(status.getBackupAwaitedMs()).isZero();
+    }
+
+    @Test
     void statusReportsAllFields() {
         server.diskFull = true;
         ask(Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()), Frame.EMPTY);
         assertThat(server.inputs).isEmpty();
         Status status = expect(client, 1, ErrorCode.OK).getStatus();
         assertThat(status.getAllFields().keySet())
-                .as("every field is set except joint, learners, faults and"
+                .as("every field is set except joint, learners, faults, backup_time_ms and"
                         + " held_back_by. The check skips uptime_ms, which may be 0.")
                 .filteredOn(field -> !field.getName().equals("uptime_ms"))
-                .hasSize(Status.getDescriptor().getFields().size() - 5);
+                .hasSize(Status.getDescriptor().getFields().size() - 6);
         assertThat(status.getLearnersCount()).isZero();
         assertThat(status.getSnapshotIndex()).isEqualTo(12);
         assertThat(status.getSnapshotTerm()).isEqualTo(2);

@@ -334,7 +334,8 @@ final class ServerFixture {
     /** Returns an instance that writes no files, because its background tasks never run. */
     private static Housekeeping housekeeping() {
         return new Housekeeping(
-                new Housekeeping.Options(Path.of("no-data"), Duration.ZERO, null, List.of()),
+                new Housekeeping.Options(Path.of("no-data"), Duration.ofDays(1), null),
+                List.of(),
                 task -> {},
                 Runnable::run);
     }

@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 /** Does a node's chores for operators on a background thread. The event loop calls all methods. */
 public final class Housekeeping {
     private final Options options;
+
+    /** The node's settings, as lines for a support bundle. */
+    private final List<String> settings;
+
     private final Executor background;
     private final Executor loop;
     private final BackupTime backups;
@@ -28,17 +32,15 @@ public final class Housekeeping {
      *
      * @param data the data directory
      * @param backupInterval how often backups are expected, or zero if they are not
-     * @param settings the node's settings, as lines for a support bundle
      */
     public record Options(
-            Path data,
-            Duration backupInterval,
-            @Nullable EndpointsFile endpoints,
-            List<String> settings) {}
+            Path data, Duration backupInterval, @Nullable EndpointsFile endpoints) {}
 
     /** Reads the time of the last backup, so call this before the node starts to serve. */
-    public Housekeeping(Options options, Executor background, Executor loop) {
+    public Housekeeping(
+            Options options, List<String> settings, Executor background, Executor loop) {
         this.options = options;
+        this.settings = settings;
         this.background = background;
         this.loop = loop;
         backups = new BackupTime(
@@ -65,7 +67,7 @@ public final class Housekeeping {
         if (waiting.size() == 1) {
             background.execute(() -> {
                 Diagnostics found = Diagnostics.newBuilder()
-                        .addAllSettings(options.settings)
+                        .addAllSettings(settings)
                         .addAllJvm(JvmReport.facts())
                         .addAllThreads(JvmReport.threads())
                         .build();
