@@ -74,6 +74,29 @@ public final class Node {
     private long diskBusyAt;
     private long now;
 
+    /**
+     * Watches the work of a node, which has no clock to time that work itself. All calls run on the
+     * event loop.
+     */
+    public interface TurnObserver {
+        TurnObserver NONE = new TurnObserver() {};
+
+        /** Reports an input that was queued for the next turn. */
+        default void queued(Input input) {}
+
+        /**
+         * Reports the work of a turn before the node starts it.
+         *
+         * @param leaderTerm the current term if this node leads, otherwise 0
+         */
+        default void beforeReady(Ready ready, long leaderTerm, Configuration configuration) {}
+
+        /**
+         * Reports that the committed entries are applied, and that the messages are about to leave.
+         */
+        default void afterReady(Ready ready) {}
+    }
+
     /** The parts of a node that exist only once it belongs to a cluster. */
     private static final class Cluster {
         final UUID id;

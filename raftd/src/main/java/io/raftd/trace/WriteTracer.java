@@ -1,8 +1,8 @@
 package io.raftd.trace;
 
 import io.raftd.node.Input;
+import io.raftd.node.Node.TurnObserver;
 import io.raftd.node.Storage;
-import io.raftd.node.TurnObserver;
 import io.raftd.protocol.wire.WriteTrace;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Entry;
