@@ -109,7 +109,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <excludeArtifactIds>gson,HdrHistogram,jline,lanterna</excludeArtifactIds>
+              <excludeArtifactIds>HdrHistogram,jline,lanterna</excludeArtifactIds>
               <outputProperty>raftd.classpath</outputProperty>
             </configuration>
           </execution>

@@ -1,12 +1,11 @@
 package io.raftd.security;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.util.concurrent.Promise;
 import io.raftd.protocol.FramePrefix;
-
 import javax.net.ssl.SSLException;
 
 /**
@@ -15,12 +14,13 @@ import javax.net.ssl.SSLException;
  *
  * <ul>
  *   <li>The other side sends more than {@link #MAX_BYTES} bytes. SslHandler would buffer the input
- *       without limit while it waits for another thread to do the handshake's cryptography.
+ *       without limit while it waits for another thread to do the handshake's cryptography. An HTTP
+ *       client may send a large request that early, so reading first pauses at the limit.
  *   <li>A node answers without TLS. SslHandler would mistake the unencrypted raftd frame for the
  *       start of an SSL 2 record, and would wait for the rest of that record.
  * </ul>
  */
-final class HandshakeGuard extends ChannelInboundHandlerAdapter {
+final class HandshakeGuard extends ChannelDuplexHandler {
     static final int MAX_BYTES = 64 << 10;
 
     private final Promise<?> authenticated;
@@ -31,13 +31,21 @@ final class HandshakeGuard extends ChannelInboundHandlerAdapter {
     }
 
     @Override
+    public void read(ChannelHandlerContext ctx) {
+        if (received < MAX_BYTES || authenticated.isDone()) {
+            ctx.read();
+        }
+    }
+
+    @Override
     public void channelRead(ChannelHandlerContext ctx, Object bytes) {
         ByteBuf in = (ByteBuf) bytes;
         boolean plain = received == 0 && FramePrefix.canStartWith(in.getByte(in.readerIndex()));
+        boolean full = received >= MAX_BYTES;
         received += in.readableBytes();
         if (authenticated.isSuccess()) {
             ctx.pipeline().remove(this);
-        } else if (plain || received > MAX_BYTES) {
+        } else if (plain || full) {
             in.release();
             authenticated.tryFailure(
                     plain
@@ -45,6 +53,9 @@ final class HandshakeGuard extends ChannelInboundHandlerAdapter {
                             : new SSLException("the handshake is too long"));
             ctx.close();
             return;
+        } else if (received >= MAX_BYTES) {
+            ctx.channel().config().setAutoRead(false);
+            authenticated.addListener(done -> ctx.channel().config().setAutoRead(true));
         }
         ctx.fireChannelRead(in);
     }

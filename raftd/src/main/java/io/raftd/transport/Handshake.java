@@ -179,9 +179,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             throw mismatch(claimed);
         }
         if (!listener.admitClient(ctx.channel(), named)) {
-            throw new FrameException(
-                    ErrorCode.BUSY,
-                    "all " + admission.maxClients() + " client connections are in use");
+            throw new FrameException(ErrorCode.BUSY, listener.tooManyClients());
         }
         admit(
                 ctx,

@@ -12,6 +12,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.security.Caller;
+import io.raftd.transport.accept.HttpClients;
 import io.raftd.transport.accept.ProtocolDetector;
 import io.raftd.transport.accept.UnidentifiedConnections;
 import java.net.InetSocketAddress;
@@ -70,6 +71,7 @@ public final class Listener {
     private final Sockets sockets;
     private final UnidentifiedConnections unidentified;
     private @Nullable Channel channel;
+    private @Nullable HttpClients http;
     private int clients;
 
     /** The clients that sent no cluster id in their HELLO. */
@@ -106,6 +108,11 @@ public final class Listener {
                 : String.valueOf(bindFailure.getMessage()).contains("already in use");
     }
 
+    /** Also accepts HTTP connections. They count as clients that sent no cluster id. */
+    public void serveHttp(HttpClients receiver) {
+        http = receiver;
+    }
+
     /** Starts listening. The future fails with an IOException if the address cannot be bound. */
     public ChannelFuture bind(InetSocketAddress address) {
         ChannelFuture bound = sockets.server()
@@ -132,11 +139,20 @@ public final class Listener {
         boolean urgent = unidentified.add(accepted);
         sockets.own(accepted)
                 .pipeline()
-                .addLast(new ProtocolDetector(local.tls(), urgent))
+                .addLast(new ProtocolDetector(local.tls(), urgent, http, this::admitHttpClient))
                 .addLast(new FrameDecoder(FrameLimits.FIRST, clientBudget))
                 .addLast(new FrameEncoder())
                 .addLast(new Handshake(this))
                 .addLast(rejectHandler);
+    }
+
+    private @Nullable String admitHttpClient(Channel accepted) {
+        String claimed = claim.refusal();
+        return claimed != null || admitClient(accepted, false) ? claimed : tooManyClients();
+    }
+
+    String tooManyClients() {
+        return "all " + admission.maxClients() + " client connections are in use";
     }
 
     /** Records that the connection has finished its handshake. */
@@ -154,7 +170,11 @@ public final class Listener {
             String why = String.valueOf(claim.refusal());
             log.warn("clients are refused: {}", why);
             for (Channel client : List.copyOf(clientsWithoutCluster)) {
-                rejectHandler.refuse(client, ErrorCode.MISMATCH, why);
+                if (client.pipeline().get(FrameEncoder.class) == null) {
+                    client.close();
+                } else {
+                    rejectHandler.refuse(client, ErrorCode.MISMATCH, why);
+                }
             }
         }
     }

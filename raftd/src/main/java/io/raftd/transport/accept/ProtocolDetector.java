@@ -1,68 +1,98 @@
 package io.raftd.transport.accept;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
 import io.raftd.security.Caller;
 import io.raftd.security.NodeTls;
-import io.raftd.text.TerminalText;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Detects the protocol of an accepted connection. The first byte shows whether the connection uses
- * TLS. If it does, TLS's protocol negotiation (ALPN) selects HTTP or raftd's own protocol. This
- * handler holds back all input until the other side is authenticated. It then passes that side's
- * identity, a {@link Caller}, to the later handlers as an event, and removes itself.
+ * TLS. This handler holds back all input until the other side is authenticated. The first four
+ * bytes of plain text then show whether it speaks HTTP/1, HTTP/2 or raftd's own protocol.
+ *
+ * <p>For raftd's protocol, this handler passes the other side's identity, a {@link Caller}, to the
+ * later handlers as an event. For HTTP, it replaces the later handlers. It then removes itself.
  */
 public final class ProtocolDetector extends ByteToMessageDecoder {
     private static final byte TLS_HANDSHAKE = 0x16;
-    private static final String HTTP = "http/1.1";
 
-    private static final long HTTP_LINGER_MS = 1000;
+    /** gRPC clients offer only h2. Clients that offer both versions, such as curl, want JSON. */
+    private static final List<String> ALPN = List.of(TlsCredentials.ALPN, "http/1.1", "h2");
+
+    private static final String HTTP2_START = "PRI ";
+    private static final Set<String> HTTP_STARTS =
+            Set.of(HTTP2_START, "GET ", "POST", "HEAD", "PUT ", "DELE", "OPTI", "PATC");
+
+    /** Decides whether the node takes another client. */
+    @FunctionalInterface
+    public interface Gate {
+        /**
+         * Counts the connection as a client and returns null, or returns the reason to refuse it.
+         */
+        @Nullable
+        String admit(Channel channel);
+    }
 
     private final @Nullable NodeTls tls;
     private final boolean urgent;
+    private final @Nullable HttpClients http;
+    private final Gate gate;
+
+    /** The result of the authentication, or null before the first byte. */
+    private @Nullable Future<Caller> caller;
+
     private boolean secured;
     private boolean discarding;
 
     /**
-     * Creates a detector. If {@code urgent} is true, this connection's TLS handshake is processed
-     * before waiting handshakes that are not urgent.
+     * Creates a detector.
+     *
+     * @param urgent whether this connection's TLS handshake may overtake others
+     * @param http the receiver of HTTP connections, or null if the node serves none
      */
-    public ProtocolDetector(@Nullable NodeTls tls, boolean urgent) {
+    public ProtocolDetector(
+            @Nullable NodeTls tls, boolean urgent, @Nullable HttpClients http, Gate gate) {
         this.tls = tls;
         this.urgent = urgent;
+        this.http = http;
+        this.gate = gate;
     }
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object bytes) throws Exception {
         ByteBuf in = (ByteBuf) bytes;
-        if (secured || !in.isReadable()) {
-            super.channelRead(ctx, in);
-        } else if (tls != null && in.getByte(in.readerIndex()) == TLS_HANDSHAKE) {
-            secured = true;
-            Future<Caller> caller =
-                    tls.accept(ctx.channel(), List.of(TlsCredentials.ALPN, HTTP), urgent);
-            caller.addListener(done -> authenticated(ctx, caller));
-            ctx.pipeline().fireChannelRead(in);
-        } else {
-            try {
-                ctx.fireUserEventTriggered(
-                        tls == null ? Caller.ANYONE : tls.acceptPlain(ctx.channel()));
-            } catch (TlsException e) {
-                ctx.fireExceptionCaught(e);
+        if (caller == null && in.isReadable()) {
+            if (tls != null && in.getByte(in.readerIndex()) == TLS_HANDSHAKE) {
+                secured = true;
+                caller = tls.accept(ctx.channel(), ALPN, urgent);
+                caller.addListener(done -> detect(ctx));
+                ctx.pipeline().fireChannelRead(in);
+                return;
             }
-            ctx.pipeline().remove(this);
-            ctx.fireChannelRead(in);
+            caller = acceptPlain(ctx);
+        }
+        super.channelRead(ctx, in);
+        detect(ctx);
+    }
+
+    private Future<Caller> acceptPlain(ChannelHandlerContext ctx) {
+        try {
+            return ctx.executor()
+                    .newSucceededFuture(
+                            tls == null ? Caller.ANYONE : tls.acceptPlain(ctx.channel()));
+        } catch (TlsException e) {
+            return ctx.executor().newFailedFuture(e);
         }
     }
 
@@ -74,38 +104,67 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
         }
     }
 
-    private void authenticated(ChannelHandlerContext ctx, Future<Caller> caller) {
-        if (ctx.isRemoved() || !ctx.channel().isActive()) {
+    private void detect(ChannelHandlerContext ctx) {
+        Future<Caller> result = caller;
+        if (result == null
+                || !result.isDone()
+                || discarding
+                || ctx.isRemoved()
+                || !ctx.channel().isActive()) {
             return;
         }
-        if (HTTP.equals(ctx.pipeline().get(SslHandler.class).engine().getApplicationProtocol())) {
-            discarding = true;
-            answerHttp(ctx, caller);
-        } else if (caller.isSuccess()) {
-            ctx.fireUserEventTriggered(caller.getNow());
+        if (mayBeHttp(ctx)) {
+            ByteBuf held = internalBuffer();
+            if (held.readableBytes() < HTTP2_START.length()) {
+                return;
+            }
+            String start = held.toString(held.readerIndex(), HTTP2_START.length(), US_ASCII);
+            if (HTTP_STARTS.contains(start)) {
+                startHttp(ctx, result, start.equals(HTTP2_START));
+                return;
+            }
+        }
+        if (result.isSuccess()) {
+            ctx.fireUserEventTriggered(result.getNow());
             ctx.pipeline().remove(this);
         } else {
-            ctx.fireExceptionCaught(caller.cause());
+            discarding = true;
+            ctx.fireExceptionCaught(result.cause());
         }
     }
 
-    /** Tells an HTTP client, such as curl, whether its certificate was accepted. */
-    private static void answerHttp(ChannelHandlerContext ctx, Future<Caller> caller) {
-        String body = TerminalText.escape(
-                        caller.isSuccess()
-                                ? "raftd accepts this certificate as "
-                                        + caller.getNow().role() + ", but has no HTTP pages"
-                                : String.valueOf(caller.cause().getMessage()))
-                + "\n";
-        String response = String.join(
-                "\r\n",
-                caller.isSuccess() ? "HTTP/1.1 404 Not Found" : "HTTP/1.1 403 Forbidden",
-                "Content-Type: text/plain; charset=utf-8",
-                "Content-Length: " + body.getBytes(UTF_8).length,
-                "Connection: close",
-                "",
-                body);
-        ctx.writeAndFlush(Unpooled.copiedBuffer(response, UTF_8));
-        ctx.executor().schedule(() -> ctx.close(), HTTP_LINGER_MS, TimeUnit.MILLISECONDS);
+    private boolean mayBeHttp(ChannelHandlerContext ctx) {
+        if (!secured) {
+            return http != null;
+        }
+        SslHandler ssl = ctx.pipeline().get(SslHandler.class);
+        return ssl.handshakeFuture().isSuccess()
+                && !TlsCredentials.ALPN.equals(ssl.engine().getApplicationProtocol());
+    }
+
+    private void startHttp(ChannelHandlerContext ctx, Future<Caller> result, boolean http2) {
+        discarding = true;
+        if (!result.isSuccess()) {
+            HttpRefusal.DENIED.send(ctx, http2, String.valueOf(result.cause().getMessage()));
+            return;
+        }
+        if (http == null) {
+            HttpRefusal.DISABLED.send(
+                    ctx,
+                    http2,
+                    "raftd accepts this certificate as " + result.getNow().role()
+                            + ", but has no HTTP pages");
+            return;
+        }
+        String refusal = gate.admit(ctx.channel());
+        if (refusal != null) {
+            HttpRefusal.UNAVAILABLE.send(ctx, http2, refusal);
+            return;
+        }
+        while (ctx.pipeline().last() != this) {
+            ctx.pipeline().removeLast();
+        }
+        http.serve(ctx.channel(), result.getNow(), http2);
+        ctx.pipeline().remove(this);
     }
 }

@@ -1,0 +1,83 @@
+package io.raftd.etcd.grpc;
+
+import com.google.protobuf.Parser;
+import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.raftd.etcd.rpc.RpcCode;
+import io.raftd.etcd.rpc.RpcStatus;
+import org.jspecify.annotations.Nullable;
+
+/** Decodes the responses and the status of a client's call, on the client's event loop. */
+abstract class OutgoingCall<R> implements LinkStream.Receiver {
+    private static final int MAX_RESPONSE_BYTES = 256 << 20;
+
+    /** The call's stream, or null if the call has not started or has ended. */
+    @Nullable
+    LinkStream stream;
+
+    private final GrpcClient client;
+    private final Parser<R> parser;
+    private final InputBuffer input = new InputBuffer();
+
+    OutgoingCall(GrpcClient client, Parser<R> parser) {
+        this.client = client;
+        this.parser = parser;
+    }
+
+    abstract void onResponse(R response);
+
+    abstract void onEnd(RpcStatus status);
+
+    /** Lets the server send more. */
+    void acknowledge() {
+        if (stream != null) {
+            stream.acknowledge();
+        }
+    }
+
+    @Override
+    public void onHeaders(Http2Headers headers, boolean last) {
+        if (last) {
+            end(GrpcFormat.statusOf(headers));
+        }
+    }
+
+    @Override
+    public void onData(ByteBuf data, boolean last) {
+        ByteBuf in = input.with(data);
+        try {
+            for (R next; (next = GrpcFormat.decode(in, parser, MAX_RESPONSE_BYTES)) != null; ) {
+                onResponse(next);
+            }
+            input.keep(in);
+            acknowledge();
+            if (last) {
+                end(new RpcStatus(RpcCode.INTERNAL, "the answer has no gRPC status"));
+            }
+        } catch (GrpcException e) {
+            end(e.status());
+        }
+    }
+
+    @Override
+    public void onClosed() {
+        if (stream != null) {
+            end(client.unavailable());
+        }
+    }
+
+    void end(RpcStatus status) {
+        LinkStream ended = stream;
+        if (ended == null) {
+            return;
+        }
+        stream = null;
+        if (ended.inputEnded) {
+            ended.close();
+        } else {
+            ended.reset(Http2Error.CANCEL);
+        }
+        onEnd(status);
+    }
+}

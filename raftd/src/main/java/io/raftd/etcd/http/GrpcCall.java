@@ -1,0 +1,123 @@
+package io.raftd.etcd.http;
+
+import com.google.protobuf.Message;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.util.AsciiString;
+import io.raftd.etcd.grpc.GrpcException;
+import io.raftd.etcd.grpc.GrpcFormat;
+import io.raftd.etcd.grpc.Http2Link;
+import io.raftd.etcd.grpc.LinkStream;
+import io.raftd.etcd.rpc.RpcApi;
+import io.raftd.etcd.rpc.RpcCode;
+import io.raftd.etcd.rpc.RpcMethod;
+import io.raftd.etcd.rpc.RpcStatus;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A call on an HTTP/2 stream. */
+final class GrpcCall extends IncomingCall implements LinkStream.Receiver {
+    private static final Http2Headers RESPONSE = responseHeaders(HttpResponseStatus.OK);
+    private static final Http2Headers SUCCESS =
+            GrpcFormat.withStatus(new DefaultHttp2Headers(), RpcStatus.OK);
+
+    /** The memory of a header, apart from its text. */
+    private static final int HEADER_OVERHEAD = 64;
+
+    private final LinkStream stream;
+    private final Http2Headers headers;
+    private HttpResponseStatus httpStatus = HttpResponseStatus.OK;
+    private boolean responding;
+
+    GrpcCall(RpcConnection connection, Http2Link link, int id, Http2Headers headers) {
+        super(connection);
+        this.headers = headers;
+        stream = link.open(id, output, this);
+    }
+
+    private static Http2Headers responseHeaders(HttpResponseStatus status) {
+        return new DefaultHttp2Headers()
+                .status(status.codeAsText())
+                .add(HttpHeaderNames.CONTENT_TYPE, GrpcFormat.CONTENT_TYPE);
+    }
+
+    /** Starts the method that the headers name, or refuses the call. */
+    void route() {
+        AsciiString type = AsciiString.of(headers.get(HttpHeaderNames.CONTENT_TYPE, ""));
+        AsciiString path = AsciiString.of(Objects.requireNonNullElse(headers.path(), ""));
+        RpcMethod called = connection.server.grpcMethods.get(path);
+        if (!type.startsWith(GrpcFormat.CONTENT_TYPE)) {
+            httpStatus = HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE;
+            close(new RpcStatus(
+                    RpcCode.INVALID_ARGUMENT,
+                    "invalid gRPC request content-type \"" + type + "\""));
+        } else if (called == null) {
+            close(connection.server.api.unknownMethod(path.toString()));
+        } else {
+            int bytes = 0;
+            for (Map.Entry<CharSequence, CharSequence> header : headers) {
+                bytes += HEADER_OVERHEAD
+                        + header.getKey().length()
+                        + header.getValue().length();
+            }
+            start(connection.service, called, headers.get(GrpcFormat.TIMEOUT), bytes);
+        }
+    }
+
+    @Override
+    public @Nullable String metadata(String name) {
+        CharSequence value = headers.get(name);
+        return value == null ? null : value.toString();
+    }
+
+    @Override
+    public void onHeaders(Http2Headers trailers, boolean last) {
+        receive(Unpooled.EMPTY_BUFFER, last);
+    }
+
+    @Override
+    public void onData(ByteBuf data, boolean last) {
+        receive(data, last);
+    }
+
+    @Override
+    public void onClosed() {
+        release();
+    }
+
+    @Override
+    @Nullable
+    Message decode(ByteBuf in) throws GrpcException {
+        return GrpcFormat.decode(
+                in, method().request().getParserForType(), RpcApi.MAX_REQUEST_BYTES);
+    }
+
+    @Override
+    void readMore() {
+        stream.acknowledge();
+    }
+
+    @Override
+    void writeResponse(Message response) {
+        if (!responding) {
+            responding = true;
+            stream.sendHeaders(RESPONSE);
+        }
+        stream.send(GrpcFormat.encode(response, connection.channel.alloc()));
+    }
+
+    @Override
+    void writeStatus(RpcStatus status) {
+        if (responding && status.isOk()) {
+            stream.sendTrailers(SUCCESS);
+        } else {
+            stream.sendTrailers(GrpcFormat.withStatus(
+                    responding ? new DefaultHttp2Headers() : responseHeaders(httpStatus), status));
+        }
+    }
+}

@@ -1,0 +1,329 @@
+package io.raftd.etcd.http;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.protobuf.Message;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.raftd.etcd.grpc.GrpcException;
+import io.raftd.etcd.grpc.GrpcFormat;
+import io.raftd.etcd.grpc.InputBuffer;
+import io.raftd.etcd.grpc.OutputQueue;
+import io.raftd.etcd.rpc.RpcCall;
+import io.raftd.etcd.rpc.RpcCode;
+import io.raftd.etcd.rpc.RpcListener;
+import io.raftd.etcd.rpc.RpcMethod;
+import io.raftd.etcd.rpc.RpcService;
+import io.raftd.etcd.rpc.RpcStatus;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The life cycle of a call in either protocol. A call is open until it has a status. It is released
+ * when its output has been written or dropped, and uses memory until then.
+ */
+abstract class IncomingCall implements RpcCall {
+    private static final RpcStatus TOO_MANY =
+            new RpcStatus(RpcCode.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
+    private static final RpcStatus LATE =
+            new RpcStatus(RpcCode.DEADLINE_EXCEEDED, "context deadline exceeded");
+    private static final RpcStatus UNFINISHED =
+            new RpcStatus(RpcCode.UNAVAILABLE, "raftd: the request arrives too slowly");
+
+    /** A write may have taken effect, so this status must not say that the request was refused. */
+    private static final RpcStatus UNREAD = new RpcStatus(
+            RpcCode.UNAVAILABLE, "raftd: too many answers are waiting for clients to read them");
+
+    /** A client makes progress when it has sent or read this many bytes. */
+    private static final int PROGRESS_BYTES = 64 << 10;
+
+    private static final int NO_ROOM_WANTED = -1;
+
+    final RpcConnection connection;
+    final OutputQueue output = new OutputQueue(this::outputChanged);
+
+    private final InputBuffer input = new InputBuffer();
+    private final long startedAt = System.nanoTime();
+    private @Nullable RpcMethod method;
+
+    /** The service's listener, or null if the service gets no more events. */
+    private @Nullable RpcListener listener;
+
+    private long timeoutMillis;
+    private long reserved;
+    private long progressAt = startedAt;
+    private long transferred;
+    private int roomWanted = NO_ROOM_WANTED;
+    private boolean open = true;
+    private boolean paused;
+    private boolean inputEnded;
+    private boolean expectsInput;
+
+    IncomingCall(RpcConnection connection) {
+        this.connection = connection;
+        connection.calls.add(this);
+    }
+
+    /** Reads the next request, or returns null if it is incomplete. */
+    abstract @Nullable Message decode(ByteBuf in) throws GrpcException;
+
+    /**
+     * Handles input that ends within a request, or before a unary request. Returns a request to use
+     * instead, or throws.
+     */
+    Message missingRequest(boolean partial) throws GrpcException {
+        throw new GrpcException(RpcCode.INTERNAL, "unexpected EOF");
+    }
+
+    /** Lets the client send more. */
+    void readMore() {}
+
+    abstract void writeResponse(Message response) throws GrpcException;
+
+    abstract void writeStatus(RpcStatus status);
+
+    /** Passes the call to a service. {@code timeout} is the header {@code grpc-timeout}. */
+    final void start(
+            RpcService service, RpcMethod called, @Nullable CharSequence timeout, int headerBytes) {
+        method = called;
+        try {
+            timeoutMillis = GrpcFormat.timeoutMillis(timeout);
+        } catch (GrpcException e) {
+            close(e.status());
+        }
+        if (reserve(CallBudget.CALL_BYTES + headerBytes)) {
+            expectsInput = true;
+            RpcListener started = service.start(this);
+            listener = open ? started : null;
+        }
+    }
+
+    /** Delivers the complete requests in the input, and keeps the rest. */
+    final void receive(ByteBuf data, boolean last) {
+        inputEnded |= last;
+        if (!open || !expectsInput) {
+            return;
+        }
+        transferred += data.readableBytes();
+        reserve(-input.capacity());
+        ByteBuf in = input.with(data);
+        try {
+            deliver(in);
+        } catch (GrpcException e) {
+            abort(e.status());
+        }
+        if (!open || !expectsInput) {
+            input.clear();
+            return;
+        }
+        input.keep(in);
+        if (!reserve(input.capacity())) {
+            return;
+        }
+        if (holdsInput()) {
+            connection.waiting.add(this);
+        } else {
+            readMore();
+        }
+    }
+
+    private void deliver(ByteBuf in) throws GrpcException {
+        while (open && expectsInput && !holdsInput()) {
+            RpcListener receiver = requireNonNull(listener);
+            int available = in.readableBytes();
+            Message request = decode(in);
+            if (request == null) {
+                if (!inputEnded) {
+                    return;
+                }
+                if (isBidirectional() && !in.isReadable()) {
+                    expectsInput = false;
+                    receiver.onHalfClose();
+                    return;
+                }
+                request = missingRequest(in.isReadable());
+            }
+            expectsInput = isBidirectional();
+            if (expectsInput || reserve(available - in.readableBytes())) {
+                receiver.onRequest(request);
+            }
+        }
+    }
+
+    /** Returns whether requests must wait, for the service or for the client to read answers. */
+    final boolean holdsInput() {
+        return open
+                && expectsInput
+                && isBidirectional()
+                && (paused || !connection.account.hasRoom(output.bytes() / 2, 0));
+    }
+
+    private boolean isBidirectional() {
+        return method().kind() == RpcMethod.Kind.BIDIRECTIONAL;
+    }
+
+    final boolean awaitsAnswer() {
+        return open && !expectsInput && method != null && method.kind() == RpcMethod.Kind.UNARY;
+    }
+
+    /**
+     * Reserves memory until the call is released, or fails the call. Returns whether it is open.
+     */
+    private boolean reserve(int bytes) {
+        if (open && connection.account.reserve(bytes)) {
+            reserved += bytes;
+        } else {
+            abort(TOO_MANY);
+        }
+        return open;
+    }
+
+    private void outputChanged(long bytes) {
+        connection.account.addUnread(bytes);
+        transferred += Math.max(0, -bytes);
+    }
+
+    /** Delivers held requests, and reports room. The call waits again if that is not possible. */
+    final void resume() {
+        receive(Unpooled.EMPTY_BUFFER, false);
+        if (roomWanted != NO_ROOM_WANTED && hasRoom(roomWanted)) {
+            roomWanted = NO_ROOM_WANTED;
+            requireNonNull(listener).onRoom();
+        }
+    }
+
+    /** Ends the call if its deadline has passed, or if it is stalled and holds scarce memory. */
+    final void sweep(long now) {
+        if (timeoutMillis > 0 && TimeUnit.NANOSECONDS.toMillis(now - startedAt) >= timeoutMillis) {
+            abort(LATE);
+        }
+        boolean unfinished =
+                open && expectsInput && !paused && (input.capacity() > 0 || !isBidirectional());
+        if (transferred >= PROGRESS_BYTES || !unfinished && output.isEmpty()) {
+            transferred = 0;
+            progressAt = now;
+        }
+        long stalled = now - progressAt;
+        CallBudget budget = connection.server.budget;
+        if (stalled <= RpcConnection.SHORT_STALL_NS) {
+            return;
+        }
+        if (output.isEmpty()) {
+            if (budget.isShortForRequests() || stalled > RpcConnection.STALL_NS) {
+                abort(UNFINISHED);
+            }
+        } else if (budget.isShortForResponses() || budget.isShortForRequests()) {
+            // Clients resume their watches after a disconnect, but not all do after a stream's
+            // reset.
+            release();
+            connection.channel.close();
+        }
+    }
+
+    /** Ends the call on behalf of the transport, and tells the service. */
+    final void abort(RpcStatus status) {
+        if (open) {
+            cancel();
+            writeStatus(status);
+        }
+    }
+
+    /** Frees the call's memory, and cancels the call if it is still open. */
+    final void release() {
+        cancel();
+        output.clear();
+        connection.account.reserve(-reserved);
+        reserved = 0;
+        connection.calls.remove(this);
+    }
+
+    private void cancel() {
+        RpcListener cancelled = listener;
+        end();
+        if (cancelled != null) {
+            cancelled.onCancel();
+        }
+    }
+
+    private void end() {
+        open = false;
+        listener = null;
+        input.clear();
+    }
+
+    @Override
+    public final RpcMethod method() {
+        return requireNonNull(method);
+    }
+
+    @Override
+    public final long timeoutMillis() {
+        return timeoutMillis;
+    }
+
+    @Override
+    public final boolean isOpen() {
+        return open;
+    }
+
+    @Override
+    public final boolean hasRoom(int bytes) {
+        if (open && !connection.account.hasRoom(output.bytes(), bytes)) {
+            roomWanted = Math.max(0, bytes);
+            connection.waiting.add(this);
+            return false;
+        }
+        return open;
+    }
+
+    @Override
+    public final void send(Message response) {
+        if (!open) {
+            return;
+        }
+        int bytes = response.getSerializedSize();
+        try {
+            if (bytes < 0 || bytes > connection.server.budget.maxResponseBytes()) {
+                throw responseTooLarge();
+            }
+            if (connection.account.accepts(output.bytes(), bytes)) {
+                writeResponse(response);
+            } else {
+                abortFromService(UNREAD);
+            }
+        } catch (GrpcException e) {
+            abortFromService(e.status());
+        }
+    }
+
+    final GrpcException responseTooLarge() {
+        return new GrpcException(
+                RpcCode.RESOURCE_EXHAUSTED,
+                "raftd: the answer is larger than " + connection.server.budget.maxResponseBytes()
+                        + " bytes; next: read the keys in pages, with a limit");
+    }
+
+    /** Ends the call now, but tells the service only after the service's method has returned. */
+    private void abortFromService(RpcStatus status) {
+        open = false;
+        writeStatus(status);
+        connection.channel.eventLoop().execute(this::cancel);
+    }
+
+    @Override
+    public final void pauseInput(boolean pause) {
+        if (paused && !pause) {
+            connection.requestFlush();
+        }
+        paused = pause;
+    }
+
+    @Override
+    public final void close(RpcStatus status) {
+        boolean wasOpen = open;
+        end();
+        if (wasOpen) {
+            writeStatus(status);
+        }
+    }
+}

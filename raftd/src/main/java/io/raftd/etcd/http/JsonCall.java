@@ -1,0 +1,212 @@
+package io.raftd.etcd.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.JsonObject;
+import com.google.gson.stream.JsonWriter;
+import com.google.protobuf.Message;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufOutputStream;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObjectDecoder;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.raftd.etcd.grpc.GrpcException;
+import io.raftd.etcd.grpc.GrpcFormat;
+import io.raftd.etcd.rpc.RpcApi;
+import io.raftd.etcd.rpc.RpcCode;
+import io.raftd.etcd.rpc.RpcMethod;
+import io.raftd.etcd.rpc.RpcStatus;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/** An HTTP/1 request and its response. Each message of a stream is one line in its own chunk. */
+final class JsonCall extends IncomingCall {
+    static final String JSON = "application/json";
+    static final String TEXT = "text/plain; charset=utf-8";
+
+    private static final String CRLF = "\r\n";
+
+    private final JsonConnection http;
+    private final HttpRequest request;
+    private final JsonSplitter splitter = new JsonSplitter();
+    private boolean streaming;
+    private boolean responding;
+
+    JsonCall(JsonConnection http, HttpRequest request) {
+        super(http);
+        this.http = http;
+        this.request = request;
+        if (HttpUtil.is100ContinueExpected(request)) {
+            queue("HTTP/1.1 100 Continue" + CRLF + CRLF);
+        }
+    }
+
+    void begin(RpcMethod called) {
+        streaming = called.kind() != RpcMethod.Kind.UNARY;
+        start(
+                http.service,
+                called,
+                request.headers().get(GrpcFormat.TIMEOUT),
+                HttpObjectDecoder.DEFAULT_MAX_HEADER_SIZE);
+    }
+
+    /** Answers a request that calls no method. */
+    void page(HttpResponseStatus status, String type, String body) {
+        if (isOpen()) {
+            write(status, type, bytes(body));
+            close(RpcStatus.OK);
+        }
+    }
+
+    @Override
+    public @Nullable String metadata(String name) {
+        return request.headers().get(name.equals("authorization") ? name : "grpc-metadata-" + name);
+    }
+
+    @Override
+    @Nullable
+    Message decode(ByteBuf in) throws GrpcException {
+        ByteBuf json = splitter.next(in);
+        if (json == null) {
+            return null;
+        }
+        Message message = JsonCodec.parse(json, method().request());
+        GrpcFormat.checkSize(message.getSerializedSize(), RpcApi.MAX_REQUEST_BYTES);
+        return message;
+    }
+
+    @Override
+    Message missingRequest(boolean partial) throws GrpcException {
+        if (partial) {
+            throw new GrpcException(RpcCode.INVALID_ARGUMENT, "unexpected EOF");
+        }
+        return method().request();
+    }
+
+    @Override
+    void readMore() {
+        if (!http.channel.config().isAutoRead() && http.isInBody()) {
+            http.requestFlush();
+        }
+    }
+
+    @Override
+    void writeResponse(Message response) throws GrpcException {
+        int limit = http.server.budget.maxResponseBytes();
+        ByteBuf body = http.channel
+                .alloc()
+                .ioBuffer(Math.min(limit, response.getSerializedSize() / 2 * 3), limit);
+        try {
+            Writer text = new OutputStreamWriter(new ByteBufOutputStream(body), UTF_8);
+            text.write(streaming ? "{\"result\":" : "");
+            JsonCodec.write(response, new JsonWriter(text));
+            text.write(streaming ? "}\n" : "");
+            text.flush();
+        } catch (IOException | IndexOutOfBoundsException full) {
+            body.release();
+            throw responseTooLarge();
+        }
+        write(HttpResponseStatus.OK, JSON, body);
+    }
+
+    @Override
+    void writeStatus(RpcStatus status) {
+        if (!status.isOk() && (streaming || !responding)) {
+            write(httpStatus(status.code()), JSON, bytes(error(status)));
+        }
+        writeHead(HttpResponseStatus.OK, JSON, 0);
+        if (isChunked()) {
+            queue("0" + CRLF + CRLF);
+        }
+        http.requestFlush();
+    }
+
+    /** Builds of etcd 3.5 name the fields of an error differently, so an error has all of them. */
+    private String error(RpcStatus status) {
+        JsonObject error = new JsonObject();
+        if (streaming) {
+            error.addProperty("grpc_code", status.code().number());
+            error.addProperty("http_code", httpStatus(status.code()).code());
+            error.addProperty("http_status", httpStatus(status.code()).reasonPhrase());
+        } else {
+            error.addProperty("error", status.message());
+        }
+        error.addProperty("code", status.code().number());
+        error.addProperty("message", status.message());
+        return streaming ? "{\"error\":" + error + "}\n" : error.toString();
+    }
+
+    private static HttpResponseStatus httpStatus(RpcCode code) {
+        return switch (code) {
+            case OK -> HttpResponseStatus.OK;
+            case CANCELLED -> HttpResponseStatus.REQUEST_TIMEOUT;
+            case INVALID_ARGUMENT, FAILED_PRECONDITION, OUT_OF_RANGE ->
+                HttpResponseStatus.BAD_REQUEST;
+            case DEADLINE_EXCEEDED -> HttpResponseStatus.GATEWAY_TIMEOUT;
+            case NOT_FOUND -> HttpResponseStatus.NOT_FOUND;
+            case ALREADY_EXISTS, ABORTED -> HttpResponseStatus.CONFLICT;
+            case PERMISSION_DENIED -> HttpResponseStatus.FORBIDDEN;
+            case UNAUTHENTICATED -> HttpResponseStatus.UNAUTHORIZED;
+            case RESOURCE_EXHAUSTED -> HttpResponseStatus.TOO_MANY_REQUESTS;
+            case UNIMPLEMENTED -> HttpResponseStatus.NOT_IMPLEMENTED;
+            case UNAVAILABLE -> HttpResponseStatus.SERVICE_UNAVAILABLE;
+            case UNKNOWN, INTERNAL, DATA_LOSS -> HttpResponseStatus.INTERNAL_SERVER_ERROR;
+        };
+    }
+
+    /** HTTP/1.0 has no chunks. There, a stream ends with its connection. */
+    private boolean isChunked() {
+        return streaming && request.protocolVersion().isKeepAliveDefault();
+    }
+
+    private void write(HttpResponseStatus status, String type, ByteBuf body) {
+        writeHead(status, type, body.readableBytes());
+        if (request.method().equals(HttpMethod.HEAD)) {
+            body.release();
+        } else if (isChunked()) {
+            queue(Integer.toHexString(body.readableBytes()) + CRLF);
+            output.add(body);
+            queue(CRLF);
+        } else {
+            output.add(body);
+            http.requestFlush();
+        }
+    }
+
+    private void writeHead(HttpResponseStatus status, String type, int length) {
+        if (responding) {
+            return;
+        }
+        responding = true;
+        StringJoiner head = new StringJoiner(CRLF, "", CRLF + CRLF)
+                .add("HTTP/1.1 " + status)
+                .add("Content-Type: " + type);
+        if (isChunked()) {
+            head.add("Transfer-Encoding: chunked");
+        } else if (!streaming) {
+            head.add("Content-Length: " + length);
+        }
+        if (status.equals(HttpResponseStatus.METHOD_NOT_ALLOWED)) {
+            head.add("Allow: GET");
+        }
+        if (http.isClosing()) {
+            head.add("Connection: close");
+        }
+        queue(head.toString());
+    }
+
+    private void queue(String text) {
+        output.add(bytes(text));
+        http.requestFlush();
+    }
+
+    private static ByteBuf bytes(String text) {
+        return Unpooled.wrappedBuffer(text.getBytes(UTF_8));
+    }
+}

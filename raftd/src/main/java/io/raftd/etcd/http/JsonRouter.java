@@ -1,0 +1,59 @@
+package io.raftd.etcd.http;
+
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.raftd.etcd.rpc.RpcApi;
+import io.raftd.etcd.rpc.RpcCode;
+import io.raftd.etcd.rpc.RpcMethod;
+import io.raftd.etcd.rpc.RpcStatus;
+import java.util.List;
+
+/** Decides what answers an HTTP/1 request. */
+final class JsonRouter {
+    private static final String VERSION = "{\"etcdserver\":\"%s\",\"etcdcluster\":\"%s.0\"}"
+            .formatted(
+                    RpcApi.ETCD_VERSION,
+                    RpcApi.ETCD_VERSION.substring(0, RpcApi.ETCD_VERSION.lastIndexOf('.')));
+    private static final String PREFIX = "/v3/";
+    private static final String OLD_PREFIX = "/v3beta/";
+
+    private JsonRouter() {}
+
+    static void route(JsonCall call, HttpRequest request) {
+        QueryStringDecoder uri = new QueryStringDecoder(request.uri());
+        String path = uri.rawPath();
+        if (request.decoderResult().isFailure()) {
+            call.page(HttpResponseStatus.BAD_REQUEST, JsonCall.TEXT, "400 Bad Request\n");
+        } else if (request.headers().contains(HttpHeaderNames.ORIGIN)) {
+            // Any web page could otherwise write to a node on the loopback address of its visitor.
+            call.page(
+                    HttpResponseStatus.FORBIDDEN,
+                    JsonCall.TEXT,
+                    "raftd refuses requests from web pages; next: remove the Origin header\n");
+        } else if (path.startsWith(PREFIX) || path.startsWith(OLD_PREFIX)) {
+            callMethod(call, request, path.replace(OLD_PREFIX, PREFIX));
+        } else if (!path.equals("/version") && !path.equals("/health")) {
+            call.page(HttpResponseStatus.NOT_FOUND, JsonCall.TEXT, "404 page not found\n");
+        } else if (!request.method().equals(HttpMethod.GET)) {
+            call.page(HttpResponseStatus.METHOD_NOT_ALLOWED, JsonCall.TEXT, "Method Not Allowed\n");
+        } else if (path.equals("/version")) {
+            call.page(HttpResponseStatus.OK, JsonCall.JSON, VERSION);
+        } else {
+            new HealthPage(call, List.of(uri.rawQuery().split("&"))).check();
+        }
+    }
+
+    private static void callMethod(JsonCall call, HttpRequest request, String path) {
+        RpcMethod method = call.connection.server.jsonMethods.get(path);
+        if (method == null) {
+            call.close(new RpcStatus(RpcCode.NOT_FOUND, "Not Found"));
+        } else if (!request.method().equals(HttpMethod.POST)) {
+            call.close(new RpcStatus(RpcCode.UNIMPLEMENTED, "Method Not Allowed"));
+        } else {
+            call.begin(method);
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package io.raftd.etcd.http;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.raftd.etcd.rpc.RpcService;
+import io.raftd.etcd.rpc.RpcStatus;
+import io.raftd.security.Caller;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A client's connection in either protocol. It holds the calls, and flushes their output together.
+ */
+abstract class RpcConnection extends ChannelInboundHandlerAdapter {
+    /** How long a client may leave its socket unread, or a request unfinished. */
+    static final long STALL_NS = TimeUnit.SECONDS.toNanos(60);
+
+    /** How long a client may make no progress while the node is short of memory. */
+    static final long SHORT_STALL_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final long GREETING_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final Logger log = LoggerFactory.getLogger(RpcConnection.class);
+
+    final RpcServer server;
+    final Channel channel;
+    final RpcService service;
+    final CallBudget.Account account;
+
+    /** The calls that are open or have queued output. */
+    final Set<IncomingCall> calls = new LinkedHashSet<>();
+
+    /** The calls that wait for room, or that have undelivered requests. */
+    final Set<IncomingCall> waiting = new LinkedHashSet<>();
+
+    private final long openedAt = System.nanoTime();
+    private long writableAt = openedAt;
+    private long unwritten;
+    private boolean greeted;
+    private boolean flushDue;
+
+    RpcConnection(RpcServer server, Channel channel, Caller caller) {
+        this.server = server;
+        this.channel = channel;
+        service = server.api.connect(caller);
+        account = server.budget.new Account();
+    }
+
+    /** Returns the handler that comes before this one in the pipeline. */
+    abstract ChannelHandler decoder();
+
+    /** Writes and flushes as much queued output as the client accepts. */
+    abstract void writeOutput();
+
+    /** Accepts no further calls. */
+    abstract void drain();
+
+    /** Records that the client has sent its settings or its first request. */
+    public final void onReady() {
+        greeted = true;
+    }
+
+    /** Flushes after the event loop's current task, so that a turn's answers share one write. */
+    public final void requestFlush() {
+        if (!flushDue) {
+            flushDue = true;
+            channel.eventLoop().execute(this::flush);
+        }
+    }
+
+    private void flush() {
+        flushDue = false;
+        try {
+            writeOutput();
+            countUnwritten();
+            resumeCalls();
+        } catch (RuntimeException e) {
+            fail(e);
+        }
+    }
+
+    private void resumeCalls() {
+        if (!waiting.isEmpty()) {
+            List<IncomingCall> due = List.copyOf(waiting);
+            waiting.clear();
+            due.forEach(IncomingCall::resume);
+        }
+    }
+
+    private void countUnwritten() {
+        long bytes = channel.isActive() ? channel.bytesBeforeWritable() : 0;
+        account.addUnread(bytes - unwritten);
+        unwritten = bytes;
+    }
+
+    final boolean isBusy() {
+        return calls.stream().anyMatch(IncomingCall::awaitsAnswer);
+    }
+
+    final void sweep(long now) {
+        if (channel.isWritable()) {
+            writableAt = now;
+        }
+        long patience = server.budget.isShortForResponses() ? SHORT_STALL_NS : STALL_NS;
+        if (now - writableAt > patience || !greeted && now - openedAt > GREETING_NS) {
+            channel.close();
+        } else if (!calls.isEmpty()) {
+            try {
+                List.copyOf(calls).forEach(call -> call.sweep(now));
+                resumeCalls();
+            } catch (RuntimeException e) {
+                fail(e);
+            }
+        }
+    }
+
+    final void close(RpcStatus status) {
+        List.copyOf(calls).forEach(call -> call.abort(status));
+        writeOutput();
+        channel.close();
+    }
+
+    @Override
+    public final void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        writableAt = System.nanoTime();
+        requestFlush();
+    }
+
+    @Override
+    public final void channelInactive(ChannelHandlerContext ctx) {
+        server.closed(this);
+        countUnwritten();
+        List.copyOf(calls).forEach(IncomingCall::release);
+        service.disconnected();
+    }
+
+    @Override
+    public final void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        fail(cause);
+    }
+
+    private void fail(Throwable cause) {
+        if (cause instanceof IOException || cause.getCause() instanceof SSLException) {
+            log.debug("HTTP client {} failed: {}", channel.remoteAddress(), cause.toString());
+        } else {
+            log.error(
+                    "disconnected the HTTP client {} after an unexpected error",
+                    channel.remoteAddress(),
+                    cause);
+        }
+        channel.close();
+    }
+}
