@@ -8,6 +8,7 @@ import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.CompareAndSet;
+import io.raftd.protocol.wire.Request;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,7 @@ final class KvCasCommand extends Verb implements Callable<Integer> {
 
     private final Expected expected = new Expected();
     private final KeyValueArguments arguments = new KeyValueArguments();
+    private final LockFence fence = new LockFence();
 
     @Override
     public void describe(Syntax syntax) {
@@ -54,6 +56,7 @@ final class KvCasCommand extends Verb implements Callable<Integer> {
                         + " nothing is written and the exit code is 7.");
         syntax.oneOf("Write the key only if it%n", expected::describe);
         arguments.describe(syntax);
+        fence.describe(syntax);
         syntax.examples(
                 "raftctl kv cas owner --absent alice",
                 "raftctl kv cas owner --expect alice bob",
@@ -68,7 +71,11 @@ final class KvCasCommand extends Verb implements Callable<Integer> {
         }
         try (ClusterClient client = globals().client()) {
             CompareAndSet cas = expected.of(arguments.key()).build();
-            Outcome outcome = client.compareAndSet(cas, arguments.value(globals()));
+            Outcome outcome = fence.write(
+                    globals(),
+                    client,
+                    Request.newBuilder().setCompareAndSet(cas),
+                    arguments.value(globals()));
             if (outcome.code() == ErrorCode.COMPARE_FAILED) {
                 throw KvFailures.ofComparison(
                         outcome, cas.getKey().toStringUtf8(), expected.absent);

@@ -1,5 +1,6 @@
 package io.raftctl.kv;
 
+import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.ParserSettings;
 import io.raftctl.cli.Syntax;
@@ -7,6 +8,8 @@ import io.raftctl.cli.Verb;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Increment;
+import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Written;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +22,7 @@ import picocli.CommandLine.Model.CommandSpec;
 final class KvIncrCommand extends Verb implements Callable<Integer>, ParserSettings {
     private CommandSpec spec = CommandSpec.create();
 
+    private final LockFence fence = new LockFence();
     private String key = "";
     private @Nullable Long amount;
     private @Nullable Long byOption;
@@ -38,6 +42,7 @@ final class KvIncrCommand extends Verb implements Callable<Integer>, ParserSetti
                 .label("N")
                 .about("another way to give N")
                 .takes(Long.class, value -> byOption = value);
+        fence.describe(syntax);
         syntax.examples(
                 "raftctl kv incr visits", "raftctl kv incr visits 10", "raftctl kv incr stock -3");
     }
@@ -70,7 +75,10 @@ final class KvIncrCommand extends Verb implements Callable<Integer>, ParserSetti
         checkKey();
         long by = amount();
         try (ClusterClient client = globals().client()) {
-            Outcome outcome = client.increment(KvCommand.key(key), by);
+            Request.Builder increment = Request.newBuilder()
+                    .setIncrement(
+                            Increment.newBuilder().setKey(KvCommand.key(key)).setBy(by));
+            Outcome outcome = fence.write(globals(), client, increment, ByteString.EMPTY);
             if (outcome.code() == ErrorCode.FAILED) {
                 Outcome read = client.get(KvCommand.key(key), false);
                 if (read.ok()) {

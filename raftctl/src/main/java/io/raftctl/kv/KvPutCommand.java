@@ -4,12 +4,14 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
-
+import io.raftd.protocol.wire.Put;
+import io.raftd.protocol.wire.Request;
 import java.util.concurrent.Callable;
 
 /** Implements {@code raftctl kv put}, which writes one key and prints the store's new revision. */
 final class KvPutCommand extends Verb implements Callable<Integer> {
     private final KeyValueArguments arguments = new KeyValueArguments();
+    private final LockFence fence = new LockFence();
 
     @Override
     public void describe(Syntax syntax) {
@@ -20,6 +22,7 @@ final class KvPutCommand extends Verb implements Callable<Integer> {
                         + " byte for byte. If it ends with a newline, the newline is stored"
                         + " too.");
         arguments.describe(syntax);
+        fence.describe(syntax);
         syntax.examples(
                 "raftctl kv put greeting hello",
                 "date | raftctl kv put now -",
@@ -30,7 +33,9 @@ final class KvPutCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         try (ClusterClient client = globals().client()) {
-            Outcome outcome = client.put(arguments.key(), arguments.value(globals()));
+            Request.Builder put =
+                    Request.newBuilder().setPut(Put.newBuilder().setKey(arguments.key()));
+            Outcome outcome = fence.write(globals(), client, put, arguments.value(globals()));
             long revision = KvCommand.written(globals(), outcome).getRevision();
             globals()
                     .output()

@@ -4,6 +4,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.kv.KeyValueArguments;
 import io.raftctl.kv.KvCommand;
+import io.raftctl.kv.LockFence;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.wire.Put;
@@ -19,6 +20,7 @@ final class TracePutCommand extends Verb implements Callable<Integer> {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final KeyValueArguments arguments = new KeyValueArguments();
+    private final LockFence fence = new LockFence();
     private Duration wait = Duration.ofSeconds(1);
 
     @Override
@@ -32,6 +34,7 @@ final class TracePutCommand extends Verb implements Callable<Integer> {
                 .label("DURATION")
                 .about("how long to wait for members outside the quorum (default: 1s)")
                 .takes(Duration.class, value -> wait = value);
+        fence.describe(syntax);
         syntax.examples(
                 "raftctl trace put greeting hello",
                 "raftctl trace put greeting hello --wait 5s -o json");
@@ -39,12 +42,11 @@ final class TracePutCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Request put = Request.newBuilder()
+        Request.Builder put = Request.newBuilder()
                 .setTrace(true)
-                .setPut(Put.newBuilder().setKey(arguments.key()))
-                .build();
+                .setPut(Put.newBuilder().setKey(arguments.key()));
         try (ClusterClient client = globals().client()) {
-            Outcome outcome = client.call(put, arguments.value(globals()));
+            Outcome outcome = fence.write(globals(), client, put, arguments.value(globals()));
             long revision = KvCommand.written(globals(), outcome).getRevision();
             globals()
                     .output()
