@@ -2,6 +2,9 @@ package io.raftd;
 
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
+import io.raftd.etcd.EtcdApi;
+import io.raftd.etcd.http.LazyRpcServer;
+import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.QueryResult;
 import io.raftd.metrics.Counters;
@@ -94,6 +97,7 @@ final class Daemon {
     private final Coordination coordination;
     private final EventJournal journal;
     private final Listener listener;
+    private final LazyRpcServer etcd = new LazyRpcServer(this::etcdApi);
     private final StatusReport report;
     private final @Nullable NodeTls tls;
     private final SlowDiskDetector slowDisk;
@@ -218,6 +222,10 @@ final class Daemon {
                 (fields, inTerm) -> journal.record("slow_write", inTerm, fields));
         peers.timeWith(made);
         return made;
+    }
+
+    private RpcApi etcdApi() {
+        return new EtcdApi(node, clients.local(), links, coordination.watches(), loop, fatal);
     }
 
     private Coordination coordination() {
@@ -350,6 +358,9 @@ final class Daemon {
     /** Binds the port, then connects to the peers and starts the node. */
     ChannelFuture open(DaemonConfig config) {
         notes.forEach(log::warn);
+        if (config.etcd()) {
+            listener.serveHttp(etcd::serve);
+        }
         return listener.bind(config.bindAddress()).addListener(bound -> {
             if (bound.isSuccess()) {
                 links.open();
@@ -410,7 +421,7 @@ final class Daemon {
         if (phase == Phase.TRANSFERRING_LEADERSHIP && !leads()) {
             drain();
         }
-        if (phase == Phase.DRAINING && clients.writesWaiting() == 0) {
+        if (phase == Phase.DRAINING && clients.writesWaiting() == 0 && !etcd.isBusy()) {
             close();
         }
     }
@@ -448,6 +459,7 @@ final class Daemon {
         log.info("stopping");
         journal.record("stopping", term, Map.of());
         listener.close();
+        etcd.drain();
         if (leads()) {
             nodeLoop.offer(new Input.TransferLeadership(null, new TransferReply()));
             loop.schedule(this::drain, TRANSFER_MS, TimeUnit.MILLISECONDS);
@@ -495,6 +507,7 @@ final class Daemon {
         phase = Phase.CLOSED;
         nodeLoop.stop();
         clients.close();
+        etcd.close();
         links.close();
         if (tls != null) {
             tls.audit().flush();

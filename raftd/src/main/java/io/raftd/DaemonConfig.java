@@ -29,6 +29,7 @@ import org.slf4j.event.Level;
  *
  * @param data the data directory
  * @param faultInjection whether clients may inject faults into the node
+ * @param etcd whether the node serves etcd's API
  * @param tls the TLS settings, or null if the node does not use TLS
  */
 record DaemonConfig(
@@ -42,6 +43,7 @@ record DaemonConfig(
         Markers markers,
         Housekeeping.Options housekeeping,
         boolean faultInjection,
+        boolean etcd,
         @Nullable TlsConfig tls) {
 
     private static final int MAX_ADDRESS = 255;
@@ -132,6 +134,7 @@ record DaemonConfig(
                         options.find(Setting.READY_FILE, DaemonConfig::path)),
                 housekeeping(options, new Seeds(bootstrap, join)),
                 faultInjection(options, listen),
+                options.isOn(Setting.ETCD),
                 TlsConfig.of(options, id, advertise));
     }
 

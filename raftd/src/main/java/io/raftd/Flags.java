@@ -97,7 +97,10 @@ final class Flags {
         OptionSpec.Builder option =
                 OptionSpec.builder(setting.flag()).description(setting.description() + fallback);
         return setting.parameter() == null
-                ? option.type(boolean.class).arity("0").build()
+                ? option.type(boolean.class)
+                        .arity(setting.fallback() == null ? "0" : "0..1")
+                        .paramLabel("false")
+                        .build()
                 : option.type(String.class).paramLabel(setting.parameter()).build();
     }
 

@@ -94,7 +94,7 @@ enum Setting {
             "NUMBER",
             "1000000",
             "Take a snapshot after the log has grown by this many" + " entries."),
-    MAX_REQUEST("SIZE", "1MiB", "1KiB", "7MiB", "The size limit for a key plus its value."),
+    MAX_REQUEST("SIZE", "1536KiB", "1KiB", "7MiB", "The size limit for a key plus its value."),
     MAX_STATE(
             "SIZE",
             null,
@@ -106,6 +106,7 @@ enum Setting {
                     + " 24MiB) * 3/8. The default leaves room in the heap for a second copy"
                     + " of the data, which a node may need while it takes or restores a"
                     + " snapshot."),
+    ETCD(null, "true", "Serve etcd's v3 API on the node's port. Turn it off with --etcd=false."),
     LOG_LEVEL(
             "LEVEL",
             "info",

@@ -128,7 +128,7 @@ final class SettingValues {
     }
 
     boolean isOn(Setting setting) {
-        return has(setting) && choice(setting, List.of(true, false));
+        return text(setting) != null && choice(setting, List.of(true, false));
     }
 
     /** Returns the choice that the value names, in any letter case. */

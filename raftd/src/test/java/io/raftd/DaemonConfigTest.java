@@ -59,7 +59,8 @@ class DaemonConfigTest {
         assertThat(c.timing().electionTimeout()).isEqualTo(Duration.ofSeconds(1));
         assertThat(c.timing().heartbeat()).isEqualTo(Duration.ofMillis(100));
         assertThat(c.limits().segmentSize()).isEqualTo(64 << 20);
-        assertThat(c.limits().maxRequest()).isEqualTo(1 << 20);
+        assertThat(c.limits().maxRequest()).isEqualTo(1536 << 10);
+        assertThat(c.etcd()).isTrue();
         assertThat(c.limits().state())
                 .isEqualTo(StateBudget.of(0, Runtime.getRuntime().maxMemory()));
         assertThat(c.logging().level()).isEqualTo(Level.INFO);
@@ -167,6 +168,15 @@ class DaemonConfigTest {
         DaemonConfig c = config("--config " + file);
         assertThat(c.seeds().bootstrap()).hasSize(2);
         assertThat(c.limits().maxRequest()).isEqualTo(2048);
+    }
+
+    @Test
+    void etcdCanBeTurnedOff() throws IOException {
+        String node = "--id n1 --listen 127.0.0.1:7001 --data /d ";
+        String off = node + "--config " + file("etcd = false\n");
+        assertThat(config(node + "--etcd=false").etcd()).isFalse();
+        assertThat(config(off).etcd()).isFalse();
+        assertThat(config(off + " --etcd").etcd()).isTrue();
     }
 
     @Test

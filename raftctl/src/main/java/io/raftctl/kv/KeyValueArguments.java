@@ -58,7 +58,7 @@ public final class KeyValueArguments {
                 throw new Failure(
                                 ErrorCode.TOO_LARGE,
                                 "the value is larger than " + Phrases.size(MAX_VALUE_BYTES))
-                        .withNext("split the value; by default, nodes accept 1 MiB");
+                        .withNext("split the value; by default, nodes accept 1.5 MiB");
             }
             return ByteString.copyFrom(bytes);
         } catch (InterruptedIOException e) {

@@ -78,6 +78,7 @@ class LayeringTest {
     private static final String CLIENT = "io.raftd.client";
     private static final String UNITS = "io.raftd.units";
     private static final String KEYS = "io.raftd.keys";
+    private static final String ETCD = "io.raftd.etcd";
     private static final String WATCH = "io.raftd.watch";
     private static final String TEXT = "io.raftd.text";
     private static final String TLS = "io.raftd.tls";
@@ -124,6 +125,7 @@ class LayeringTest {
             Map.entry(
                     DAEMON,
                     Set.of(
+                            ETCD,
                             WATCH,
                             SECURITY,
                             TLS,
@@ -143,6 +145,11 @@ class LayeringTest {
             Map.entry(TEXT, Set.of()),
             Map.entry(KEYS, Set.of()),
             Map.entry(WATCH, Set.of(KV)),
+            Map.entry(
+                    ETCD,
+                    Set.of(
+                            SERVER, WATCH, TRANSPORT, SECURITY, TLS, RAFT, NODE, KV, FILES,
+                            PROTOCOL)),
             Map.entry(TLS, Set.of(FILES)),
             Map.entry(SECURITY, Set.of(RAFT, PROTOCOL, TLS)),
             Map.entry(UNITS, Set.of()),
@@ -185,17 +192,18 @@ class LayeringTest {
 
     /** Maps each library to the classes that may use it. */
     private static final Map<String, DescribedPredicate<JavaClass>> LIBRARIES = Map.of(
-            "io.netty", in(SECURITY, TRANSPORT, SERVER, MONITORING, DAEMON),
+            "io.netty", in(ETCD, SECURITY, TRANSPORT, SERVER, MONITORING, DAEMON),
             "com.google.protobuf",
-                    in(SECURITY, PROTOCOL, CLIENT, TRANSPORT, TRACE, SERVER).or(VERBS),
+                    in(ETCD, SECURITY, PROTOCOL, CLIENT, TRANSPORT, TRACE, SERVER)
+                            .or(VERBS),
             "picocli", in(PLAYGROUND, DAEMON, RAFTCTL, CLI, SHELL, BENCH, KV_VERBS, RECOVER),
-            "com.google.gson", in(OUTPUT),
+            "com.google.gson", in(ETCD, OUTPUT),
             "org.jline", in(SHELL, DASHBOARD_UI).or(belongToAnyOf(SystemTerminal.class)),
             "com.googlecode.lanterna", in(DASHBOARD_UI),
             "org.tomlj", in(DAEMON),
             "org.openjdk.jmh", in(),
             // raftctl runs without the logging libraries, so code shared with raftctl must not log.
-            "org.slf4j", in(SECURITY, TRANSPORT, SERVER, MONITORING, DAEMON),
+            "org.slf4j", in(ETCD, SECURITY, TRANSPORT, SERVER, MONITORING, DAEMON),
             "ch.qos.logback", in(DAEMON));
 
     private static final JavaClasses CLASSES = new ClassFileImporter()

@@ -477,6 +477,11 @@ public final class Node {
         return cluster == null ? 0 : cluster.raft.term();
     }
 
+    /** Returns the leader, or null if none is known. This is cheaper than {@link #status}. */
+    public @Nullable ReplicaId leader() {
+        return cluster == null ? null : cluster.raft.leader();
+    }
+
     /**
      * Returns whether this replica has been removed from the cluster and has recorded its removal
      * on disk.

@@ -36,6 +36,10 @@ public record Caller(
                 : "unknown";
     }
 
+    public Caller withRole(AccessRole other) {
+        return new Caller(certificate, other, prefix, host, audit);
+    }
+
     /** Records an action of this caller in the audit trail. */
     public void record(String action, ErrorCode result, @Nullable String reason) {
         if (audit != null) {

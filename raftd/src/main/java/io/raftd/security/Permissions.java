@@ -2,6 +2,7 @@ package io.raftd.security;
 
 import com.google.protobuf.ByteString;
 import io.raftd.keys.LockKeys;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.HistoryOp;
@@ -48,6 +49,20 @@ public final class Permissions {
                     SNAPSHOT_SEND,
                     INJECT_FAULTS -> AccessRole.ADMIN;
         };
+    }
+
+    /** Works like {@link #refusal}, and records a refusal in the audit trail. */
+    public static @Nullable String check(Caller caller, Request request) {
+        String refusal = refusal(caller, request);
+        if (refusal != null) {
+            // Monitors can read the audit trail, so it must not quote the key prefix.
+            boolean roleSuffices = caller.role().includes(neededFor(request));
+            caller.record(
+                    action(request),
+                    ErrorCode.DENIED,
+                    roleSuffices ? "outside the certificate's prefix" : refusal);
+        }
+        return refusal;
     }
 
     /** Returns the reason for refusing the request, or null if the request is allowed. */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Handles one client connection. It tracks pending requests and unsent responses, and stops reading
  * from the socket when there are too many of either.
  */
-final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
+final class ClientConnection extends SimpleChannelInboundHandler<Frame> implements RequestOrigin {
     /**
      * Reading from the socket pauses when this many requests are pending, or when their total size
      * reaches {@link #MAX_WAITING_BYTES}. Reading resumes when the count and the size are each
@@ -64,11 +64,13 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
         this.watches = new ClientWatches(this, service.requests().watches());
     }
 
-    Caller caller() {
+    @Override
+    public Caller caller() {
         return caller;
     }
 
-    ClientWatches watches() {
+    @Override
+    public ClientWatches watches() {
         return watches;
     }
 
@@ -113,21 +115,14 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
         if (caller.audit() != null && !authorize(frame.id(), request)) {
             return;
         }
-        Arrival arrival = new Arrival(
-                this, frame.id(), frame.prefix().rest(), service.deadline(request.getTimeoutMs()));
+        Arrival arrival = service.arrival(this, frame.id(), frame.prefix().rest(), request);
         service.requests().carryOut(arrival, request, frame.body());
     }
 
     /** Returns whether the caller may send the request. If not, refuses the request. */
     private boolean authorize(long id, Request request) {
-        String refusal = Permissions.refusal(caller, request);
+        String refusal = Permissions.check(caller, request);
         if (refusal != null) {
-            // Monitors can read the audit trail, so it must not quote the key prefix.
-            boolean roleSuffices = caller.role().includes(Permissions.neededFor(request));
-            caller.record(
-                    Permissions.action(request),
-                    ErrorCode.DENIED,
-                    roleSuffices ? "outside the certificate's prefix" : refusal);
             answer(id, ClientResponse.failed(ErrorCode.DENIED, refusal));
         } else if (Permissions.neededFor(request) == AccessRole.ADMIN) {
             audited.put(id, Permissions.action(request));
@@ -148,11 +143,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
         ctx.fireChannelReadComplete();
     }
 
-    /**
-     * Registers a request that {@link #settle} will answer later. Returns false if the node has too
-     * many pending requests.
-     */
-    boolean await(ClientRequest<?> pending) {
+    @Override
+    public boolean await(ClientRequest<?> pending) {
         if (!service.begin(pending.bytes())) {
             return false;
         }
@@ -165,16 +157,13 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
         return true;
     }
 
-    /**
-     * Removes a finished request from the node-wide count of pending requests. Called when the node
-     * is done with the request, even if the request has timed out or the client has disconnected.
-     */
-    void ended(ClientRequest<?> pending) {
+    @Override
+    public void ended(ClientRequest<?> pending) {
         service.end(pending.bytes());
     }
 
-    /** Sends the response to a pending request. Later calls for the same request are ignored. */
-    void settle(ClientRequest<?> pending, ClientResponse answer) {
+    @Override
+    public void settle(ClientRequest<?> pending, ClientResponse answer) {
         if (waiting.get(pending.id()) != pending) {
             return;
         }
@@ -189,8 +178,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> {
         updateAutoRead();
     }
 
-    /** Sends the response to a request that was not registered with {@link #await}. */
-    void answer(long id, ClientResponse answer) {
+    @Override
+    public void answer(long id, ClientResponse answer) {
         audit(id, answer);
         write(answer.frame(id));
     }

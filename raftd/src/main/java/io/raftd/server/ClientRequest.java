@@ -4,7 +4,6 @@ import io.raftd.node.NodeStatus;
 import io.raftd.node.Refusal;
 import io.raftd.node.Reply;
 import io.raftd.protocol.ErrorCode;
-
 import java.util.function.Function;
 
 /**
@@ -29,7 +28,7 @@ final class ClientRequest<T> implements Reply<T> {
         SNAPSHOT
     }
 
-    private final ClientConnection connection;
+    private final RequestOrigin connection;
     private final long id;
     private final int bytes;
     private final long deadline;
@@ -51,7 +50,7 @@ final class ClientRequest<T> implements Reply<T> {
      * The origin, size and deadline of an incoming request. The deadline is a System.nanoTime
      * value.
      */
-    record Arrival(ClientConnection connection, long id, int bytes, long deadline) {
+    record Arrival(RequestOrigin connection, long id, int bytes, long deadline) {
         /** Responds immediately, without involving the node. */
         void answer(ClientResponse answer) {
             connection.answer(id, answer);

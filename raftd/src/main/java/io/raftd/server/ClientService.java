@@ -4,9 +4,9 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.raftd.node.NodeStatus;
+import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.security.Caller;
-
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,6 +47,7 @@ public final class ClientService implements AutoCloseable {
     private final Supplier<Welcome> welcome;
     private final RequestDispatcher requests;
     private final Set<ClientConnection> connections = new LinkedHashSet<>();
+    private final LocalRequests local = new LocalRequests(this);
     private final Future<?> sweeping;
     private List<ClientConnection> dirty = new ArrayList<>();
     private long unsentTotal;
@@ -109,6 +110,7 @@ public final class ClientService implements AutoCloseable {
         List<ClientConnection> all = new ArrayList<>(connections);
         NodeStatus current = status.get();
         all.forEach(c -> c.expire(now, current));
+        local.expire(now, current);
         if (current.membership().index() != announcedConfiguration) {
             announcedConfiguration = current.membership().index();
             byte[] update = welcome.get().toByteArray();
@@ -119,6 +121,15 @@ public final class ClientService implements AutoCloseable {
 
     RequestDispatcher requests() {
         return requests;
+    }
+
+    /** Returns the entry point for requests from within this process. */
+    public LocalRequests local() {
+        return local;
+    }
+
+    ClientRequest.Arrival arrival(RequestOrigin origin, long id, int bytes, Request request) {
+        return new ClientRequest.Arrival(origin, id, bytes, deadline(request.getTimeoutMs()));
     }
 
     void opened(ClientConnection connection) {

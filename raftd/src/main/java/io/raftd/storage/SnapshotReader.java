@@ -1,5 +1,6 @@
 package io.raftd.storage;
 
+import io.raftd.files.SectorPadding;
 import io.raftd.files.Sha256;
 import io.raftd.node.StateMachine;
 import io.raftd.raft.Snapshot;
@@ -228,11 +229,18 @@ public final class SnapshotReader {
         if (!Arrays.equals(trailer, sum, trailer.length, actual, 0, actual.length)) {
             throw damage("the trailer's SHA-256 does not match the content");
         }
-        if (in.read() >= 0) {
+        skipPadding();
+        ended = true;
+    }
+
+    /** Reads the {@link SectorPadding}, if there is one. Nothing else may follow the trailer. */
+    private void skipPadding() throws IOException {
+        byte[] rest = in.readNBytes(SectorPadding.MAX_BYTES + 1);
+        if (rest.length > 0 && !Arrays.equals(rest, SectorPadding.append(sha, position))) {
             offset = position;
             throw damage("extra bytes follow the end");
         }
-        ended = true;
+        position += rest.length;
     }
 
     private int fill(byte[] b, int from, int length) throws IOException {

@@ -23,6 +23,7 @@ import io.raftd.protocol.wire.Hello;
 import io.raftd.raft.ReplicaId;
 import io.raftd.security.Caller;
 import io.raftd.security.NodeTls;
+import io.raftd.tls.AccessRole;
 import io.raftd.tls.TlsException;
 import io.raftd.transport.accept.ProtocolDetector;
 import java.io.IOException;
@@ -91,6 +92,10 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         Hello hello = parse(frame);
         if (hello.getPurpose() != Hello.Purpose.CLIENT) {
             checkNodeIdentity(sender, hello);
+        } else if (!hello.getNode().isEmpty()) {
+            // A member forwards writes. Its certificate has no role if another PKI has issued it.
+            checkNodeIdentity(sender, hello);
+            sender = sender.withRole(AccessRole.WRITER);
         }
         listener.onHello(hello);
         checkTarget(hello);

@@ -26,6 +26,7 @@ import io.raftd.security.Caller;
 import io.raftd.security.NodeTls;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsException;
+import io.raftd.transport.forward.ForwardingLink;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -40,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * until {@link #close} is called. Messages are dropped while the link is disconnected or its write
  * buffer is above the high water mark.
  */
-final class PeerLink {
+final class PeerLink implements ForwardingLink {
     private static final Logger log = LoggerFactory.getLogger(PeerLink.class);
 
     /** The number of unanswered keepalives after which the connection counts as dead. */
@@ -84,6 +85,9 @@ final class PeerLink {
     /** Whether the next attempt skips TLS, because the peer has just answered without TLS. */
     private boolean tryPlain;
 
+    /** The receiver of responses, or null unless this link forwards requests. */
+    private @Nullable Receiver receiver;
+
     /** If {@code target} is null, the link accepts any node that answers at the address. */
     PeerLink(Dialer dialer, Hello.Purpose purpose, String address, @Nullable ReplicaId target) {
         this.dialer = dialer;
@@ -91,6 +95,26 @@ final class PeerLink {
         this.address = address;
         this.target = target;
         this.name = target == null ? address : target.node() + " at " + address;
+    }
+
+    /** Makes this link pass on responses. Call this before {@link #dial}. */
+    PeerLink answeringTo(Receiver responses) {
+        receiver = responses;
+        return this;
+    }
+
+    @Override
+    public void request(Frame frame) {
+        Channel c = requireNonNull(ready);
+        c.write(frame, c.voidPromise());
+        dirty = true;
+    }
+
+    private FrameDecoder decoder() {
+        return receiver == null
+                ? new FrameDecoder(FrameLimits.PEER, dialer.budget())
+                : new FrameDecoder(
+                        FrameLimits.ANSWER, new ByteBudget(FrameLimits.ANSWER.maxHeader()));
     }
 
     String address() {
@@ -145,9 +169,7 @@ final class PeerLink {
                 .handler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        channel.pipeline()
-                                .addLast(new FrameDecoder(FrameLimits.PEER, dialer.budget()))
-                                .addLast(new FrameEncoder());
+                        channel.pipeline().addLast(decoder()).addLast(new FrameEncoder());
                         LinkFaults faults = dialer.faults();
                         if (faults != null && target != null) {
                             channel.pipeline().addLast(faults.handlerFor(target.node()));
@@ -221,6 +243,9 @@ final class PeerLink {
             log.warn("no connection to {}: {}", name, why);
             problem = why;
         }
+        if (receiver != null) {
+            receiver.disconnected();
+        }
     }
 
     /** Queues a frame or a Raft message until the next flush. */
@@ -232,7 +257,8 @@ final class PeerLink {
         }
     }
 
-    void flush() {
+    @Override
+    public void flush() {
         if (dirty) {
             dirty = false;
             if (ready != null) {
@@ -267,7 +293,8 @@ final class PeerLink {
         }
     }
 
-    void close() {
+    @Override
+    public void close() {
         closed = true;
         ready = null;
         if (connection != null) {
@@ -383,6 +410,11 @@ final class PeerLink {
                         + refused.getMessage());
             } else if (frame.kind() == FrameKind.WELCOME && ready == null) {
                 welcome(ctx.channel(), Welcome.parseFrom(frame.header()));
+            } else if (receiver != null) {
+                // A client also gets a WELCOME whenever the members change.
+                if (frame.kind() == FrameKind.RESPONSE) {
+                    receiver.received(frame);
+                }
             } else if (!FrameBuffers.isKeepalive(frame)) {
                 lose("it answered with a " + frame.kind());
             }
@@ -408,7 +440,11 @@ final class PeerLink {
             ready = channel;
             reset = false;
             problem = null;
-            log.info("connected to {}", name);
+            if (receiver == null) {
+                log.info("connected to {}", name);
+            } else {
+                receiver.connected(FrameLimits.request(welcome.getMaxRequestBytes()));
+            }
         }
 
         @Override

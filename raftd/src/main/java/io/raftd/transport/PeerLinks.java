@@ -12,6 +12,7 @@ import io.raftd.raft.Message;
 import io.raftd.raft.ReplicaId;
 import io.raftd.trace.AcknowledgementTimer;
 import io.raftd.trace.FollowerTimes;
+import io.raftd.transport.forward.ForwardingLink;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -261,6 +262,12 @@ public final class PeerLinks implements Transport, AutoCloseable {
                     node,
                     announced.address());
         }
+    }
+
+    /** Opens a link over which this node sends requests to a member. The caller must close it. */
+    public ForwardingLink forwardTo(Member member, ForwardingLink.Receiver receiver) {
+        return dialled(new PeerLink(dialer, Purpose.CLIENT, address(member), member.replica())
+                .answeringTo(receiver));
     }
 
     private static PeerLink dialled(PeerLink link) {

@@ -23,4 +23,14 @@ public interface Watcher {
      * room.
      */
     void tooSlow();
+
+    /**
+     * A watcher that may be slow for as long as the history has the changes that it still needs.
+     */
+    interface Patient extends Watcher {
+        @Override
+        default void tooSlow() {
+            throw new IllegalStateException("a patient watcher is never too slow");
+        }
+    }
 }

@@ -206,7 +206,7 @@ public final class Watches {
 
     private void block(Watch watch) {
         watch.state = State.BLOCKED;
-        if (watch.waitingBytes > MAX_WAITING_BYTES) {
+        if (watch.waitingBytes > MAX_WAITING_BYTES && !(watch.watcher instanceof Watcher.Patient)) {
             cancelled++;
             close(watch);
             watch.watcher.tooSlow();

@@ -1,0 +1,103 @@
+package io.raftd.etcd;
+
+import io.raftd.etcd.rpc.RpcApi;
+import io.raftd.etcd.wire.AlarmRequest;
+import io.raftd.etcd.wire.AlarmResponse;
+import io.raftd.etcd.wire.AlarmType;
+import io.raftd.etcd.wire.MemberListRequest;
+import io.raftd.etcd.wire.MemberListResponse;
+import io.raftd.etcd.wire.StatusResponse;
+import io.raftd.node.NodeStatus;
+import io.raftd.raft.Configuration;
+import io.raftd.raft.Member;
+import io.raftd.raft.ReplicaId;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reports the members, the status and the alarms. Every role may read them. */
+final class ClusterService {
+    private ClusterService() {}
+
+    static void memberList(EtcdCall call, MemberListRequest request) {
+        if (request.getLinearizable()) {
+            call.inspect(EtcdCall.BARRIER, (response, body) -> listMembers(call));
+        } else {
+            listMembers(call);
+        }
+    }
+
+    private static void listMembers(EtcdCall call) {
+        Configuration members = call.backend().status().membership().configuration();
+        if (members == null) {
+            call.fail(EtcdErrors.NO_LEADER);
+            return;
+        }
+        String scheme = call.caller().certificate() == null ? "http://" : "https://";
+        MemberListResponse.Builder response =
+                MemberListResponse.newBuilder().setHeader(call.backend().header());
+        for (Member member : members.members()) {
+            response.addMembersBuilder()
+                    .setID(Backend.id(member.replica().disk()))
+                    .setName(member.replica().node())
+                    .addPeerURLs(scheme + member.address())
+                    .addClientURLs(scheme + member.address())
+                    .setIsLearner(!members.isVoter(member.replica()));
+        }
+        call.reply(response.build());
+    }
+
+    static void status(EtcdCall call) {
+        NodeStatus now = call.backend().status();
+        Configuration members = now.membership().configuration();
+        long bytes = now.machine().size().bytes();
+        StatusResponse.Builder response = StatusResponse.newBuilder()
+                .setHeader(call.backend().header())
+                .setVersion(RpcApi.ETCD_VERSION)
+                .setDbSize(bytes)
+                .setDbSizeInUse(bytes)
+                .setRaftIndex(now.log().commitIndex())
+                .setRaftAppliedIndex(now.log().appliedIndex())
+                .setRaftTerm(now.term())
+                .setIsLearner(members != null && !members.isVoter(now.self()));
+        ReplicaId leader = now.leader();
+        if (leader == null) {
+            response.addErrors(EtcdErrors.NO_LEADER.message());
+        } else {
+            response.setLeader(Backend.id(leader.disk()));
+        }
+        for (AlarmType alarm : alarms(now)) {
+            response.addErrors(
+                    "memberID:" + response.getHeader().getMemberId() + " alarm:" + alarm);
+        }
+        call.reply(response.build());
+    }
+
+    /** Lists this node's alarms. An alarm ends with its cause, so clients cannot change it. */
+    static void alarm(EtcdCall call, AlarmRequest request) {
+        if (request.getAction() != AlarmRequest.AlarmAction.GET) {
+            call.fail(EtcdErrors.unimplemented(call.rpc().method().path()));
+            return;
+        }
+        AlarmResponse.Builder response =
+                AlarmResponse.newBuilder().setHeader(call.backend().header());
+        for (AlarmType alarm : alarms(call.backend().status())) {
+            if (request.getAlarm() == AlarmType.NONE || request.getAlarm() == alarm) {
+                response.addAlarmsBuilder()
+                        .setMemberID(response.getHeader().getMemberId())
+                        .setAlarm(alarm);
+            }
+        }
+        call.reply(response.build());
+    }
+
+    private static List<AlarmType> alarms(NodeStatus now) {
+        List<AlarmType> alarms = new ArrayList<>();
+        if (now.alarms().full()) {
+            alarms.add(AlarmType.NOSPACE);
+        }
+        if (now.alarms().diverged()) {
+            alarms.add(AlarmType.CORRUPT);
+        }
+        return alarms;
+    }
+}

@@ -1,0 +1,273 @@
+package io.raftd.etcd;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.protobuf.Message;
+import io.netty.channel.EventLoop;
+import io.raftd.etcd.routing.RequestRouter;
+import io.raftd.etcd.rpc.RpcApi;
+import io.raftd.etcd.rpc.RpcCall;
+import io.raftd.etcd.rpc.RpcListener;
+import io.raftd.etcd.rpc.RpcMethod;
+import io.raftd.etcd.rpc.RpcMethod.Kind;
+import io.raftd.etcd.rpc.RpcService;
+import io.raftd.etcd.rpc.RpcStatus;
+import io.raftd.etcd.wire.AlarmRequest;
+import io.raftd.etcd.wire.AuthenticateRequest;
+import io.raftd.etcd.wire.CampaignRequest;
+import io.raftd.etcd.wire.CompactionRequest;
+import io.raftd.etcd.wire.DeleteRangeRequest;
+import io.raftd.etcd.wire.LeaderRequest;
+import io.raftd.etcd.wire.LeaseGrantRequest;
+import io.raftd.etcd.wire.LeaseKeepAliveRequest;
+import io.raftd.etcd.wire.LeaseLeasesRequest;
+import io.raftd.etcd.wire.LeaseRevokeRequest;
+import io.raftd.etcd.wire.LeaseTimeToLiveRequest;
+import io.raftd.etcd.wire.LockRequest;
+import io.raftd.etcd.wire.MemberListRequest;
+import io.raftd.etcd.wire.ProclaimRequest;
+import io.raftd.etcd.wire.PutRequest;
+import io.raftd.etcd.wire.RangeRequest;
+import io.raftd.etcd.wire.ResignRequest;
+import io.raftd.etcd.wire.SnapshotRequest;
+import io.raftd.etcd.wire.StatusRequest;
+import io.raftd.etcd.wire.TxnRequest;
+import io.raftd.etcd.wire.UnlockRequest;
+import io.raftd.etcd.wire.WatchRequest;
+import io.raftd.node.Node;
+import io.raftd.security.Caller;
+import io.raftd.server.LocalRequests;
+import io.raftd.transport.PeerLinks;
+import io.raftd.watch.Watches;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Lists the methods of etcd's API, and starts the right service for each call. */
+public final class EtcdApi implements RpcApi {
+    private static final long TICK_MS = 100;
+
+    /**
+     * Streams that require a leader end after 3 s without one, so that their clients try another
+     * node.
+     */
+    private static final int MAX_LEADERLESS_TICKS = 30;
+
+    private final Backend backend;
+    private final IdentityHashMap<RpcMethod, Function<EtcdCall, RpcListener>> services =
+            new IdentityHashMap<>();
+    private final Map<RpcCall, RpcListener> requiringLeader = new HashMap<>();
+    private int leaderlessTicks;
+
+    /**
+     * Creates the API and starts its timer. {@code fatal} receives any exception that stops the
+     * timer.
+     */
+    public EtcdApi(
+            Node node,
+            LocalRequests local,
+            PeerLinks links,
+            Watches watches,
+            EventLoop loop,
+            Consumer<Throwable> fatal) {
+        backend = new Backend(node, new RequestRouter(node, local, links, loop), watches, loop);
+        addKeys();
+        addLeases();
+        addCluster();
+        addElections();
+        loop.scheduleWithFixedDelay(this::tick, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS)
+                .addListener(ended -> {
+                    if (!ended.isCancelled()) {
+                        fatal.accept(ended.cause());
+                    }
+                });
+    }
+
+    private void addKeys() {
+        String kv = "/etcdserverpb.KV/";
+        unary(kv + "Range", RangeRequest.getDefaultInstance(), KvService::range, "/v3/kv/range");
+        unary(kv + "Put", PutRequest.getDefaultInstance(), KvService::put, "/v3/kv/put");
+        unary(
+                kv + "DeleteRange",
+                DeleteRangeRequest.getDefaultInstance(),
+                KvService::deleteRange,
+                "/v3/kv/deleterange");
+        unary(kv + "Txn", TxnRequest.getDefaultInstance(), KvService::txn, "/v3/kv/txn");
+        unary(
+                kv + "Compact",
+                CompactionRequest.getDefaultInstance(),
+                KvService::compact,
+                "/v3/kv/compaction");
+        add(
+                "/etcdserverpb.Watch/Watch",
+                Kind.BIDIRECTIONAL,
+                WatchRequest.getDefaultInstance(),
+                WatchStream::new,
+                "/v3/watch");
+    }
+
+    private void addLeases() {
+        String lease = "/etcdserverpb.Lease/Lease";
+        unary(
+                lease + "Grant",
+                LeaseGrantRequest.getDefaultInstance(),
+                LeaseService::grant,
+                "/v3/lease/grant");
+        unary(
+                lease + "Revoke",
+                LeaseRevokeRequest.getDefaultInstance(),
+                LeaseService::revoke,
+                "/v3/lease/revoke",
+                "/v3/kv/lease/revoke");
+        unary(
+                lease + "TimeToLive",
+                LeaseTimeToLiveRequest.getDefaultInstance(),
+                LeaseService::timeToLive,
+                "/v3/lease/timetolive",
+                "/v3/kv/lease/timetolive");
+        unary(
+                lease + "Leases",
+                LeaseLeasesRequest.getDefaultInstance(),
+                (call, request) -> LeaseService.leases(call),
+                "/v3/lease/leases",
+                "/v3/kv/lease/leases");
+        add(
+                lease + "KeepAlive",
+                Kind.BIDIRECTIONAL,
+                LeaseKeepAliveRequest.getDefaultInstance(),
+                KeepAliveStream::new,
+                "/v3/lease/keepalive");
+    }
+
+    private void addCluster() {
+        String maintenance = "/etcdserverpb.Maintenance/";
+        unary(
+                "/etcdserverpb.Cluster/MemberList",
+                MemberListRequest.getDefaultInstance(),
+                ClusterService::memberList,
+                "/v3/cluster/member/list");
+        unary(
+                maintenance + "Status",
+                StatusRequest.getDefaultInstance(),
+                (call, request) -> ClusterService.status(call),
+                "/v3/maintenance/status");
+        unary(
+                maintenance + "Alarm",
+                AlarmRequest.getDefaultInstance(),
+                ClusterService::alarm,
+                "/v3/maintenance/alarm");
+        add(
+                maintenance + "Snapshot",
+                Kind.SERVER_STREAM,
+                SnapshotRequest.getDefaultInstance(),
+                SnapshotStream::new,
+                "/v3/maintenance/snapshot");
+        unary(
+                "/etcdserverpb.Auth/Authenticate",
+                AuthenticateRequest.getDefaultInstance(),
+                (call, request) -> call.fail(EtcdErrors.NO_AUTHENTICATION),
+                "/v3/auth/authenticate");
+    }
+
+    private void addElections() {
+        String election = "/v3electionpb.Election/";
+        add(
+                "/v3lockpb.Lock/Lock",
+                Kind.UNARY,
+                LockRequest.getDefaultInstance(),
+                QueueWaiter::new,
+                "/v3/lock/lock");
+        unary(
+                "/v3lockpb.Lock/Unlock",
+                UnlockRequest.getDefaultInstance(),
+                ElectionService::unlock,
+                "/v3/lock/unlock");
+        add(
+                election + "Campaign",
+                Kind.UNARY,
+                CampaignRequest.getDefaultInstance(),
+                QueueWaiter::new,
+                "/v3/election/campaign");
+        unary(
+                election + "Proclaim",
+                ProclaimRequest.getDefaultInstance(),
+                ElectionService::proclaim,
+                "/v3/election/proclaim");
+        unary(
+                election + "Leader",
+                LeaderRequest.getDefaultInstance(),
+                ElectionService::leader,
+                "/v3/election/leader");
+        add(
+                election + "Observe",
+                Kind.SERVER_STREAM,
+                LeaderRequest.getDefaultInstance(),
+                ElectionObserver::new,
+                "/v3/election/observe");
+        unary(
+                election + "Resign",
+                ResignRequest.getDefaultInstance(),
+                ElectionService::resign,
+                "/v3/election/resign");
+    }
+
+    @SuppressWarnings("unchecked") // the transport parses each request as the method's type
+    private <T extends Message> void unary(
+            String path, T type, BiConsumer<EtcdCall, T> service, String... json) {
+        add(path, Kind.UNARY, type, call -> request -> service.accept(call, (T) request), json);
+    }
+
+    private void add(
+            String path,
+            Kind kind,
+            Message type,
+            Function<EtcdCall, RpcListener> service,
+            String... json) {
+        services.put(new RpcMethod(path, kind, type, json), service);
+    }
+
+    @Override
+    public List<RpcMethod> methods() {
+        return List.copyOf(services.keySet());
+    }
+
+    @Override
+    public RpcStatus unknownMethod(String path) {
+        return EtcdErrors.unimplemented(path);
+    }
+
+    @Override
+    public RpcService connect(Caller caller) {
+        return rpc -> start(new EtcdCall(backend, caller, rpc, rpc::close));
+    }
+
+    private RpcListener start(EtcdCall call) {
+        if (!backend.hasLeader() && call.requiresLeader()) {
+            call.fail(EtcdErrors.NO_LEADER);
+            return request -> {};
+        }
+        RpcMethod method = call.rpc().method();
+        RpcListener listener = requireNonNull(services.get(method)).apply(call);
+        if (method.kind() != Kind.UNARY && call.requiresLeader()) {
+            requiringLeader.put(call.rpc(), listener);
+        }
+        return listener;
+    }
+
+    private void tick() {
+        backend.router().checkConnection();
+        requiringLeader.keySet().removeIf(rpc -> !rpc.isOpen());
+        leaderlessTicks = backend.hasLeader() ? 0 : leaderlessTicks + 1;
+        if (leaderlessTicks >= MAX_LEADERLESS_TICKS) {
+            Map.copyOf(requiringLeader).forEach((rpc, listener) -> {
+                rpc.close(EtcdErrors.NO_LEADER);
+                listener.onCancel();
+            });
+        }
+    }
+}

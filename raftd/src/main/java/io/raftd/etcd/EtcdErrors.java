@@ -1,0 +1,102 @@
+package io.raftd.etcd;
+
+import io.raftd.etcd.rpc.RpcCode;
+import io.raftd.etcd.rpc.RpcStatus;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Response;
+import io.raftd.text.TerminalText;
+
+/**
+ * The errors of etcd's API. Clients compare the texts that begin with "etcdserver", so these must
+ * not change.
+ */
+final class EtcdErrors {
+    static final RpcStatus EMPTY_KEY = invalid("key is not provided");
+    static final RpcStatus KEY_NOT_FOUND = invalid("key not found");
+    static final RpcStatus VALUE_PROVIDED = invalid("value is provided");
+    static final RpcStatus LEASE_PROVIDED = invalid("lease is provided");
+    static final RpcStatus INVALID_SORT = invalid("invalid sort option");
+    static final RpcStatus TOO_MANY_OPERATIONS = invalid("too many operations in txn request");
+    static final RpcStatus REQUEST_TOO_LARGE = invalid("request is too large");
+    static final RpcStatus TTL_TOO_LARGE = error(RpcCode.OUT_OF_RANGE, "too large lease TTL");
+    static final RpcStatus LEASE_NOT_FOUND = error(RpcCode.NOT_FOUND, "requested lease not found");
+    static final RpcStatus DENIED = error(RpcCode.PERMISSION_DENIED, "permission denied");
+    static final RpcStatus NO_AUTHENTICATION =
+            error(RpcCode.FAILED_PRECONDITION, "authentication is not enabled");
+    static final RpcStatus NO_LEADER = error(RpcCode.UNAVAILABLE, "no leader");
+    static final RpcStatus BUSY = error(RpcCode.RESOURCE_EXHAUSTED, "too many requests");
+    static final RpcStatus RESULT_TOO_LARGE = new RpcStatus(
+            RpcCode.RESOURCE_EXHAUSTED,
+            "raftd: the result is too large; next: ask for fewer keys at a time");
+    static final RpcStatus RESULT_LOST = new RpcStatus(
+            RpcCode.UNKNOWN,
+            "raftd: the write took effect, but its result is too large;"
+                    + " next: read the keys in a separate request");
+
+    private EtcdErrors() {}
+
+    /** Translates a native response that reports an error. */
+    static RpcStatus of(Response response) {
+        return switch (response.getRejection().getCause()) {
+            case COMPACTED ->
+                error(RpcCode.OUT_OF_RANGE, "mvcc: required revision has been compacted");
+            case FUTURE_REVISION ->
+                error(RpcCode.OUT_OF_RANGE, "mvcc: required revision is a future revision");
+            case LEASE_NOT_FOUND -> LEASE_NOT_FOUND;
+            case LEASE_EXISTS -> error(RpcCode.FAILED_PRECONDITION, "lease already exists");
+            case KEY_NOT_FOUND -> KEY_NOT_FOUND;
+            case DUPLICATE_KEY -> invalid("duplicate key given in txn request");
+            default -> byCode(response);
+        };
+    }
+
+    private static RpcStatus byCode(Response response) {
+        ErrorCode code = ErrorCode.of(
+                response.getPreciseCode() == 0 ? response.getCode() : response.getPreciseCode());
+        String own = "raftd: " + response.getMessage();
+        return switch (code == null ? ErrorCode.FAILED : code) {
+            case NO_LEADER -> NO_LEADER;
+            case NOT_LEADER -> error(RpcCode.UNAVAILABLE, "leader changed");
+            case NO_QUORUM, UNKNOWN_OUTCOME -> error(RpcCode.UNAVAILABLE, "request timed out");
+            case NO_SPACE, STATE_FULL ->
+                error(RpcCode.RESOURCE_EXHAUSTED, "mvcc: database space exceeded");
+            case BUSY -> BUSY;
+            case DENIED -> DENIED;
+            case TOO_LARGE -> REQUEST_TOO_LARGE;
+            case INVALID -> new RpcStatus(RpcCode.INVALID_ARGUMENT, own);
+            case REFUSED -> new RpcStatus(RpcCode.FAILED_PRECONDITION, own);
+            default -> new RpcStatus(RpcCode.UNKNOWN, own);
+        };
+    }
+
+    /**
+     * Returns the error for a gRPC path that raftd does not serve. It names the command to use
+     * instead.
+     */
+    static RpcStatus unimplemented(String path) {
+        String method = path.substring(path.lastIndexOf('/') + 1);
+        String command = switch (method) {
+            case "MemberAdd" -> "member add";
+            case "MemberRemove" -> "member remove";
+            case "MemberUpdate" -> "member update";
+            case "MemberPromote" -> "member promote";
+            case "MoveLeader" -> "leader transfer";
+            case "Defragment" -> "snapshot take";
+            case "Hash", "HashKV", "Alarm" -> "doctor";
+            case "Downgrade" -> "version";
+            default -> path.startsWith("/etcdserverpb.Auth/") ? "tls --help" : "--help";
+        };
+        return new RpcStatus(
+                RpcCode.UNIMPLEMENTED,
+                "raftd does not support this " + TerminalText.escape(method)
+                        + " request; next: raftctl " + command);
+    }
+
+    private static RpcStatus invalid(String text) {
+        return error(RpcCode.INVALID_ARGUMENT, text);
+    }
+
+    private static RpcStatus error(RpcCode code, String text) {
+        return new RpcStatus(code, "etcdserver: " + text);
+    }
+}

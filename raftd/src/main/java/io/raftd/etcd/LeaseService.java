@@ -1,0 +1,119 @@
+package io.raftd.etcd;
+
+import io.raftd.etcd.wire.LeaseGrantRequest;
+import io.raftd.etcd.wire.LeaseGrantResponse;
+import io.raftd.etcd.wire.LeaseLeasesResponse;
+import io.raftd.etcd.wire.LeaseRevokeRequest;
+import io.raftd.etcd.wire.LeaseRevokeResponse;
+import io.raftd.etcd.wire.LeaseStatus;
+import io.raftd.etcd.wire.LeaseTimeToLiveRequest;
+import io.raftd.etcd.wire.LeaseTimeToLiveResponse;
+import io.raftd.kv.CoordinationCommand;
+import io.raftd.protocol.wire.LeaseList;
+import io.raftd.protocol.wire.LeaseOp;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
+import java.util.Comparator;
+import java.util.function.Consumer;
+
+/** Serves the unary methods of etcd's Lease service. */
+final class LeaseService {
+    private static final long MIN_TTL_SECONDS = 2;
+
+    private LeaseService() {}
+
+    static void grant(EtcdCall call, LeaseGrantRequest request) {
+        create(call, request, call::reply);
+    }
+
+    static void create(
+            EtcdCall call, LeaseGrantRequest request, Consumer<LeaseGrantResponse> then) {
+        long ttl = Math.max(MIN_TTL_SECONDS, request.getTTL());
+        if (ttl > seconds(CoordinationCommand.MAX_TTL_MS)) {
+            call.fail(EtcdErrors.TTL_TOO_LARGE);
+            return;
+        }
+        LeaseOp.Grant.Builder grant =
+                LeaseOp.Grant.newBuilder().setId(request.getID()).setTtlMs(ttl * 1000);
+        ask(
+                call,
+                LeaseOp.newBuilder().setGrant(grant),
+                response -> then.accept(LeaseGrantResponse.newBuilder()
+                        .setHeader(call.header(response.getWritten().getRevision()))
+                        .setID(response.getWritten().getValue())
+                        .setTTL(ttl)
+                        .build()));
+    }
+
+    static void revoke(EtcdCall call, LeaseRevokeRequest request) {
+        ask(
+                call,
+                LeaseOp.newBuilder().setRevoke(LeaseOp.Revoke.newBuilder().setId(request.getID())),
+                response -> call.reply(LeaseRevokeResponse.newBuilder()
+                        .setHeader(call.header(response.getWritten().getRevision()))
+                        .build()));
+    }
+
+    static void timeToLive(EtcdCall call, LeaseTimeToLiveRequest request) {
+        long id = request.getID();
+        read(
+                call,
+                LeaseOp.Read.newBuilder().setId(id).setKeys(request.getKeys() && id != 0),
+                found -> {
+                    LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder()
+                            .setHeader(call.header(found.getRevision()))
+                            .setID(id)
+                            .setTTL(-1);
+                    if (id != 0 && found.getLeasesCount() > 0) {
+                        LeaseList.Entry lease = found.getLeases(0);
+                        // Some time has always passed since the renewal, and etcd rounds down.
+                        response.setTTL((lease.getRemainingMs() - 1) / 1000)
+                                .setGrantedTTL(seconds(lease.getTtlMs()))
+                                .addAllKeys(lease.getKeysList());
+                    }
+                    call.reply(response.build());
+                });
+    }
+
+    static void leases(EtcdCall call) {
+        read(call, LeaseOp.Read.newBuilder(), found -> {
+            LeaseLeasesResponse.Builder response =
+                    LeaseLeasesResponse.newBuilder().setHeader(call.header(found.getRevision()));
+            found.getLeasesList().stream()
+                    .sorted(Comparator.comparingLong(LeaseList.Entry::getRemainingMs))
+                    .forEach(lease ->
+                            response.addLeases(LeaseStatus.newBuilder().setID(lease.getId())));
+            call.reply(response.build());
+        });
+    }
+
+    private static void read(EtcdCall call, LeaseOp.Read.Builder read, Consumer<LeaseList> then) {
+        ask(call, LeaseOp.newBuilder().setRead(read), response -> {
+            if (response.getLeases().getMore()) {
+                call.fail(EtcdErrors.RESULT_TOO_LARGE);
+            } else {
+                then.accept(response.getLeases());
+            }
+        });
+    }
+
+    /**
+     * The request carries the caller's prefix, because a leader does not see the certificate of a
+     * follower's client.
+     */
+    static void ask(EtcdCall call, LeaseOp.Builder op, Consumer<Response> then) {
+        call.ask(
+                Request.newBuilder()
+                        .setLease(op.setPrefix(call.caller().prefix()))
+                        .build(),
+                then);
+    }
+
+    /**
+     * Converts a granted time to live. The result is at least 1, because 0 means that a lease has
+     * ended.
+     */
+    static long seconds(long ttlMs) {
+        return Math.max(1, ttlMs / 1000);
+    }
+}

@@ -1,0 +1,76 @@
+package io.raftd.etcd;
+
+import com.google.protobuf.ByteString;
+import io.raftd.etcd.wire.Compare;
+import io.raftd.etcd.wire.DeleteRangeRequest;
+import io.raftd.etcd.wire.LeaderKey;
+import io.raftd.etcd.wire.PutRequest;
+import io.raftd.etcd.wire.RangeRequest;
+import io.raftd.etcd.wire.RequestOp;
+import io.raftd.etcd.wire.TxnRequest;
+import io.raftd.keys.KeyRange;
+import io.raftd.protocol.Txns;
+import io.raftd.protocol.wire.KeySpan;
+
+/**
+ * Builds the requests on the queue of a lock or election. Each contender has the key
+ * {@code NAME/LEASE}, and the oldest key wins.
+ */
+final class QueueKeys {
+    private QueueKeys() {}
+
+    static ByteString key(ByteString name, long lease) {
+        return name.concat(ByteString.copyFromUtf8("/" + Long.toString(lease, 16)));
+    }
+
+    static KeyRange all(ByteString name) {
+        return KeyRange.prefix(name.concat(ByteString.copyFromUtf8("/")).toByteArray());
+    }
+
+    static RangeRequest oldest(ByteString name) {
+        KeySpan keys = Txns.span(all(name));
+        return RangeRequest.newBuilder()
+                .setKey(keys.getKey())
+                .setRangeEnd(keys.getEnd())
+                .setSortTarget(RangeRequest.SortTarget.CREATE)
+                .setSortOrder(RangeRequest.SortOrder.ASCEND)
+                .setLimit(1)
+                .build();
+    }
+
+    /** Reads the key directly ahead of a contender. */
+    static RequestOp predecessor(LeaderKey own) {
+        return RequestOp.newBuilder()
+                .setRequestRange(oldest(own.getName()).toBuilder()
+                        .setSortOrder(RangeRequest.SortOrder.DESCEND)
+                        .setMaxCreateRevision(own.getRev() - 1)
+                        .setKeysOnly(true))
+                .build();
+    }
+
+    /** Runs an operation if the contender's key has the expected create revision. */
+    static TxnRequest ifUnchanged(LeaderKey own, RequestOp op) {
+        return TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder()
+                        .setKey(own.getKey())
+                        .setTarget(Compare.CompareTarget.CREATE)
+                        .setCreateRevision(own.getRev()))
+                .addSuccess(op)
+                .build();
+    }
+
+    static RequestOp put(LeaderKey own, ByteString value) {
+        return RequestOp.newBuilder()
+                .setRequestPut(PutRequest.newBuilder()
+                        .setKey(own.getKey())
+                        .setValue(value)
+                        .setLease(own.getLease()))
+                .build();
+    }
+
+    static RequestOp delete(ByteString key) {
+        return RequestOp.newBuilder()
+                .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key))
+                .build();
+    }
+}

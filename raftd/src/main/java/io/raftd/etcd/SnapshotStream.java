@@ -1,0 +1,96 @@
+package io.raftd.etcd;
+
+import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
+
+import com.google.protobuf.Message;
+import io.raftd.etcd.rpc.RpcCode;
+import io.raftd.etcd.rpc.RpcListener;
+import io.raftd.etcd.rpc.RpcStatus;
+import io.raftd.etcd.wire.SnapshotResponse;
+import io.raftd.files.SectorPadding;
+import io.raftd.files.Sha256;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.SnapshotInfo;
+import io.raftd.protocol.wire.SnapshotRead;
+import io.raftd.protocol.wire.SnapshotTake;
+
+/** Takes a snapshot on this node and streams its file, followed by a {@link SectorPadding}. */
+final class SnapshotStream implements RpcListener {
+    private static final int CHUNK_BYTES = 128 << 10;
+
+    private final EtcdCall call;
+    private final Sha256 sha = new Sha256();
+    private SnapshotInfo snapshot = SnapshotInfo.getDefaultInstance();
+    private long offset;
+
+    SnapshotStream(EtcdCall call) {
+        this.call = call;
+    }
+
+    /** Catches up with the leader first. A node without a leader still gives what it has. */
+    @Override
+    public void onRequest(Message request) {
+        Runnable take = () -> take(call.backend().status().log().appliedIndex());
+        if (call.backend().hasLeader()) {
+            call.catching(noQuorum -> take.run())
+                    .inspect(EtcdCall.BARRIER, (response, body) -> take.run());
+        } else {
+            take.run();
+        }
+    }
+
+    private void take(long index) {
+        EtcdCall patient = call.catching(error -> {
+            if (error.equals(EtcdErrors.BUSY) && call.rpc().isOpen()) {
+                take(index);
+            } else {
+                call.fail(error);
+            }
+        });
+        patient.inspect(
+                Request.newBuilder()
+                        .setSnapshotTake(SnapshotTake.newBuilder().setEnough(index))
+                        .build(),
+                (response, body) -> {
+                    snapshot = response.getSnapshotTaken();
+                    onRoom();
+                });
+    }
+
+    @Override
+    public void onRoom() {
+        if (call.rpc().isOpen() && call.rpc().hasRoom(CHUNK_BYTES)) {
+            SnapshotRead.Builder read = SnapshotRead.newBuilder()
+                    .setIndex(snapshot.getIndex())
+                    .setTerm(snapshot.getTerm())
+                    .setOffset(offset)
+                    .setMaxBytes(CHUNK_BYTES);
+            call.inspect(
+                    Request.newBuilder().setSnapshotRead(read).build(),
+                    (response, body) -> send(body));
+        }
+    }
+
+    private void send(byte[] chunk) {
+        sha.update(chunk, 0, chunk.length);
+        offset += chunk.length;
+        call.rpc().send(response(chunk));
+        if (offset < snapshot.getBytes() && chunk.length > 0) {
+            onRoom();
+        } else if (sha.hex().equals(snapshot.getDigest())) {
+            call.reply(response(SectorPadding.append(sha, offset)));
+        } else {
+            call.fail(new RpcStatus(
+                    RpcCode.DATA_LOSS,
+                    "raftd: this node's snapshot is damaged; next: save one from another node"));
+        }
+    }
+
+    private SnapshotResponse response(byte[] blob) {
+        return SnapshotResponse.newBuilder()
+                .setHeader(call.backend().header())
+                .setRemainingBytes(snapshot.getBytes() - offset)
+                .setBlob(unsafeWrap(blob))
+                .build();
+    }
+}

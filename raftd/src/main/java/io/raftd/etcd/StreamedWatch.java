@@ -1,0 +1,138 @@
+package io.raftd.etcd;
+
+import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
+import static java.util.Objects.requireNonNull;
+
+import io.raftd.etcd.wire.KeyValuePair;
+import io.raftd.etcd.wire.WatchCreateRequest;
+import io.raftd.etcd.wire.WatchCreateRequest.FilterType;
+import io.raftd.etcd.wire.WatchEvent;
+import io.raftd.etcd.wire.WatchResponse;
+import io.raftd.keys.KeyRange;
+import io.raftd.kv.Change;
+import io.raftd.kv.QueryResult;
+import io.raftd.watch.Watch;
+import io.raftd.watch.Watcher;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** One watch of a {@link WatchStream}. It turns changes into events. */
+final class StreamedWatch implements Watcher.Patient {
+    /** A response ends at the first chance after this size. Many clients accept only 4 MiB. */
+    private static final int RESPONSE_BYTES = 1 << 20;
+
+    /** etcd waits 10 minutes. A busy cluster's history is shorter than that. */
+    private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final EtcdCall call;
+    private final long id;
+    private final long start;
+    private final boolean puts;
+    private final boolean deletes;
+    private final boolean previous;
+    private final boolean fragments;
+    private final boolean progress;
+    private final Runnable ended;
+    private @Nullable Watch watch;
+    private long sentAt = System.nanoTime();
+
+    StreamedWatch(EtcdCall call, long id, WatchCreateRequest request, Runnable ended) {
+        this.call = call;
+        this.id = id;
+        this.ended = ended;
+        start = request.getStartRevision();
+        puts = !request.getFiltersList().contains(FilterType.NOPUT);
+        deletes = !request.getFiltersList().contains(FilterType.NODELETE);
+        previous = request.getPrevKv();
+        fragments = request.getFragment();
+        progress = request.getProgressNotify();
+    }
+
+    /** Starts to watch, or returns false if the node has too many watches. */
+    boolean open(KeyRange keys) {
+        long from = start == 0 ? call.backend().revision() + 1 : Math.max(1, start);
+        watch = call.backend().watches().open(keys, from, previous, this);
+        return watch != null;
+    }
+
+    void close() {
+        call.backend().watches().close(requireNonNull(watch));
+    }
+
+    /** A client resumes at the reported progress, so a watch reports none before its start. */
+    boolean startsAfter(long revision) {
+        return start > revision;
+    }
+
+    /** Returns the revision up to which all events have been sent. */
+    long through() {
+        return call.backend().watches().through(requireNonNull(watch));
+    }
+
+    /** Reports the progress of a silent watch if the client has asked for that. */
+    void notifyProgress(long now) {
+        if (progress
+                && now - sentAt >= PROGRESS_NS
+                && requireNonNull(watch).isCurrent()
+                && !startsAfter(through())
+                && hasRoom(0)) {
+            send(WatchResponse.newBuilder(), through());
+        }
+    }
+
+    @Override
+    public boolean hasRoom(long bytes) {
+        return call.rpc().hasRoom((int) bytes);
+    }
+
+    @Override
+    public void changes(QueryResult.Changes page) {
+        long revision = call.backend().revision();
+        WatchResponse.Builder response = WatchResponse.newBuilder();
+        long bytes = 0;
+        long last = 0;
+        for (Change change : page.changes()) {
+            if (change.item() == null ? !deletes : !puts) {
+                continue;
+            }
+            boolean sameRevision = change.revision() == last;
+            if (bytes >= RESPONSE_BYTES && (fragments || !sameRevision)) {
+                send(response.setFragment(sameRevision), revision);
+                response.clear();
+                bytes = 0;
+            }
+            response.addEvents(event(change));
+            bytes += change.bytes(previous);
+            last = change.revision();
+        }
+        if (bytes > 0) {
+            send(response, revision);
+        }
+    }
+
+    private WatchEvent.Builder event(Change change) {
+        WatchEvent.Builder event = WatchEvent.newBuilder();
+        if (previous && change.previous() != null) {
+            event.setPrevKv(KvTranslation.pair(change.previous()));
+        }
+        return change.item() != null
+                ? event.setKv(KvTranslation.pair(change.item()))
+                : event.setType(WatchEvent.EventType.DELETE)
+                        .setKv(KeyValuePair.newBuilder()
+                                .setKey(unsafeWrap(change.key()))
+                                .setModRevision(change.revision()));
+    }
+
+    @Override
+    public void compacted(long oldest) {
+        ended.run();
+        send(
+                WatchResponse.newBuilder().setCanceled(true).setCompactRevision(oldest),
+                call.backend().revision());
+    }
+
+    private void send(WatchResponse.Builder response, long revision) {
+        sentAt = System.nanoTime();
+        call.rpc().send(response.setHeader(call.header(revision)).setWatchId(id).build());
+    }
+}

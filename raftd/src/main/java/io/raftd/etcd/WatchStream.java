@@ -1,0 +1,172 @@
+package io.raftd.etcd;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.netty.util.concurrent.Future;
+import io.raftd.etcd.rpc.RpcListener;
+import io.raftd.etcd.wire.WatchCreateRequest;
+import io.raftd.etcd.wire.WatchRequest;
+import io.raftd.etcd.wire.WatchResponse;
+import io.raftd.keys.KeyRange;
+import io.raftd.protocol.Txns;
+import io.raftd.protocol.wire.HistoryOp;
+import io.raftd.protocol.wire.KeySpan;
+import io.raftd.protocol.wire.Request;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Serves one call of etcd's Watch service, in which a client creates and cancels any number of
+ * watches.
+ */
+final class WatchStream implements RpcListener {
+    private static final long NO_WATCH = -1;
+    private static final long PROGRESS_RETRY_MS = 20;
+    private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+
+    private final EtcdCall call;
+    private final Backend backend;
+    private final Map<Long, StreamedWatch> watches = new HashMap<>();
+    private final Future<?> ticking;
+    private long nextId;
+
+    /** The revision that the answer to a progress request must reach, or 0 if none is due. */
+    private long progressDue;
+
+    WatchStream(EtcdCall started) {
+        call = started.catching(error -> {
+            onCancel();
+            started.fail(error);
+        });
+        backend = call.backend();
+        ticking =
+                backend.loop().scheduleWithFixedDelay(this::notifyProgress, 1, 1, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void onRequest(Message message) {
+        WatchRequest request = (WatchRequest) message;
+        if (backend.keepsHistory()) {
+            serve(request);
+        } else {
+            call.rpc().pauseInput(true);
+            call.withHistory(() -> serve(request));
+        }
+    }
+
+    private void serve(WatchRequest request) {
+        if (!call.rpc().isOpen()) {
+            return;
+        }
+        switch (request.getRequestUnionCase()) {
+            case CREATE_REQUEST -> create(request.getCreateRequest());
+            case CANCEL_REQUEST -> cancel(request.getCancelRequest().getWatchId());
+            case PROGRESS_REQUEST -> requestProgress();
+            case REQUESTUNION_NOT_SET -> {
+                // etcd ignores the requests of newer clients.
+            }
+        }
+        call.rpc().pauseInput(!call.rpc().hasRoom(0));
+    }
+
+    private void create(WatchCreateRequest request) {
+        KeySpan span = KvTranslation.span(
+                request.getKey().isEmpty() ? ZERO : request.getKey(), request.getRangeEnd());
+        KeyRange keys = Txns.range(span);
+        Request equivalent = Request.newBuilder()
+                .setHistory(HistoryOp.newBuilder()
+                        .setWatch(HistoryOp.Watch.newBuilder().setKeys(span)))
+                .build();
+        if (!backend.router().authorize(call.caller(), equivalent)) {
+            refuse("rpc error: code = PermissionDenied desc = " + EtcdErrors.DENIED.message());
+        } else if (!keys.contains(keys.key())) {
+            refuse("mvcc: watcher range is empty");
+        } else if (request.getWatchId() != 0 && watches.containsKey(request.getWatchId())) {
+            refuse("mvcc: duplicate watch ID provided on the WatchStream");
+        } else {
+            long id = request.getWatchId() == 0 ? unusedId() : request.getWatchId();
+            StreamedWatch watch = new StreamedWatch(call, id, request, () -> watches.remove(id));
+            if (watch.open(keys)) {
+                watches.put(id, watch);
+                call.rpc().send(response(id).setCreated(true).build());
+            } else {
+                refuse(EtcdErrors.BUSY.message());
+            }
+        }
+    }
+
+    private long unusedId() {
+        while (watches.containsKey(nextId)) {
+            nextId++;
+        }
+        return nextId++;
+    }
+
+    private void refuse(String reason) {
+        call.rpc()
+                .send(response(NO_WATCH)
+                        .setCreated(true)
+                        .setCanceled(true)
+                        .setCancelReason(reason)
+                        .build());
+    }
+
+    private void cancel(long id) {
+        StreamedWatch watch = watches.remove(id);
+        if (watch != null) {
+            watch.close();
+            call.rpc().send(response(id).setCanceled(true).build());
+        }
+    }
+
+    private WatchResponse.Builder response(long id) {
+        return WatchResponse.newBuilder().setHeader(backend.header()).setWatchId(id);
+    }
+
+    private void requestProgress() {
+        if (progressDue == 0) {
+            progressDue = backend.revision();
+            answerProgress();
+        }
+    }
+
+    /** Answers a progress request as soon as all watches are up to date. */
+    private void answerProgress() {
+        if (watches.isEmpty()
+                || watches.values().stream().anyMatch(watch -> watch.startsAfter(progressDue))) {
+            progressDue = 0;
+            return;
+        }
+        // A revision below that of any sent event would make a client repeat it after a reconnect.
+        var through =
+                watches.values().stream().mapToLong(StreamedWatch::through).summaryStatistics();
+        if (through.getMin() >= progressDue && through.getMin() == through.getMax()) {
+            progressDue = 0;
+            call.rpc()
+                    .send(response(NO_WATCH)
+                            .setHeader(call.header(through.getMin()))
+                            .build());
+        } else {
+            backend.loop().schedule(this::answerProgress, PROGRESS_RETRY_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void notifyProgress() {
+        long now = System.nanoTime();
+        watches.values().forEach(watch -> watch.notifyProgress(now));
+    }
+
+    @Override
+    public void onRoom() {
+        call.rpc().pauseInput(false);
+        backend.watches().resume();
+    }
+
+    @Override
+    public void onCancel() {
+        ticking.cancel(false);
+        watches.values().forEach(StreamedWatch::close);
+        watches.clear();
+    }
+}

@@ -1,0 +1,127 @@
+package io.raftd.etcd.routing;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.netty.channel.EventLoop;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Frame;
+import io.raftd.protocol.FrameKind;
+import io.raftd.protocol.FrameLimits;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
+import io.raftd.raft.Member;
+import io.raftd.raft.ReplicaId;
+import io.raftd.server.LocalRequests;
+import io.raftd.transport.PeerLinks;
+import io.raftd.transport.forward.ForwardingLink;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests that this node has forwarded to one leader. Each request is sent at most once, and
+ * gets exactly one response.
+ */
+final class LeaderConnection implements ForwardingLink.Receiver {
+    /**
+     * The limit for unanswered requests. Each counts {@link #OVERHEAD} bytes more than its size.
+     */
+    private static final long MAX_BYTES = 8 << 20;
+
+    private static final int OVERHEAD = 512;
+
+    /** A working leader answers within 5 s, if only with a timeout. */
+    private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(7);
+
+    private final ReplicaId leader;
+    private final EventLoop loop;
+    private final Map<Long, Sent> unanswered = new LinkedHashMap<>();
+    private final ForwardingLink link;
+
+    /** The leader's limits, or null while the link is down. */
+    private @Nullable FrameLimits limits;
+
+    private long lastId;
+    private long bytes;
+    private boolean flushDue;
+
+    private record Sent(LocalRequests.Receiver receiver, int bytes, long time) {}
+
+    LeaderConnection(Member leader, PeerLinks links, EventLoop loop) {
+        this.leader = leader.replica();
+        this.loop = loop;
+        link = links.forwardTo(leader, this);
+    }
+
+    ReplicaId leader() {
+        return leader;
+    }
+
+    boolean isStalled() {
+        return !unanswered.isEmpty()
+                && System.nanoTime() - unanswered.values().iterator().next().time > MAX_WAIT_NS;
+    }
+
+    void send(Request request, LocalRequests.Receiver receiver) {
+        int size = request.getSerializedSize() + OVERHEAD;
+        if (limits == null) {
+            fail(receiver, ErrorCode.NO_LEADER);
+        } else if (size > limits.maxHeader()) {
+            fail(receiver, ErrorCode.TOO_LARGE);
+        } else if (bytes + size > MAX_BYTES) {
+            fail(receiver, ErrorCode.BUSY);
+        } else {
+            bytes += size;
+            unanswered.put(++lastId, new Sent(receiver, size, System.nanoTime()));
+            link.request(Frame.of(FrameKind.REQUEST, lastId, request.toByteArray(), Frame.EMPTY));
+            if (!flushDue) {
+                flushDue = true;
+                loop.execute(this::flush);
+            }
+        }
+    }
+
+    private void flush() {
+        flushDue = false;
+        link.flush();
+    }
+
+    @Override
+    public void connected(FrameLimits accepted) {
+        limits = accepted;
+    }
+
+    @Override
+    public void received(Frame frame) throws InvalidProtocolBufferException {
+        Response response = Response.parseFrom(frame.header());
+        Sent sent = unanswered.remove(frame.id());
+        if (sent != null) {
+            bytes -= sent.bytes;
+            sent.receiver.receive(response, frame.body());
+        }
+    }
+
+    @Override
+    public void disconnected() {
+        List<Sent> lost = List.copyOf(unanswered.values());
+        limits = null;
+        unanswered.clear();
+        bytes = 0;
+        lost.forEach(sent -> fail(sent.receiver, ErrorCode.UNKNOWN_OUTCOME));
+    }
+
+    void close() {
+        link.close();
+        disconnected();
+    }
+
+    static void fail(LocalRequests.Receiver receiver, ErrorCode code) {
+        receiver.receive(
+                Response.newBuilder()
+                        .setCode(code.number())
+                        .setMessage(code.meaning())
+                        .build(),
+                Frame.EMPTY);
+    }
+}

@@ -1,0 +1,102 @@
+package io.raftd.server;
+
+import io.raftd.node.NodeStatus;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Frame;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
+import io.raftd.security.Caller;
+import io.raftd.security.Permissions;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/**
+ * Accepts requests from within this process, for the adapters of other protocols. The requests
+ * share the limits, timeouts and metrics of those from connections. Use this class only on the
+ * event loop.
+ */
+public final class LocalRequests {
+    private final ClientService service;
+    private final Set<ClientRequest<?>> waiting = new LinkedHashSet<>();
+
+    /** Receives the one response to a request, either at once or during a turn of the node. */
+    public interface Receiver {
+        void receive(Response response, byte[] body);
+    }
+
+    LocalRequests(ClientService service) {
+        this.service = service;
+    }
+
+    /** Returns whether the caller may send a request. A denial is audited and counted. */
+    public boolean authorize(Caller caller, Request request) {
+        String refusal = Permissions.check(caller, request);
+        if (refusal != null) {
+            arrival(caller, request, (response, body) -> {})
+                    .answer(ClientResponse.failed(ErrorCode.DENIED, refusal));
+        }
+        return refusal == null;
+    }
+
+    /** Carries out a request that {@link #authorize} has allowed. */
+    public void send(Caller caller, Request request, Receiver receiver) {
+        service.requests().carryOut(arrival(caller, request, receiver), request, Frame.EMPTY);
+    }
+
+    private ClientRequest.Arrival arrival(Caller caller, Request request, Receiver receiver) {
+        return service.arrival(
+                new Origin(caller, receiver), 0, request.getSerializedSize(), request);
+    }
+
+    void expire(long now, NodeStatus status) {
+        if (!waiting.isEmpty()) {
+            waiting.stream()
+                    .filter(pending -> pending.deadline() - now <= 0)
+                    .toList()
+                    .forEach(late -> late.expire(status));
+        }
+    }
+
+    private final class Origin implements RequestOrigin {
+        private final Caller caller;
+        private final Receiver receiver;
+
+        Origin(Caller caller, Receiver receiver) {
+            this.caller = caller;
+            this.receiver = receiver;
+        }
+
+        @Override
+        public Caller caller() {
+            return caller;
+        }
+
+        @Override
+        public ClientWatches watches() {
+            throw new IllegalArgumentException("a watch needs a connection");
+        }
+
+        @Override
+        public boolean await(ClientRequest<?> pending) {
+            return service.begin(pending.bytes()) && waiting.add(pending);
+        }
+
+        @Override
+        public void ended(ClientRequest<?> pending) {
+            service.end(pending.bytes());
+        }
+
+        @Override
+        public void settle(ClientRequest<?> pending, ClientResponse answer) {
+            if (waiting.remove(pending)) {
+
+                answer(pending.id(), answer);
+            }
+        }
+
+        @Override
+        public void answer(long id, ClientResponse answer) {
+            receiver.receive(answer.header().build(), answer.body());
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.raftd.server;
+
+import io.raftd.security.Caller;
+
+/**
+ * The sender of requests, which receives their responses: a connection, or a part of this process.
+ */
+interface RequestOrigin {
+    Caller caller();
+
+    ClientWatches watches();
+
+    /**
+     * Registers a request that {@link #settle} will answer later. Returns false if the node has too
+     * many pending requests.
+     */
+    boolean await(ClientRequest<?> pending);
+
+    /**
+     * Reports that the node is done with a request, even if the request has timed out or the client
+     * has disconnected.
+     */
+    void ended(ClientRequest<?> pending);
+
+    /** Sends the response to a pending request. Later calls for the same request are ignored. */
+    void settle(ClientRequest<?> pending, ClientResponse answer);
+
+    /** Sends the response to a request that was not registered with {@link #await}. */
+    void answer(long id, ClientResponse answer);
+}
