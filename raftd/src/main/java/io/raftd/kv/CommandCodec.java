@@ -100,6 +100,11 @@ public final class CommandCodec {
         }
     }
 
+    /** Returns whether an encoded proposal holds a {@link CoordinationCommand}. */
+    static boolean isCoordination(byte[] proposal) {
+        return proposal.length > 1 && proposal[1] == COORDINATION;
+    }
+
     private static Proposal decode(ByteBuffer in) {
         byte version = in.get();
         if (version != VERSION) {

@@ -208,6 +208,14 @@ public final class KeyValueStore implements StateMachine {
     }
 
     @Override
+    public long overhead(byte[] command) {
+        return CommandCodec.isCoordination(command)
+                ? StateGrowth.overhead(
+                        CommandCodec.decode(command, 0, command.length).command())
+                : 0;
+    }
+
+    @Override
     public long growth(byte[] command) {
         Proposal proposal = CommandCodec.decode(command, 0, command.length);
         return proposal.hasSession() && sessions.has(proposal.stamp())

@@ -111,7 +111,7 @@ final class LeaseTable {
         if (next == null) {
             return Long.MAX_VALUE;
         }
-        long remaining = Math.max(0, next.deadlineMs - clockMs);
+        long remaining = Math.max(0, next.deadlineMs + 1 - clockMs);
         return Math.min(remaining, Math.max(MIN_TICK_MS, Math.min(remaining / 8, MAX_TICK_MS)));
     }
 
@@ -126,7 +126,8 @@ final class LeaseTable {
     @Nullable
     Granted pollOverdue() {
         Granted next = nextToExpire();
-        if (next == null || next.deadlineMs > clockMs) {
+        // Timestamps are rounded down, so at the deadline itself a part of the ttl may be left.
+        if (next == null || next.deadlineMs >= clockMs) {
             return null;
         }
         remove(next.id);
@@ -186,6 +187,12 @@ final class LeaseTable {
         if (lease != null && lease.implicit && keysOf(id, 1).isEmpty()) {
             remove(id);
         }
+    }
+
+    /** Returns whether a lease is implicit and has only one key left. */
+    boolean endsWithNextKey(long id) {
+        Granted lease = get(id);
+        return lease != null && lease.implicit && keysOf(id, 2).size() == 1;
     }
 
     /** Returns the keys of a lease in ascending order. */

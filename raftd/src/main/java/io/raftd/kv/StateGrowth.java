@@ -7,6 +7,7 @@ import io.raftd.kv.Command.Put;
 import io.raftd.kv.Items.Cell;
 import io.raftd.kv.RestoreStep.Pair;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /**
  * Estimates how many bytes a successful command would add to the heap size of the store's items.
@@ -50,7 +51,10 @@ record StateGrowth(Items items) implements Command.Handler<Long> {
     @Override
     public Long coordinate(CoordinationCommand command) {
         if (command instanceof Transaction transaction) {
-            return atMost(transaction);
+            long growth = atMost(transaction) + sum(transaction, this::keptLeaseBytes);
+            boolean deletes =
+                    sum(transaction, op -> op instanceof TransactionOp.Delete ? 1 : 0) > 0;
+            return growth == 0 && deletes ? -1 : growth;
         }
         if (command instanceof CoordinationCommand.Fenced fenced) {
             return fenced.command().accept(this);
@@ -65,19 +69,69 @@ record StateGrowth(Items items) implements Command.Handler<Long> {
                     : Math.max(atMost(t.then()), atMost(t.otherwise()));
         }
         if (op instanceof TransactionOp.Put put) {
-            long link = (long) LeaseTable.LINK_BYTES + put.key().length;
-            long lease = switch (put.expiry()) {
-                case NEVER, KEEP -> 0;
-                case LEASE -> link;
-                case TTL -> link + LeaseTable.LEASE_BYTES;
-            };
-            Cell old = items.cells().get(put.key());
-            return (old != null && old.lease() != 0 ? 0 : lease)
+            return leaseBytes(put)
+                    - reusedLeaseBytes(put)
                     + (put.value() == null
                             ? 0
                             : Pair.bytes(put.key(), put.value()) - bytes(put.key()));
         }
-        return op instanceof TransactionOp.Delete ? -1 : 0;
+        return 0;
+    }
+
+    private static long leaseBytes(TransactionOp.Put put) {
+        long link = (long) LeaseTable.LINK_BYTES + put.key().length;
+        return switch (put.expiry()) {
+            case NEVER, KEEP -> 0;
+            case LEASE -> link;
+            case TTL -> link + LeaseTable.LEASE_BYTES;
+        };
+    }
+
+    /** A put replaces the key's link. It also replaces a lease that exists only for this key. */
+    private long reusedLeaseBytes(TransactionOp.Put put) {
+        Cell old = items.cells().get(put.key());
+        if (old == null || old.lease() == 0) {
+            return 0;
+        }
+        boolean addsLease = put.expiry() == TransactionOp.Expiry.TTL
+                && !items.leases().endsWithNextKey(old.lease());
+        return leaseBytes(put) - (addsLease ? LeaseTable.LEASE_BYTES : 0);
+    }
+
+    /** A key that joins such a lease may keep it alive, although another put has replaced it. */
+    private long keptLeaseBytes(TransactionOp op) {
+        return op instanceof TransactionOp.Put put
+                        && put.expiry() == TransactionOp.Expiry.LEASE
+                        && items.leases().endsWithNextKey(put.operand())
+                ? LeaseTable.LEASE_BYTES
+                : 0;
+    }
+
+    /** Returns the most that the puts of a transaction add besides their keys and values. */
+    static long overhead(Command command) {
+        if (command instanceof CoordinationCommand.Fenced fenced) {
+            return overhead(fenced.command());
+        }
+        return command instanceof Transaction transaction
+                ? sum(
+                        transaction,
+                        op -> op instanceof TransactionOp.Put put
+                                ? Pair.OVERHEAD + leaseBytes(put)
+                                : 0)
+                : 0;
+    }
+
+    /** Adds up a measure over the operations of all branches. */
+    private static long sum(Transaction transaction, ToLongFunction<TransactionOp> measure) {
+        long sum = 0;
+        for (List<TransactionOp> branch : List.of(transaction.then(), transaction.otherwise())) {
+            for (TransactionOp op : branch) {
+                sum += op instanceof Transaction nested
+                        ? sum(nested, measure)
+                        : measure.applyAsLong(op);
+            }
+        }
+        return sum;
     }
 
     private long atMost(List<TransactionOp> branch) {

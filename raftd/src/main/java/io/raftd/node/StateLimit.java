@@ -4,6 +4,7 @@ import io.raftd.node.Refusal.Reason;
 import io.raftd.raft.Entry;
 import io.raftd.raft.Raft;
 import io.raftd.text.Phrases;
+import java.util.ArrayDeque;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,15 @@ final class StateLimit {
     private final StateBudget own;
     private final LongSupplier others;
 
+    /** The unanswered commands that have a {@link StateMachine#overhead}, oldest first. */
+    private final ArrayDeque<Reservation> reservations = new ArrayDeque<>();
+
+    private long reservedBytes;
+    private long admitted;
+
+    /** The overhead of the command that was admitted as the given number. */
+    private record Reservation(long number, long bytes) {}
+
     /**
      * Creates the check for one node.
      *
@@ -58,13 +68,32 @@ final class StateLimit {
     }
 
     /**
-     * Returns the reason why the command must not be proposed, or null if the command fits.
+     * Returns the reason why the command must not be proposed, or null if the command fits. A
+     * command that fits counts as admitted.
      *
      * @param bytes the total size of the unanswered commands, measured as log entries
      * @param commands the number of unanswered commands
      */
     @Nullable
     Refusal refusal(Input.Propose request, long bytes, int commands) {
+        // Commands are answered in the order in which they were admitted.
+        while (!reservations.isEmpty() && reservations.element().number <= admitted - commands) {
+            reservedBytes -= reservations.remove().bytes;
+        }
+        long overhead = machine.state().overhead(request.command());
+        Refusal refusal = check(request, overhead, bytes + reservedBytes, commands);
+        if (refusal == null) {
+            admitted++;
+            if (overhead > 0) {
+                reservations.add(new Reservation(admitted, overhead));
+                reservedBytes += overhead;
+            }
+        }
+        return refusal;
+    }
+
+    private @Nullable Refusal check(
+            Input.Propose request, long overhead, long bytes, int commands) {
         long max = maxBytes();
         long state = machine.state().heapBytes();
         long writes = (commands + 1L) * WRITE_BYTES;
@@ -73,7 +102,7 @@ final class StateLimit {
         }
         long before = state + writes + bytes + inherited();
         long most = limitForGrowth(state, max);
-        if (before + request.bytes() <= most) {
+        if (before + request.bytes() + overhead <= most) {
             return null;
         }
         long growth = machine.state().growth(request.command());

@@ -59,6 +59,14 @@ public interface StateMachine {
     long growth(byte[] command);
 
     /**
+     * Returns the most that a command can add to any state, beyond its own length and the cost of
+     * one plain write. The leader calls this for every command.
+     */
+    default long overhead(byte[] command) {
+        return 0;
+    }
+
+    /**
      * Returns a command that the leader should propose now on the machine's behalf, or null. The
      * leader calls this often, once it has applied an entry of its own term.
      *

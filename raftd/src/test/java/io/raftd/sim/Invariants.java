@@ -210,8 +210,11 @@ final class Invariants {
         SessionStamp stamp = CommandCodec.decode(
                         entry.buffer(), entry.payloadOffset(), entry.payloadLength())
                 .stamp();
+        if (stamp.equals(SessionStamp.NONE)) {
+            return;
+        }
         Request request = new Request(stamp.session(), stamp.sequence());
-        CommandResult first = results.putIfAbsent(request, result);
+        CommandResult first = results.putIfAbsent(request, result.cached());
         unless(
                 first == null
                         || first.equals(result)

@@ -2,6 +2,7 @@ package io.raftd.sim;
 
 import static io.raftd.sim.Violation.unless;
 
+import io.raftd.kv.CoordinationCommand;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.PendingWork;
 import io.raftd.node.StateBudget;
@@ -23,6 +24,12 @@ record MemoryBounds(Settings settings, long inboxBytes, Supplier<StateBudget> st
      */
     private static final int LARGEST_ENTRY = 8 << 10;
 
+    /**
+     * The size of the one command that a leader may propose for the store, even if its inbox is
+     * full.
+     */
+    private static final int UPKEEP_BYTES = Entry.HEADER + 51;
+
     private static final int KINDS = Message.class.getPermittedSubclasses().length;
 
     /**
@@ -34,8 +41,11 @@ record MemoryBounds(Settings settings, long inboxBytes, Supplier<StateBudget> st
     void check(NodeStatus s, int known, LongSupplier unreleased) {
         PendingWork pending = s.pending();
         Backlog log = pending.backlog();
-        atMost(s, "bytes of commands", pending.commandBytes(), inboxBytes);
-        atMost(s, "bytes before the disk", log.undurableBytes(), maxUndurable());
+        Configuration used = s.membership().configuration();
+        int upkeep =
+                used != null && used.featureLevel() >= CoordinationCommand.LEVEL ? UPKEEP_BYTES : 0;
+        atMost(s, "bytes of commands", pending.commandBytes(), inboxBytes + upkeep);
+        atMost(s, "bytes before the disk", log.undurableBytes(), maxUndurable(upkeep));
         atMost(s, "messages held", log.held(), (long) KINDS * known);
         if (log.fetches() > 0) {
             atMost(s, "fetches", log.fetches(), members(s.membership().configuration()));
@@ -68,8 +78,8 @@ record MemoryBounds(Settings settings, long inboxBytes, Supplier<StateBudget> st
      * its no-op entry. The factor is two because a leader just below {@code inboxBytes} can still
      * accept another full inbox of commands.
      */
-    private long maxUndurable() {
-        return Math.max(maxInFlight(), 2 * inboxBytes) + Entry.HEADER;
+    private long maxUndurable(int upkeep) {
+        return Math.max(maxInFlight(), 2 * inboxBytes + upkeep) + Entry.HEADER;
     }
 
     private static void atMost(NodeStatus s, String what, long is, long most) {

@@ -3,9 +3,9 @@ package io.raftd.sim;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.node.StateMachine;
 import io.raftd.raft.Entry;
-
 import java.io.IOException;
 import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps the real key-value store in the simulator. After applying an entry, the wrapper reports the
@@ -67,6 +67,16 @@ final class WatchedStore implements StateMachine {
     @Override
     public long growth(byte[] command) {
         return store.growth(command);
+    }
+
+    @Override
+    public long overhead(byte[] command) {
+        return store.overhead(command);
+    }
+
+    @Override
+    public byte @Nullable [] upkeep(long nowMs, long maxStateBytes) {
+        return store.upkeep(nowMs, maxStateBytes);
     }
 
     @Override
