@@ -50,7 +50,7 @@
     <!-- A test that hangs fails with a stack trace. -->
     <test.parameters>junit.jupiter.execution.timeout.default=5m</test.parameters>
     <!-- The tags of long-running tests, which run only in their own profiles. -->
-    <long.proofs>gate,soak,upgrade</long.proofs>
+    <long.proofs>gate,monitoring,soak,upgrade</long.proofs>
     <!-- Reasons for the disabled checks:
          OperatorPrecedence: every reader knows that && binds more tightly than ||.
          ArrayRecordComponent: records only pass byte arrays along, and never compare them.
@@ -293,6 +293,15 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- mvn verify -Pmonitoring, as root, gives a real cluster the fault of each alert, and measures a scrape. -->
+      <id>monitoring</id>
+      <properties>
+        <groups>monitoring</groups>
+        <long.proofs>gate,soak</long.proofs>
+        <test.forks>1</test.forks>
+      </properties>
+    </profile>
     <profile>
       <id>programs-only</id>
       <activation>

@@ -7,9 +7,10 @@ import io.raftd.etcd.http.LazyRpcServer;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.QueryResult;
-import io.raftd.metrics.Counters;
+import io.raftd.metrics.DurationBuckets;
 import io.raftd.metrics.Histogram;
 import io.raftd.monitoring.NodeSample;
+import io.raftd.monitoring.NodeTotals;
 import io.raftd.node.Input;
 import io.raftd.node.Node;
 import io.raftd.node.NodeOptions;
@@ -99,6 +100,9 @@ final class Daemon {
     private final Listener listener;
     private final LazyRpcServer etcd = new LazyRpcServer(this::etcdApi);
     private final StatusReport report;
+    private final DaemonMetrics metrics;
+    private final RequestDispatcher requests;
+    private final DurationBuckets commits = new DurationBuckets();
     private final @Nullable NodeTls tls;
     private final SlowDiskDetector slowDisk;
     private final DiskWarnings diskWarnings;
@@ -138,12 +142,10 @@ final class Daemon {
     /**
      * The node's metrics and fault injection.
      *
-     * @param fsyncs the durations of fsyncs, in ns
-     * @param counters the totals since the process started
+     * @param fsyncs the durations of recent fsyncs, in ns
      * @param faults the injected faults, or null if fault injection is off
      */
-    record Instruments(
-            Histogram fsyncs, Counters counters, @Nullable InjectedFaults faults) {}
+    record Instruments(Histogram fsyncs, @Nullable InjectedFaults faults) {}
 
     /**
      * Creates the node. Any error that stops the node is passed to {@code fatal}, which may be
@@ -179,8 +181,7 @@ final class Daemon {
                 sockets, background, local, timeout.toMillis(), peerEvents(), this.fatal);
         InjectedFaults faults = instruments.faults();
         tracer = instrument(links, opened.recovered().self(), instruments);
-        DaemonMetrics metrics = new DaemonMetrics(
-                storage, links, instruments.fsyncs(), instruments.counters(), tls, tracer);
+        metrics = new DaemonMetrics(storage, links, instruments.fsyncs(), tls, tracer);
         DiskThread snapshots = new DiskThread("raftd-snapshots", this.fatal);
         coordination = coordination();
         Ports ports = new Ports(
@@ -199,8 +200,8 @@ final class Daemon {
         nodeLoop = new NodeLoop(loop, node, this::afterTurn, this.fatal);
         report = new StatusReport(
                 this::status, metrics, housekeeping, faults, version, coordination);
-        RequestDispatcher requests =
-                new RequestDispatcher(nodeLoop, report, journal, links::moved, maxRequest, metrics);
+        requests = new RequestDispatcher(
+                nodeLoop, report, journal, links::moved, maxRequest, metrics::markServed);
         clients = new ClientService(loop, this::status, local::welcome, requests, this.fatal);
         Identity.Parent parent = storage.parent();
         AddressClaim claim = new AddressClaim(parent == null ? null : parent.cluster());
@@ -221,6 +222,7 @@ final class Daemon {
                 config.timing().slowWrite(),
                 (fields, inTerm) -> journal.record("slow_write", inTerm, fields));
         peers.timeWith(made);
+        made.onCommit(commits::record);
         return made;
     }
 
@@ -378,8 +380,17 @@ final class Daemon {
         return node.status();
     }
 
-    NodeSample sample() {
-        return new NodeSample(report.status(), node.condition());
+    /** Takes a sample for monitoring. The caller counts the fsyncs, because it opens the files. */
+    NodeSample sample(DurationBuckets fsyncs) {
+        return new NodeSample(
+                report.status(),
+                node.condition(),
+                new NodeTotals(
+                        metrics.leaderChanges(),
+                        journal.droppedTotal(),
+                        fsyncs,
+                        commits,
+                        requests.meters()));
     }
 
     private PeerLinks.LinkEvents peerEvents() {

@@ -55,8 +55,13 @@ record DaemonConfig(
      * @param listen the address to bind
      * @param advertise the configured address at which other nodes reach this node
      * @param advertised whether {@code --advertise} was given
+     * @param metrics the address to bind for HTTP, or null
      */
-    record Addresses(Endpoint listen, Endpoint advertise, boolean advertised) {}
+    record Addresses(
+            Endpoint listen,
+            Endpoint advertise,
+            boolean advertised,
+            @Nullable Endpoint metrics) {}
 
     /**
      * The peers to contact if this node has no data yet and must form or join a cluster. At least
@@ -106,7 +111,11 @@ record DaemonConfig(
                 text -> Setting.ELECTION_TIMEOUT.within(text, Quantities::duration));
         return new DaemonConfig(
                 id,
-                new Addresses(listen, advertise, options.has(Setting.ADVERTISE)),
+                new Addresses(
+                        listen,
+                        advertise,
+                        options.has(Setting.ADVERTISE),
+                        metrics(options, listen)),
                 options.get(Setting.DATA, FileNames::data),
                 new Seeds(bootstrap, join),
                 new Timing(
@@ -249,16 +258,36 @@ record DaemonConfig(
                         : new EndpointsFile(file, seeds.addresses(), TlsConfig.paths(options)));
     }
 
+    private static @Nullable Endpoint metrics(SettingValues options, Endpoint listen) {
+        Endpoint metrics = options.find(Setting.METRICS_LISTEN, Endpoint::parse);
+        if (metrics == null) {
+            return null;
+        }
+        InetAddress host = host(Setting.METRICS_LISTEN, metrics);
+        boolean overlaps =
+                host.equals(host(listen)) || host.isAnyLocalAddress() || isWildcard(listen.host());
+        if (overlaps && metrics.port() == listen.port()) {
+            throw ExitException.usage(
+                    "--metrics-listen " + metrics + " has the same port as --listen",
+                    "give --metrics-listen a port of its own");
+        }
+        return metrics;
+    }
+
     private static boolean isWildcard(String host) {
         return host.equals("0.0.0.0") || host.equals("::") || host.equals("0:0:0:0:0:0:0:0");
     }
 
-    private static InetAddress host(Endpoint endpoint) {
+    private static InetAddress host(Endpoint listen) {
+        return host(Setting.LISTEN, listen);
+    }
+
+    private static InetAddress host(Setting setting, Endpoint endpoint) {
         try {
             return InetAddress.getByName(endpoint.host());
         } catch (UnknownHostException e) {
             throw ExitException.usage(
-                    "--listen " + endpoint + ": unknown host " + endpoint.host(),
+                    setting.flag() + " " + endpoint + ": unknown host " + endpoint.host(),
                     "use a name or an IP address of this machine");
         }
     }

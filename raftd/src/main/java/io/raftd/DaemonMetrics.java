@@ -1,7 +1,5 @@
 package io.raftd;
 
-import io.raftd.metrics.Counters;
-import io.raftd.metrics.Counters.Counter;
 import io.raftd.metrics.Histogram;
 import io.raftd.metrics.Rate;
 import io.raftd.protocol.wire.TlsStatus;
@@ -10,7 +8,6 @@ import io.raftd.raft.Event;
 import io.raftd.raft.Member;
 import io.raftd.security.NodeTls;
 import io.raftd.server.Gauges;
-import io.raftd.server.RequestDispatcher;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.LogUsage;
 import io.raftd.trace.WriteTracer;
@@ -22,57 +19,47 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts requests and elections, and supplies disk and network statistics for status reports. This
- * class is used on the event loop.
+ * Counts requests and leader changes, and supplies disk and network statistics for status reports.
+ * This class is used on the event loop.
  */
-final class DaemonMetrics implements Gauges, RequestDispatcher.CompletionListener, Consumer<Event> {
+final class DaemonMetrics implements Gauges, Consumer<Event> {
     private final DataDirectory storage;
     private final PeerLinks links;
     private final Histogram fsyncs;
-    private final Counters counters;
     private final @Nullable NodeTls tls;
     private final WriteTracer tracer;
     private final Rate served = new Rate(System.nanoTime());
+    private long leaderChanges;
 
     /** {@code fsyncs} holds the fsync durations of the log and the hard state, in ns. */
     DaemonMetrics(
             DataDirectory storage,
             PeerLinks links,
             Histogram fsyncs,
-            Counters counters,
             @Nullable NodeTls tls,
             WriteTracer tracer) {
         this.storage = storage;
         this.links = links;
         this.fsyncs = fsyncs;
-        this.counters = counters;
         this.tls = tls;
         this.tracer = tracer;
     }
 
-    @Override
-    public void read() {
-        counters.add(Counter.READS, 1);
+    /** Counts a completed read or write. */
+    void markServed() {
         served.mark(System.nanoTime(), 1);
     }
 
-    @Override
-    public void written(int bytes) {
-        counters.add(Counter.WRITES, 1);
-        counters.add(Counter.WRITTEN_BYTES, bytes);
-        served.mark(System.nanoTime(), 1);
-    }
-
-    /** Counts elections and leader changes. */
     @Override
     public void accept(Event event) {
-        if (event instanceof Event.VotesRequested e && !e.preVote()) {
-            counters.add(Counter.CAMPAIGNS, 1);
-        } else if (event instanceof Event.LeaderElected) {
-            counters.add(Counter.ELECTIONS_WON, 1);
-        } else if (event instanceof Event.LeaderChanged e && e.leader() != null) {
-            counters.add(Counter.LEADER_CHANGES, 1);
+        if (event instanceof Event.LeaderChanged e && e.leader() != null) {
+            leaderChanges++;
         }
+    }
+
+    /** Returns how often this node has learned of a leader or become leader itself. */
+    long leaderChanges() {
+        return leaderChanges;
     }
 
     @Override

@@ -39,20 +39,22 @@ final class PortProbe {
     }
 
     /** Explains a failure to bind. {@code node} is the result of {@link #node}. */
-    static String explain(Endpoint listen, Throwable cause, @Nullable String node) {
+    static String explain(
+            Setting setting, Endpoint listen, Throwable cause, @Nullable String node) {
         if (node != null) {
             return Advice.join(
-                    listen + " is in use by raftd " + node, "stop it, or change --listen");
+                    listen + " is in use by raftd " + node, "stop it, or change " + setting.flag());
         }
         return Listener.isAddressInUse(cause)
                 ? Advice.join(
                         listen + " is in use by another process",
-                        "stop it, or change --listen",
+                        "stop it, or change " + setting.flag(),
                         "to find it: ss -ltnp sport = :" + listen.port())
                 : Advice.join(
                         "cannot listen on " + listen + ": "
                                 + String.valueOf(cause.getMessage()).replaceFirst("^bind.*?: ", ""),
-                        "give --listen an address of this machine and a port above 1023");
+                        "give " + setting.flag()
+                                + " an address of this machine and a port above 1023");
     }
 
     private static String greet(InetSocketAddress address) throws IOException {

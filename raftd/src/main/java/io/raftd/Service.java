@@ -2,13 +2,14 @@ package io.raftd;
 
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
-import io.raftd.metrics.Counters;
-import io.raftd.metrics.Counters.Counter;
+import io.raftd.metrics.DurationBuckets;
 import io.raftd.metrics.Histogram;
+import io.raftd.monitoring.MetricsServer;
 import io.raftd.monitoring.NodeMonitor;
 import io.raftd.monitoring.NodeSampler;
 import io.raftd.monitoring.SystemdNotifier;
 import io.raftd.node.NodeStatus;
+import io.raftd.protocol.Endpoint;
 import io.raftd.security.NodeTls;
 import io.raftd.signals.Signals;
 import io.raftd.storage.DataDirectory;
@@ -21,6 +22,7 @@ import io.raftd.text.Phrases;
 import io.raftd.transport.Listener;
 import io.raftd.transport.Sockets;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -54,7 +56,7 @@ final class Service {
     private final Supplier<SettingValues> reread;
     private final CompletableFuture<ExitCode> exit = new CompletableFuture<>();
     private final Histogram fsyncs = new Histogram(TimeUnit.SECONDS.toNanos(10));
-    private final Counters counters = new Counters();
+    private final DurationBuckets allFsyncs = new DurationBuckets();
     private final @Nullable InjectedFaults faults;
     private final AtomicBoolean stopping = new AtomicBoolean();
     private final List<NodeMonitor> monitors = new CopyOnWriteArrayList<>();
@@ -146,8 +148,7 @@ final class Service {
 
     private void fsynced(long ns) {
         fsyncs.record(System.nanoTime(), ns);
-        counters.add(Counter.FSYNCS, 1);
-        counters.add(Counter.FSYNC_NS, ns);
+        allFsyncs.record(ns);
     }
 
     private Sockets openSockets() {
@@ -164,6 +165,19 @@ final class Service {
         if (systemd != null) {
             monitors.add(systemd);
         }
+        Endpoint metrics = config.addresses().metrics();
+        if (metrics == null) {
+            return;
+        }
+        try {
+            monitors.add(new MetricsServer(
+                    new InetSocketAddress(metrics.host(), metrics.port()),
+                    config.data(),
+                    DaemonThreads.named("raftd-http")));
+        } catch (IOException e) {
+            throw notBound(Setting.METRICS_LISTEN, metrics, e);
+        }
+        log.info("serving /metrics, /livez and /readyz at http://{}", metrics);
     }
 
     private DataDirectory.Opened recover(Files files) {
@@ -186,14 +200,14 @@ final class Service {
         Daemon made = loop.submit(() -> new Daemon(
                         config,
                         found,
-                        new Daemon.Instruments(fsyncs, counters, faults),
+                        new Daemon.Instruments(fsyncs, faults),
                         sockets,
                         version,
                         this::fail))
                 .get();
         ChannelFuture bound = made.open(config).await();
         if (!bound.isSuccess()) {
-            throw notBound(bound.cause());
+            throw notBound(Setting.LISTEN, config.listen(), bound.cause());
         }
         daemon = made;
         if (reloadRequested && made.tls() != null) {
@@ -205,18 +219,20 @@ final class Service {
         if (parent != null) {
             log.info("this directory was created from the state {}", parent);
         }
-        NodeSampler sampler = new NodeSampler(loop, made::sample);
+        NodeSampler sampler = new NodeSampler(loop, () -> made.sample(allFsyncs));
         monitors.forEach(monitor -> monitor.started(sampler));
         System.out.println(line);
         ready.write(line);
     }
 
-    private ExitException notBound(Throwable cause) {
+    private static ExitException notBound(Setting setting, Endpoint address, Throwable cause) {
         boolean inUse = Listener.isAddressInUse(cause);
-        String node = inUse ? PortProbe.node(config.bindAddress()) : null;
+        String node = inUse
+                ? PortProbe.node(new InetSocketAddress(address.host(), address.port()))
+                : null;
         return new ExitException(
                 inUse ? ExitCode.ADDRESS_IN_USE : ExitCode.USAGE,
-                PortProbe.explain(config.listen(), cause, node));
+                PortProbe.explain(setting, address, cause, node));
     }
 
     private String readyLine(NodeStatus status) {

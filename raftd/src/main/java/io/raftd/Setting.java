@@ -107,6 +107,12 @@ enum Setting {
                     + " of the data, which a node may need while it takes or restores a"
                     + " snapshot."),
     ETCD(null, "true", "Serve etcd's v3 API on the node's port. Turn it off with --etcd=false."),
+    METRICS_LISTEN(
+            "HOST:PORT",
+            null,
+            "Serve /metrics, /livez and /readyz at this address, over plain HTTP. The"
+                    + " answers contain no keys or values, so any address is allowed without"
+                    + " --insecure."),
     LOG_LEVEL(
             "LEVEL",
             "info",
@@ -147,6 +153,8 @@ enum Setting {
             BOOTSTRAP,
             "retry-join",
             JOIN,
+            "listen-metrics-urls",
+            METRICS_LISTEN,
             "snapshot-count",
             SNAPSHOT_ENTRIES,
             "quota-backend-bytes",

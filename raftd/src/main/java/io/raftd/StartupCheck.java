@@ -2,6 +2,7 @@ package io.raftd;
 
 import io.raftd.files.FileProblem;
 import io.raftd.node.StorageFailure;
+import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.raft.Entry;
 import io.raftd.storage.DataDirectory;
@@ -13,7 +14,6 @@ import io.raftd.storage.LogVisitor;
 import io.raftd.storage.SegmentHeader;
 import io.raftd.text.Phrases;
 import io.raftd.text.TerminalText;
-
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
@@ -142,6 +142,7 @@ final class StartupCheck {
         try (ServerSocket socket = new ServerSocket()) {
             socket.bind(address);
             good("address " + config.listen() + " is free");
+            metricsPort();
         } catch (IOException notBound) {
             String node = PortProbe.node(address);
             if (config.id().equals(node)
@@ -149,8 +150,25 @@ final class StartupCheck {
                             && config.tls().certificate().status().getName().equals(node)) {
                 good("address " + config.listen() + " is in use by this node, which is running");
             } else {
-                bad(ExitCode.ADDRESS_IN_USE, PortProbe.explain(config.listen(), notBound, node));
+                bad(
+                        ExitCode.ADDRESS_IN_USE,
+                        PortProbe.explain(Setting.LISTEN, config.listen(), notBound, node));
             }
+        }
+    }
+
+    private void metricsPort() {
+        Endpoint metrics = config.addresses().metrics();
+        if (metrics == null) {
+            return;
+        }
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.bind(new InetSocketAddress(metrics.host(), metrics.port()));
+            good("address " + metrics + " is free");
+        } catch (IOException notBound) {
+            bad(
+                    ExitCode.ADDRESS_IN_USE,
+                    PortProbe.explain(Setting.METRICS_LISTEN, metrics, notBound, null));
         }
     }
 

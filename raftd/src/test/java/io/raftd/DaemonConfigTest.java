@@ -206,7 +206,7 @@ class DaemonConfigTest {
                 "raftd.toml | next: --config raftd.toml",
                 "--id | --id needs a value; next: --id NAME",
                 "--id n2 | --id is given twice",
-                "--metrics-listen 127.0.0.1:1 | no option",
+                "--metrics-listen 127.0.0.1:7001 | same port as --listen",
                 "--election-timeout 1 | --election-timeout: '1' has no unit; next: 1s",
                 "--election-timeout 1,5s | is not a duration",
                 "--election-timeout -1s | is not a duration",

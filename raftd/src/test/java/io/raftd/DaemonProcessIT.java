@@ -14,6 +14,8 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,6 +106,18 @@ class DaemonProcessIT {
 
     private String leader(int... ports) {
         return status("n1", ports).getLeader();
+    }
+
+    @Test
+    void metricsPortMustBeFree() throws Exception {
+        DaemonProcess same = start(alone("--metrics-listen=127.0.0.1:" + port));
+        assertThat(same.exitCode()).isEqualTo(2);
+        assertThat(same.err()).contains("has the same port as --listen");
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            DaemonProcess node = start(alone("--metrics-listen=127.0.0.1:" + taken.getLocalPort()));
+            assertThat(node.exitCode()).isEqualTo(67);
+            assertThat(node.err()).contains("in use by another process", "change --metrics-listen");
+        }
     }
 
     @Test

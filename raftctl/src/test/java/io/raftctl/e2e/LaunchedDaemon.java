@@ -8,10 +8,12 @@ import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -122,6 +124,11 @@ public final class LaunchedDaemon {
     void awaitReady() {
         await().atMost(ProcessCluster.BOUND).until(() -> read(out()).endsWith("\n") || !isAlive());
         assertThat(read(out())).as(stderr()).startsWith("raftd ready ");
+    }
+
+    /** Returns the processor time that the running process has used. */
+    Duration cpuTime() {
+        return Objects.requireNonNull(process).info().totalCpuDuration().orElseThrow();
     }
 
     boolean isAlive() {

@@ -113,7 +113,7 @@ class LayeringTest {
      */
     private static final Map<String, Set<String>> LAYERS = Map.ofEntries(
             Map.entry(RAFT, Set.of()),
-            Map.entry(METRICS, Set.of()),
+            Map.entry(METRICS, Set.of(PROTOCOL)),
             Map.entry(MONITORING, Set.of(NODE, METRICS, PROTOCOL, CLIENT)),
             Map.entry(NODE, Set.of(RAFT, METRICS, FILES)),
             Map.entry(STORAGE, Set.of(RAFT, NODE, METRICS, FILES)),
@@ -194,7 +194,7 @@ class LayeringTest {
     private static final Map<String, DescribedPredicate<JavaClass>> LIBRARIES = Map.of(
             "io.netty", in(ETCD, SECURITY, TRANSPORT, SERVER, MONITORING, DAEMON),
             "com.google.protobuf",
-                    in(ETCD, SECURITY, PROTOCOL, CLIENT, TRANSPORT, TRACE, SERVER)
+                    in(ETCD, SECURITY, PROTOCOL, CLIENT, TRANSPORT, TRACE, SERVER, MONITORING)
                             .or(VERBS),
             "picocli", in(PLAYGROUND, DAEMON, RAFTCTL, CLI, SHELL, BENCH, KV_VERBS, RECOVER),
             "com.google.gson", in(ETCD, OUTPUT),

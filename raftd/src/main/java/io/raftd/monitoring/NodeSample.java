@@ -1,11 +1,25 @@
 package io.raftd.monitoring;
 
-import io.raftd.node.NodeCondition;
+import io.raftd.node.condition.NodeCondition;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.TerminalText;
+import org.jspecify.annotations.Nullable;
 
 /** The state of a running node at one moment, as taken on its event loop. */
-public record NodeSample(Status status, NodeCondition condition) {
+public record NodeSample(Status status, NodeCondition condition, NodeTotals totals) {
+    boolean leads() {
+        return status.getRole().equals("leader");
+    }
+
+    /** Returns why clients should avoid this node, or null if it is ready for them. */
+    @Nullable
+    String notReady() {
+        if (status.getLeader().isEmpty()) {
+            return "no leader";
+        }
+        return condition.caughtUp() ? null : "catching up: " + summary();
+    }
+
     /** Describes the node in one line, such as {@code follower, term 4, lag 0, leader n1}. */
     String summary() {
         if (status.getRole().isEmpty()) {

@@ -8,6 +8,8 @@ import io.raftd.node.NodeStatus.PendingWork;
 import io.raftd.node.NodeStatus.State;
 import io.raftd.node.NodeStatus.StateSize;
 import io.raftd.node.Refusal.Reason;
+import io.raftd.node.condition.CommitLag;
+import io.raftd.node.condition.NodeCondition;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Entry;
 import io.raftd.raft.Event;
@@ -469,7 +471,7 @@ public final class Node {
     public NodeCondition condition() {
         return cluster == null
                 ? NodeCondition.WITHOUT_CLUSTER
-                : NodeCondition.of(cluster.raft, commitLag, cluster.machine.state(), now);
+                : NodeCondition.of(cluster.raft, commitLag, now);
     }
 
     /** Returns the current term, or 0 without a cluster. This is cheaper than {@link #status}. */

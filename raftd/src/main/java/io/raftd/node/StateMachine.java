@@ -42,11 +42,6 @@ public interface StateMachine {
      */
     long heapBytes();
 
-    /** Returns the number of keys, or 0 if this kind of state has none. */
-    default long keyCount() {
-        return 0;
-    }
-
     /** Returns the part of {@link #heapBytes} that client sessions use. */
     default long sessionBytes() {
         return 0;

@@ -112,20 +112,20 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
                     ClientResponse.failed(ErrorCode.INVALID, "request: " + e.getMessage()));
             return;
         }
-        if (caller.audit() != null && !authorize(frame.id(), request)) {
+        Arrival arrival = service.arrival(this, frame.id(), frame.prefix().rest(), request);
+        if (caller.audit() != null && !authorize(arrival, request)) {
             return;
         }
-        Arrival arrival = service.arrival(this, frame.id(), frame.prefix().rest(), request);
         service.requests().carryOut(arrival, request, frame.body());
     }
 
     /** Returns whether the caller may send the request. If not, refuses the request. */
-    private boolean authorize(long id, Request request) {
+    private boolean authorize(Arrival arrival, Request request) {
         String refusal = Permissions.check(caller, request);
         if (refusal != null) {
-            answer(id, ClientResponse.failed(ErrorCode.DENIED, refusal));
+            arrival.answer(ClientResponse.failed(ErrorCode.DENIED, refusal));
         } else if (Permissions.neededFor(request) == AccessRole.ADMIN) {
-            audited.put(id, Permissions.action(request));
+            audited.put(arrival.id(), Permissions.action(request));
         }
         return refusal == null;
     }
@@ -172,7 +172,9 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         waitingBytes -= pending.bytes();
         Frame frame = answer.frame(pending.id());
         if (!service.hasRoom(unsent, frame.prefix().rest())) {
-            frame = (pending.isWrite() ? answer.shortened() : TOO_MANY_UNSENT).frame(pending.id());
+            ClientResponse sent = pending.isWrite() ? answer.shortened() : TOO_MANY_UNSENT;
+            pending.count(sent);
+            frame = sent.frame(pending.id());
         }
         write(frame);
         updateAutoRead();

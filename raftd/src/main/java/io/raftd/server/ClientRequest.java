@@ -1,5 +1,6 @@
 package io.raftd.server;
 
+import io.raftd.metrics.RequestMeter;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.Refusal;
 import io.raftd.node.Reply;
@@ -31,28 +32,40 @@ final class ClientRequest<T> implements Reply<T> {
     private final RequestOrigin connection;
     private final long id;
     private final int bytes;
+    private final long arrivedAt;
     private final long deadline;
+    private final RequestMeter meter;
     private final Kind kind;
     private final Function<T, ClientResponse> answer;
     private boolean ended;
+    private boolean counted;
 
     /** Creates a request. {@code answer} converts the node's result into the response. */
     ClientRequest(Arrival arrival, Kind kind, Function<T, ClientResponse> answer) {
         this.connection = arrival.connection();
         this.id = arrival.id();
         this.bytes = arrival.bytes();
+        this.arrivedAt = arrival.time();
         this.deadline = arrival.deadline();
+        this.meter = arrival.meter();
         this.kind = kind;
         this.answer = answer;
     }
 
     /**
-     * The origin, size and deadline of an incoming request. The deadline is a System.nanoTime
-     * value.
+     * The origin, size and deadline of an incoming request. The times are System.nanoTime values.
+     * {@code meter} counts the answer.
      */
-    record Arrival(RequestOrigin connection, long id, int bytes, long deadline) {
+    record Arrival(
+            RequestOrigin connection,
+            long id,
+            int bytes,
+            long time,
+            long deadline,
+            RequestMeter meter) {
         /** Responds immediately, without involving the node. */
         void answer(ClientResponse answer) {
+            meter.record(answer.header(), System.nanoTime() - time);
             connection.answer(id, answer);
         }
     }
@@ -82,7 +95,20 @@ final class ClientRequest<T> implements Reply<T> {
 
     /** Refuses a request that {@link #await} could not register. */
     void reject(Refusal refusal) {
-        connection.answer(id, ClientResponse.refused(refusal));
+        ClientResponse refused = ClientResponse.refused(refusal);
+        count(refused);
+        connection.answer(id, refused);
+    }
+
+    /**
+     * Counts the response in the metrics, unless an earlier response was counted. A response counts
+     * even if its client has disconnected.
+     */
+    void count(ClientResponse response) {
+        if (!counted) {
+            counted = true;
+            meter.record(response.header(), System.nanoTime() - arrivedAt);
+        }
     }
 
     @Override
@@ -100,11 +126,14 @@ final class ClientRequest<T> implements Reply<T> {
             ended = true;
             connection.ended(this);
             connection.settle(this, outcome);
+            count(outcome);
         }
     }
 
     void expire(NodeStatus status) {
-        connection.settle(this, expired(status));
+        ClientResponse timeout = expired(status);
+        connection.settle(this, timeout);
+        count(timeout);
     }
 
     private ClientResponse expired(NodeStatus status) {

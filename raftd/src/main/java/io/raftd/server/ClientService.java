@@ -3,6 +3,8 @@ package io.raftd.server;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
+import io.raftd.metrics.RequestMeter;
+import io.raftd.metrics.RequestType;
 import io.raftd.node.NodeStatus;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Welcome;
@@ -10,6 +12,7 @@ import io.raftd.security.Caller;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -129,7 +132,10 @@ public final class ClientService implements AutoCloseable {
     }
 
     ClientRequest.Arrival arrival(RequestOrigin origin, long id, int bytes, Request request) {
-        return new ClientRequest.Arrival(origin, id, bytes, deadline(request.getTimeoutMs()));
+        long now = System.nanoTime();
+        RequestMeter meter = Objects.requireNonNull(requests.meters().get(RequestType.of(request)));
+        return new ClientRequest.Arrival(
+                origin, id, bytes, now, deadline(now, request.getTimeoutMs()), meter);
     }
 
     void opened(ClientConnection connection) {
@@ -148,11 +154,11 @@ public final class ClientService implements AutoCloseable {
      * Returns a request's deadline as a System.nanoTime value. {@code timeoutMs} is unsigned, and 0
      * selects the default.
      */
-    long deadline(int timeoutMs) {
+    long deadline(long now, int timeoutMs) {
         long timeout = timeoutMs == 0
                 ? DEFAULT_TIMEOUT_NS
                 : TimeUnit.MILLISECONDS.toNanos(Integer.toUnsignedLong(timeoutMs));
-        return System.nanoTime() + Math.min(timeout, MAX_TIMEOUT_NS);
+        return now + Math.min(timeout, MAX_TIMEOUT_NS);
     }
 
     /**

@@ -40,6 +40,7 @@ public final class EventJournal implements Consumer<Event> {
     private final RepeatedEvents repeats = new RepeatedEvents();
     private final AtomicLong waiting = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
+    private final AtomicLong droppedTotal = new AtomicLong();
     private final AtomicInteger reads = new AtomicInteger();
 
     /** Whether the last write failed. Only the writer thread uses this field. */
@@ -84,6 +85,7 @@ public final class EventJournal implements Consumer<Event> {
         if (waiting.addAndGet(bytes.length) > MAX_WAITING) {
             waiting.addAndGet(-bytes.length);
             dropped.incrementAndGet();
+            droppedTotal.incrementAndGet();
             return;
         }
         long term = event.getTerm();
@@ -91,6 +93,11 @@ public final class EventJournal implements Consumer<Event> {
             waiting.addAndGet(-bytes.length);
             write(bytes, term);
         });
+    }
+
+    /** Returns the number of events dropped since the start. Any thread may call this. */
+    public long droppedTotal() {
+        return droppedTotal.get();
     }
 
     private byte[] encode(JournalEvent.Builder event) {
@@ -116,6 +123,7 @@ public final class EventJournal implements Consumer<Event> {
             failing = false;
         } catch (IOException e) {
             dropped.addAndGet(gap + 1);
+            droppedTotal.incrementAndGet();
             if (!failing) {
                 log.warn("cannot write the event journal: {}", FileProblem.reason(e));
             }

@@ -7,6 +7,8 @@ import io.raftd.kv.CoordinationCommand;
 import io.raftd.kv.Proposal;
 import io.raftd.kv.Query;
 import io.raftd.kv.SessionStamp;
+import io.raftd.metrics.RequestMeter;
+import io.raftd.metrics.RequestType;
 import io.raftd.node.Inbox;
 import io.raftd.node.Input;
 import io.raftd.node.NodeStatus;
@@ -56,18 +58,13 @@ public final class RequestDispatcher {
     private final StatusReport report;
     private final LogRequests logs;
     private final CoordinationRequests coordination;
+    private final Map<RequestType, RequestMeter> meters = RequestMeter.perType();
     private final EventJournal journal;
     private final PeerAddresses addresses;
     private final int maxBytes;
-    private final CompletionListener completions;
 
-    /** A listener for completed reads and writes of the key-value store. */
-    public interface CompletionListener {
-        void read();
-
-        /** Reports a write whose encoded command has the given size. */
-        void written(int bytes);
-    }
+    /** Runs for each completed read or write of the key-value store. */
+    private final Runnable served;
 
     /** Creates a dispatcher. {@code maxBytes} limits the combined size of a key and its value. */
     public RequestDispatcher(
@@ -76,7 +73,7 @@ public final class RequestDispatcher {
             EventJournal journal,
             PeerAddresses addresses,
             int maxBytes,
-            CompletionListener completions) {
+            Runnable served) {
         this.inbox = inbox;
         this.report = report;
         this.journal = journal;
@@ -84,11 +81,16 @@ public final class RequestDispatcher {
         this.logs = new LogRequests(report);
         this.coordination = new CoordinationRequests(this, report);
         this.maxBytes = maxBytes;
-        this.completions = completions;
+        this.served = served;
     }
 
     Watches watches() {
         return report.coordination().watches();
+    }
+
+    /** Returns the meters that count the answers to all requests. */
+    public Map<RequestType, RequestMeter> meters() {
+        return meters;
     }
 
     void carryOut(Arrival arrival, Request request, byte[] body) {
@@ -258,7 +260,7 @@ public final class RequestDispatcher {
         boolean traced = request.getTrace();
         ClientRequest<StateMachine.Result> pending =
                 new ClientRequest<>(arrival, Kind.WRITE, result -> {
-                    completions.written(encoded.length);
+                    served.run();
                     ClientResponse written = ClientResponse.written(result);
                     return traced ? TraceRequests.locate(written, report.node()) : written;
                 });
@@ -305,7 +307,7 @@ public final class RequestDispatcher {
             Function<StateMachine.Answer, ClientResponse> f) {
         ClientRequest<StateMachine.Answer> pending =
                 new ClientRequest<>(arrival, Kind.READ, answer -> {
-                    completions.read();
+                    served.run();
                     return f.apply(answer);
                 });
         submit(pending, new Input.Read(query, stale, pending));

@@ -3,8 +3,6 @@ package io.raftd.monitoring;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.node.NodeCondition;
-import io.raftd.protocol.wire.Status;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,14 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which notifications reach the socket in each phase of a node. */
 class SystemdNotifierTest {
-    private static final NodeSample FOLLOWER = new NodeSample(
-            Status.newBuilder()
-                    .setState("member")
-                    .setRole("follower")
-                    .setTerm(4)
-                    .setLeader("n2")
-                    .build(),
-            new NodeCondition(17, true, 0, false, 0));
+    private static final NodeSample FOLLOWER = SampledNodes.follower(true);
     private static final String STATUS = "STATUS=follower, term 4, lag 17, leader n2";
 
     private final String name = "@raftd-test-" + UUID.randomUUID();

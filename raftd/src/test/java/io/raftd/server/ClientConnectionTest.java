@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.raftd.kv.CommandResult;
+import io.raftd.metrics.RequestMeter;
+import io.raftd.metrics.RequestType;
 import io.raftd.node.Input;
 import io.raftd.node.Reply;
 import io.raftd.node.StateMachine;
@@ -19,6 +21,7 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -72,6 +75,24 @@ class ClientConnectionTest {
         server.service.flush();
         assertThat(expect(client, 1, ErrorCode.OK).getWritten().getRevision()).isEqualTo(1);
         assertThat(next(client)).isNull();
+    }
+
+    @Test
+    void metricsCountEachRequestOnceWithTheCodeOfItsAnswer() {
+        client.writeInbound(frame(1, put(1, "late"), VALUE));
+        server.service.sweep(System.nanoTime() + ClientService.MAX_TIMEOUT_NS);
+        server.write(new CommandResult.Written(1, false, 0));
+        client.writeInbound(frame(2, put(2, "large"), new byte[ServerFixture.MAX_REQUEST]));
+        client.writeInbound(frame(3, put(3, "abandoned"), VALUE));
+        client.finishAndReleaseAll();
+        server.write(new CommandResult.Written(2, false, 0));
+
+        RequestMeter puts =
+                Objects.requireNonNull(server.service.requests().meters().get(RequestType.PUT));
+        assertThat(List.of(ErrorCode.UNKNOWN_OUTCOME, ErrorCode.TOO_LARGE, ErrorCode.OK))
+                .map(puts::count)
+                .containsOnly(1L);
+        assertThat(Arrays.stream(puts.durations().counts()).sum()).isEqualTo(3);
     }
 
     @Test

@@ -75,7 +75,6 @@ class RequestDispatcherTest {
         server.write(new CommandResult.Written(12, false, 0));
         assertThat(expect(client, 1, ErrorCode.OK).getWritten().getRevision()).isEqualTo(12);
         assertThat(server.served).isEqualTo(1);
-        assertThat(server.writtenBytes).isGreaterThan(KEY.length + VALUE.length);
     }
 
     @Test

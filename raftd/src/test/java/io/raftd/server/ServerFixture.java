@@ -85,7 +85,6 @@ final class ServerFixture {
 
     private final @Nullable FaultInjection faults;
     int served;
-    long writtenBytes;
 
     @Nullable
     RuntimeException brokenBy;
@@ -114,22 +113,9 @@ final class ServerFixture {
                 new EventJournal(N1, journal, writes::add, Runnable::run),
                 this::moved,
                 MAX_REQUEST,
-                new CountingListener());
+                () -> served++);
         service = new ClientService(
                 loop.eventLoop(), this::status, () -> WELCOME, requests, failures::add);
-    }
-
-    private final class CountingListener implements RequestDispatcher.CompletionListener {
-        @Override
-        public void read() {
-            served++;
-        }
-
-        @Override
-        public void written(int bytes) {
-            served++;
-            writtenBytes += bytes;
-        }
     }
 
     private final class RecordedFaults implements FaultInjection {

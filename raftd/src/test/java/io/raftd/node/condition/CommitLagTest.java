@@ -1,4 +1,4 @@
-package io.raftd.node;
+package io.raftd.node.condition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.raftd.node;
+package io.raftd.node.condition;
 
 import io.raftd.client.view.Quorum;
 import io.raftd.raft.Member;
@@ -9,26 +9,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The facts that monitoring needs in addition to {@link NodeStatus}.
+ * The facts that monitoring needs in addition to a node's status.
  *
  * @param lag the number of entries that the leader has committed and this node has not applied
  * @param caughtUp whether the node knows a leader and keeps up with its commits
  * @param canLose how many more voters may fail; 0 unless this node leads
  * @param writesRefused whether this node leads and full disks block all writes
- * @param keys the number of keys in this node's state
  */
-public record NodeCondition(
-        long lag, boolean caughtUp, int canLose, boolean writesRefused, long keys) {
-    static final NodeCondition WITHOUT_CLUSTER = new NodeCondition(0, false, 0, false, 0);
+public record NodeCondition(long lag, boolean caughtUp, int canLose, boolean writesRefused) {
+    public static final NodeCondition WITHOUT_CLUSTER = new NodeCondition(0, false, 0, false);
 
-    static NodeCondition of(Raft raft, CommitLag commitLag, StateMachine state, long now) {
+    public static NodeCondition of(Raft raft, CommitLag commitLag, long now) {
         boolean leads = raft.self().equals(raft.leader());
         return new NodeCondition(
                 commitLag.entries(),
                 raft.leader() != null && !raft.isRebuilding() && commitLag.isCaughtUp(now),
                 leads ? canLose(raft) : 0,
-                leads && !raft.diskSpace().blocking().isEmpty(),
-                state.keyCount());
+                leads && !raft.diskSpace().blocking().isEmpty());
     }
 
     /** Counts only on the voters that can acknowledge a write, as {@code raftctl status} does. */

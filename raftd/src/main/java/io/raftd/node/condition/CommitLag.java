@@ -1,4 +1,4 @@
-package io.raftd.node;
+package io.raftd.node.condition;
 
 import io.raftd.raft.Message;
 
@@ -8,7 +8,7 @@ import io.raftd.raft.Message;
  * <p>A busy follower is always some entries behind, and entries differ in size. So this class
  * judges by time: a node has caught up if it has applied all that was committed a moment ago.
  */
-final class CommitLag {
+public final class CommitLag {
     /** How far the state of a node that has caught up may be behind, in ns. */
     static final long TOLERANCE = 5_000_000_000L;
 
@@ -23,12 +23,12 @@ final class CommitLag {
     /** Until when the last target that was reached counts as recent, in ns. */
     private long recentUntil;
 
-    CommitLag(long now) {
+    public CommitLag(long now) {
         recentUntil = now;
     }
 
     /** Learns the leader's commit index, which may be far beyond the end of this node's log. */
-    void received(Message message) {
+    public void received(Message message) {
         if (message instanceof Message.AppendEntries append) {
             committed = Math.max(committed, append.commit());
         } else if (message instanceof Message.InstallSnapshot install) {
@@ -37,7 +37,7 @@ final class CommitLag {
     }
 
     /** Records the node's own indexes at the end of a turn in which it knows a leader. */
-    void observe(long now, long commitIndex, long appliedIndex) {
+    public void observe(long now, long commitIndex, long appliedIndex) {
         committed = Math.max(committed, commitIndex);
         applied = appliedIndex;
         if (applied >= target) {

@@ -1,0 +1,117 @@
+# Prometheus alert rules for raftd. Scrape each cluster in a job of its own, whose name starts with
+# "raftd". The annotation "description" names the command to run first.
+groups:
+  - name: raftd
+    rules:
+      - alert: RaftdDown
+        expr: up{job=~"raftd.*"} == 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} is down, hangs or is still starting"
+          description: "next: raftctl doctor"
+
+      - alert: RaftdNoLeader
+        expr: raftd_has_leader == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has no leader"
+          description: "next: raftctl doctor"
+
+      - alert: RaftdCannotLoseANode
+        expr: min by (job) (raftd_can_lose and raftd_voters > 1) == 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "One more failed voter stops {{ $labels.job }}"
+          description: "next: raftctl status"
+
+      # The limit leaves room for a rolling restart.
+      - alert: RaftdLeaderChanges
+        expr: max by (job) (increase(raftd_leader_changes_total[15m])) > 5
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} changed its leader more than 5 times in 15 minutes"
+          description: "next: raftctl elections"
+
+      - alert: RaftdFsyncSlow
+        expr: histogram_quantile(0.99, rate(raftd_fsync_seconds_bucket[5m])) > 0.1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary:
+            "The slowest fsyncs of {{ $labels.instance }} take {{ $value | humanizeDuration }}"
+          description: "next: raftctl doctor"
+
+      - alert: RaftdRequestsSlow
+        expr: |
+          histogram_quantile(0.99,
+            sum by (job, le) (rate(raftd_request_seconds_bucket{type!="other"}[5m]))) > 0.5
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The slowest requests to {{ $labels.job }} take {{ $value | humanizeDuration }}"
+          description: "next: raftctl doctor"
+
+      # A redirect, a missing key or an invalid request is no failure of the cluster.
+      - alert: RaftdRequestsFail
+        expr: |
+          sum by (job) (rate(raftd_requests_total{type!="other",
+            code=~"NO_LEADER|NO_QUORUM|UNKNOWN_OUTCOME|BUSY|NO_SPACE|STATE_FULL"}[5m]))
+          / sum by (job) (rate(raftd_requests_total{type!="other"}[5m])) > 0.05
+        for: 6m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.job }} fail"
+          description: "next: raftctl health"
+
+      - alert: RaftdPeerBehind
+        expr: |
+          max by (job, peer) (raftd_peer_lag_entries > 10000 or raftd_peer_contact_seconds > 10)
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.peer }} of {{ $labels.job }} does not keep up with the leader"
+          description: "next: raftctl status -o wide"
+
+      - alert: RaftdDiskFillsUp
+        expr: |
+          raftd_disk_free_bytes < raftd_log_bytes + 512 * 1024 * 1024
+          or predict_linear(raftd_disk_free_bytes[30m], 4 * 3600) < 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is nearly full, or will be in 4 hours"
+          description: "next: raftctl log stats"
+
+      # A node misses backups while it is down, so only nodes that know the newest backup count.
+      - alert: RaftdCertificateOrBackup
+        expr: |
+          raftd_alarm{code=~"certificate_expires|certificate_unusable"} == 1
+          or (raftd_alarm{code="backup_overdue"} == 1
+            and on (job, instance) raftd_backup_timestamp_seconds + 60
+              > on (job) group_left max by (job) (raftd_backup_timestamp_seconds))
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} reports {{ $labels.code }}"
+          description: "next: raftctl doctor"
+
+      - alert: RaftdWatchesCancelled
+        expr: increase(raftd_watches_cancelled_total[30m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cancelled a watch whose client did not read"
+          description: "next: raftctl status -o wide"

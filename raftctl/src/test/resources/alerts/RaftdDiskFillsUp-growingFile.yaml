@@ -1,0 +1,42 @@
+# Recorded by AlertFaultsIT. Do not edit.
+rule_files: [../../../dist/monitoring/alerts.yaml]
+tests:
+  - interval: 1m
+    promql_expr_test:
+      - expr: group(ALERTS{alertname="RaftdDiskFillsUp",alertstate="firing"})
+        eval_time: 12m
+        exp_samples: []
+      - expr: group(ALERTS{alertname="RaftdDiskFillsUp",alertstate="firing"})
+        eval_time: 32m
+        exp_samples: [{value: 1}]
+      - expr: group(ALERTS{alertname="RaftdDiskFillsUp",alertstate="firing"})
+        eval_time: 52m
+        exp_samples: []
+    input_series:
+      - series: raftd_disk_free_bytes{job="raftd",instance="n1"}
+        values: 1057558528+0x12 1041829888 1026101248 1010372608 994643968 978915328
+          963186688 947458048 931729408 916000768 900272128 884543488 868814848
+          853086208 837357568 821628928 805900288 790171648 774443008 758714368
+          742985728 1057558528+0x19
+      - series: raftd_disk_free_bytes{job="raftd",instance="n2"}
+        values: 1057558528+0x12 1041829888 1026101248 1010372608 994643968 978915328
+          963186688 947458048 931729408 916000768 900272128 884543488 868814848
+          853086208 837357568 821628928 805900288 790171648 774443008 758714368
+          742985728 1057558528+0x19
+      - series: raftd_disk_free_bytes{job="raftd",instance="n3"}
+        values: 1057558528+0x12 1041829888 1026101248 1010372608 994643968 978915328
+          963186688 947458048 931729408 916000768 900272128 884543488 868814848
+          853086208 837357568 821628928 805900288 790171648 774443008 758714368
+          742985728 1057558528+0x19
+      - series: raftd_log_bytes{job="raftd",instance="n1"}
+        values: 5246976+0x52
+      - series: raftd_log_bytes{job="raftd",instance="n2"}
+        values: 5246976+0x52
+      - series: raftd_log_bytes{job="raftd",instance="n3"}
+        values: 5246976+0x52
+      - series: up{job="raftd",instance="n1"}
+        values: 1+0x52
+      - series: up{job="raftd",instance="n2"}
+        values: 1+0x52
+      - series: up{job="raftd",instance="n3"}
+        values: 1+0x52

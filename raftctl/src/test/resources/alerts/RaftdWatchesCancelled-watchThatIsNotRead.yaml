@@ -1,0 +1,27 @@
+# Recorded by AlertFaultsIT. Do not edit.
+rule_files: [../../../dist/monitoring/alerts.yaml]
+tests:
+  - interval: 1m
+    promql_expr_test:
+      - expr: group(ALERTS{alertname="RaftdWatchesCancelled",alertstate="firing"})
+        eval_time: 12m
+        exp_samples: []
+      - expr: group(ALERTS{alertname="RaftdWatchesCancelled",alertstate="firing"})
+        eval_time: 32m
+        exp_samples: [{value: 1}]
+      - expr: group(ALERTS{alertname="RaftdWatchesCancelled",alertstate="firing"})
+        eval_time: 52m
+        exp_samples: []
+    input_series:
+      - series: raftd_watches_cancelled_total{job="raftd",instance="n1"}
+        values: 0+0x12 1+0x39
+      - series: raftd_watches_cancelled_total{job="raftd",instance="n2"}
+        values: 0+0x52
+      - series: raftd_watches_cancelled_total{job="raftd",instance="n3"}
+        values: 0+0x52
+      - series: up{job="raftd",instance="n1"}
+        values: 1+0x52
+      - series: up{job="raftd",instance="n2"}
+        values: 1+0x52
+      - series: up{job="raftd",instance="n3"}
+        values: 1+0x52

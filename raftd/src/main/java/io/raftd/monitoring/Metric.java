@@ -1,0 +1,59 @@
+package io.raftd.monitoring;
+
+import java.util.Locale;
+
+/** The exported metrics. A released name never changes: add a new metric beside the old one. */
+enum Metric {
+    RAFTD_BUILD_INFO("Always 1. The labels give the release and the node id."),
+    RAFTD_HAS_LEADER("1 if this node knows a leader, otherwise 0."),
+    RAFTD_IS_LEADER("1 if this node leads, otherwise 0."),
+    RAFTD_TERM("The current term."),
+    RAFTD_LEADER_CHANGES_TOTAL("How often this node has learned of a leader."),
+    RAFTD_VOTERS("The number of voters. Leader only."),
+    RAFTD_CAN_LOSE("How many more voters may fail. Leader only."),
+    RAFTD_COMMIT_INDEX("The index of the last committed entry."),
+    RAFTD_APPLIED_INDEX("The index of the last applied entry."),
+    RAFTD_PEER_LAG_ENTRIES("The entries that a peer has not acknowledged. Leader only."),
+    RAFTD_PEER_CONTACT_SECONDS("The time since a peer last answered. Leader only."),
+    RAFTD_FSYNC_SECONDS("The time of an fsync of the log or the hard state."),
+    RAFTD_COMMIT_SECONDS("The time from the proposal of a batch of writes to its commit."),
+    RAFTD_REQUESTS_TOTAL("The answered client requests."),
+    RAFTD_REQUEST_SECONDS("The time from the arrival of a request to its answer."),
+    RAFTD_DISK_FREE_BYTES("The free space on the disk of the data directory."),
+    RAFTD_LOG_BYTES("The size of the log on disk."),
+    RAFTD_STATE_BYTES("The memory that the replicated state uses."),
+    RAFTD_STATE_LIMIT_BYTES("The memory that the replicated state may use."),
+    RAFTD_KEYS("The number of keys."),
+    RAFTD_LEASES("The number of leases."),
+    RAFTD_LEASES_EXPIRED_TOTAL("The leases that ended because nobody renewed them."),
+    RAFTD_LOCKS("The number of held locks."),
+    RAFTD_LOCK_WAITERS("The number of clients that wait for a lock."),
+    RAFTD_WATCHES("The open watches on this node."),
+    RAFTD_WATCHES_CANCELLED_TOTAL("The watches that ended because the client did not read."),
+    RAFTD_REVISION("The current revision."),
+    RAFTD_HISTORY_OLDEST_REVISION("The revision at which the history of changes begins."),
+    RAFTD_HISTORY_BYTES("The memory that the history of changes uses."),
+    RAFTD_ALARM("1 if this node sees this reason of raftctl health, otherwise 0."),
+    RAFTD_CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS("When the certificate expires, or 0 without TLS."),
+    RAFTD_BACKUP_TIMESTAMP_SECONDS("When the last good backup was made, or 0 if none is known."),
+    RAFTD_EVENTS_DROPPED_TOTAL("The events that could not be written to the journal."),
+    JVM_GC_PAUSE_SECONDS("The pauses for garbage collection."),
+    JVM_MEMORY_USED_BYTES("The memory in use, including garbage."),
+    PROCESS_OPEN_FDS("The number of open file descriptors.");
+
+    private final String exportedName = name().toLowerCase(Locale.ROOT);
+    private final String header;
+
+    Metric(String help) {
+        header = "# HELP " + exportedName + " " + help + "\n# TYPE " + exportedName + " ";
+    }
+
+    String exportedName() {
+        return exportedName;
+    }
+
+    /** Returns the comment lines that precede the values, up to the metric's type. */
+    String header() {
+        return header;
+    }
+}

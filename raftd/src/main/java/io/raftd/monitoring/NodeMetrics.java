@@ -1,0 +1,163 @@
+package io.raftd.monitoring;
+
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.Reason;
+import io.raftd.client.view.Sighting;
+import io.raftd.metrics.RequestMeter;
+import io.raftd.metrics.RequestType;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.CoordinationStatus;
+import io.raftd.protocol.wire.PeerStatus;
+import io.raftd.protocol.wire.Status;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** Derives the {@code raftd_} metrics from a sample of a node. */
+final class NodeMetrics {
+    /** The default of {@code raftctl health --max-lag}. */
+    private static final long MAX_LAG = 10_000;
+
+    /** The reasons that only a client can find, because it asks several nodes. */
+    private static final Set<Reason.Code> CLIENT_REASONS = Set.of(
+            Reason.Code.NO_QUORUM,
+            Reason.Code.NOT_SERVING,
+            Reason.Code.CUT_OFF,
+            Reason.Code.OTHER_CLUSTER);
+
+    private final NodeSample sample;
+    private final Status status;
+    private final Exposition out;
+
+    /**
+     * {@code diskFreeBytes} replaces the sample's value, which the node measures only when it
+     * writes.
+     */
+    NodeMetrics(NodeSample sample, long diskFreeBytes, Exposition out) {
+        this.sample = sample;
+        this.status =
+                sample.status().toBuilder().setDiskFreeBytes(diskFreeBytes).build();
+        this.out = out;
+    }
+
+    void export() {
+        out.gauge(
+                Metric.RAFTD_BUILD_INFO, 1, "id", status.getNode(), "version", status.getVersion());
+        consensus();
+        if (sample.leads()) {
+            replication();
+        }
+        sample.totals().requests().forEach(this::requests);
+        storage();
+        coordination(status.getCoordination());
+        alarms();
+    }
+
+    private void consensus() {
+        out.gauge(Metric.RAFTD_HAS_LEADER, status.getLeader().isEmpty() ? 0 : 1);
+        out.gauge(Metric.RAFTD_IS_LEADER, sample.leads() ? 1 : 0);
+        out.gauge(Metric.RAFTD_TERM, status.getTerm());
+        out.counter(Metric.RAFTD_LEADER_CHANGES_TOTAL, sample.totals().leaderChanges());
+        out.gauge(Metric.RAFTD_COMMIT_INDEX, status.getCommitIndex());
+        out.gauge(Metric.RAFTD_APPLIED_INDEX, status.getAppliedIndex());
+        out.histogram(Metric.RAFTD_COMMIT_SECONDS, sample.totals().commits());
+    }
+
+    private void replication() {
+        out.gauge(Metric.RAFTD_VOTERS, status.getVotersCount());
+        out.gauge(Metric.RAFTD_CAN_LOSE, sample.condition().canLose());
+        // While a disk is replaced, two peers have the same id. The one that runs is of interest.
+        Map<String, PeerStatus> peers = new HashMap<>();
+        for (PeerStatus peer : status.getPeersList()) {
+            peers.merge(peer.getNode(), peer, (a, b) -> silence(a) <= silence(b) ? a : b);
+        }
+        peers.forEach((id, peer) -> {
+            out.gauge(Metric.RAFTD_PEER_LAG_ENTRIES, lag(peer), "peer", id);
+            out.gauge(Metric.RAFTD_PEER_CONTACT_SECONDS, silence(peer), "peer", id);
+        });
+    }
+
+    private long lag(PeerStatus peer) {
+        return Math.max(0, status.getLastIndex() - peer.getMatchIndex());
+    }
+
+    private static double silence(PeerStatus peer) {
+        return peer.hasLastContactMs() ? peer.getLastContactMs() / 1e3 : Double.POSITIVE_INFINITY;
+    }
+
+    private void requests(RequestType type, RequestMeter meter) {
+        String name = label(type);
+        for (ErrorCode code : ErrorCode.values()) {
+            long count = meter.count(code);
+            if (count > 0 || code == ErrorCode.OK) {
+                out.counter(Metric.RAFTD_REQUESTS_TOTAL, count, "code", code.name(), "type", name);
+            }
+        }
+        out.histogram(Metric.RAFTD_REQUEST_SECONDS, meter.durations(), "type", name);
+    }
+
+    private void storage() {
+        out.histogram(Metric.RAFTD_FSYNC_SECONDS, sample.totals().fsyncs());
+        out.gauge(Metric.RAFTD_DISK_FREE_BYTES, status.getDiskFreeBytes());
+        out.gauge(Metric.RAFTD_LOG_BYTES, status.getLogBytes());
+        out.gauge(Metric.RAFTD_STATE_BYTES, status.getStateSize());
+        out.gauge(Metric.RAFTD_STATE_LIMIT_BYTES, status.getStateLimit());
+        out.counter(Metric.RAFTD_EVENTS_DROPPED_TOTAL, sample.totals().droppedEvents());
+    }
+
+    private void coordination(CoordinationStatus state) {
+        out.gauge(Metric.RAFTD_KEYS, state.getKeys());
+        out.gauge(Metric.RAFTD_LEASES, state.getLeases());
+        out.counter(Metric.RAFTD_LEASES_EXPIRED_TOTAL, state.getExpiredLeases());
+        out.gauge(Metric.RAFTD_LOCKS, state.getLocks());
+        out.gauge(Metric.RAFTD_LOCK_WAITERS, state.getLockWaiters());
+        out.gauge(Metric.RAFTD_WATCHES, state.getWatches());
+        out.counter(Metric.RAFTD_WATCHES_CANCELLED_TOTAL, state.getCancelledWatches());
+        out.gauge(Metric.RAFTD_REVISION, state.getRevision());
+        out.gauge(Metric.RAFTD_HISTORY_OLDEST_REVISION, state.getOldestRevision());
+        out.gauge(Metric.RAFTD_HISTORY_BYTES, state.getHistoryBytes());
+    }
+
+    private void alarms() {
+        Set<Reason.Code> found = reasons();
+        for (Reason.Code code : Reason.Code.values()) {
+            if (!CLIENT_REASONS.contains(code)) {
+                out.gauge(Metric.RAFTD_ALARM, found.contains(code) ? 1 : 0, "code", label(code));
+            }
+        }
+        out.gauge(
+                Metric.RAFTD_CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS,
+                status.getTls().getValidUntilMs() / 1000);
+        out.gauge(Metric.RAFTD_BACKUP_TIMESTAMP_SECONDS, status.getBackupTimeMs() / 1000);
+    }
+
+    /** Returns the reasons of {@code health --local}, and those that a leader sees in its peers. */
+    private Set<Reason.Code> reasons() {
+        Set<Reason.Code> found = EnumSet.noneOf(Reason.Code.class);
+        ClusterView.ofNode(Sighting.answered(status.getAddress(), status, 0), MAX_LAG)
+                .reasons()
+                .forEach(reason -> found.add(reason.code()));
+        for (PeerStatus peer : status.getPeersList()) {
+            if (!peer.getRecentlyActive()) {
+                found.add(Reason.Code.UNREACHABLE);
+            } else if (peer.hasLastContactMs() && lag(peer) > MAX_LAG && isVoter(peer)) {
+                found.add(Reason.Code.LAGGING);
+            }
+        }
+        if (sample.condition().writesRefused()) {
+            found.add(Reason.Code.WRITES_REFUSED);
+        }
+        return found;
+    }
+
+    private boolean isVoter(PeerStatus peer) {
+        return status.getVotersList().stream()
+                .anyMatch(voter -> voter.getDisk().equals(peer.getDisk()));
+    }
+
+    private static String label(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
+    }
+}
