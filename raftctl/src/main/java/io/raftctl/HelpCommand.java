@@ -1,5 +1,6 @@
 package io.raftctl;
 
+import io.raftctl.cli.CommandExit;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Column;
@@ -8,32 +9,38 @@ import io.raftctl.output.Json;
 import io.raftctl.output.Output;
 import io.raftctl.output.TextPage;
 import io.raftd.protocol.ErrorCode;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /**
  * Implements {@code raftctl help}, which prints the help of a subcommand (a "verb"), the table of
  * exit codes, or the guide to recovery.
  */
 final class HelpCommand extends Verb implements Callable<Integer> {
+    private record Exit(int exit, String name, String meaning) {}
+
     private static final Document EXIT_CODES = new Document() {
-        private final List<ErrorCode> codes = List.of(ErrorCode.values());
+        private final List<Exit> codes = Stream.concat(
+                        Stream.of(ErrorCode.values())
+                                .map(code -> new Exit(code.exit(), code.name(), code.meaning())),
+                        Stream.of(CommandExit.values())
+                                .map(code -> new Exit(code.exit(), code.name(), code.meaning())))
+                .toList();
 
         @Override
         public void text(TextPage page) {
             page.table(
                     List.of(
-                            Column.of("EXIT", ErrorCode::exit),
-                            Column.of("ERROR", ErrorCode::name),
-                            Column.of("MEANING", ErrorCode::meaning)),
-                    codes.stream()
-                            .sorted(Comparator.comparingInt(ErrorCode::exit))
-                            .toList());
+                            Column.of("EXIT", Exit::exit),
+                            Column.of("ERROR", Exit::name),
+                            Column.of("MEANING", Exit::meaning)),
+                    codes.stream().sorted(Comparator.comparingInt(Exit::exit)).toList());
             page.heading("")
-                    .heading("Exit 10 can also mean: the change was made, but printing failed");
+                    .heading("Exit 10 can also mean: the change was made, but printing failed")
+                    .heading("lock, elect and once exit with the code of their CMD, or 123 to 127");
         }
 
         @Override

@@ -16,6 +16,10 @@ import io.raftctl.drill.DrillCommand;
 import io.raftctl.events.ElectionsCommand;
 import io.raftctl.events.EventsCommand;
 import io.raftctl.kv.KvCommand;
+import io.raftctl.lock.ElectCommand;
+import io.raftctl.lock.LockCommand;
+import io.raftctl.lock.LocksCommand;
+import io.raftctl.lock.OnceCommand;
 import io.raftctl.log.LogCommand;
 import io.raftctl.member.LeaderCommand;
 import io.raftctl.member.MemberCommand;
@@ -28,6 +32,7 @@ import io.raftctl.shell.ShellCommand;
 import io.raftctl.snapshot.SnapshotCommand;
 import io.raftctl.tls.TlsCommand;
 import io.raftctl.trace.TraceCommand;
+import java.time.Clock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +63,11 @@ public final class Raftctl extends VerbGroup {
         if (name.is("kv")) return new KvCommand();
         if (name.is("tls")) return new TlsCommand();
 
+        name.heading("Run a job on one machine");
+        if (name.is("lock")) return new LockCommand();
+        if (name.is("elect")) return new ElectCommand();
+        if (name.is("once")) return new OnceCommand(Clock.systemUTC());
+        if (name.is("locks")) return new LocksCommand();
         name.heading("Back up and recover");
         if (name.is("snapshot")) return new SnapshotCommand();
         if (name.is("recover")) return new RecoverCommand();

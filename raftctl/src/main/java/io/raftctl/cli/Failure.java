@@ -5,6 +5,7 @@ import io.raftctl.output.OutputException;
 import io.raftctl.output.TextPage;
 import io.raftd.client.NodeReply;
 import io.raftd.client.Outcome;
+import io.raftd.client.api.RaftdException;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Advice;
@@ -181,6 +182,9 @@ public final class Failure extends CodedException {
         if (e instanceof Failure failure) {
             return failure;
         }
+        if (e instanceof RaftdException request) {
+            return of(request.outcome());
+        }
         if (e instanceof CodedException coded) {
             return new Failure(
                     coded.code(),
@@ -232,21 +236,26 @@ public final class Failure extends CodedException {
 
     /** Formats the failure as text: the message, the endpoints, the details and the advice. */
     String text() {
-        if (code() == ErrorCode.DENIED && details().isEmpty() && commandExit == null) {
+        if (code() == ErrorCode.DENIED && details().isEmpty()) {
             // Every node gives the same reason, so one line says it all.
             return TerminalText.escape(
-                    Advice.join("raftctl: " + getMessage(), next().toArray(String[]::new)));
+                            Advice.join("raftctl: " + getMessage(), next().toArray(String[]::new)))
+                    + (commandExit == CommandExit.NOT_STARTED ? "\n" + usualCode() : "");
         }
         List<String> lines = new ArrayList<>();
         lines.add("raftctl: " + getMessage());
         endpoints.forEach(e -> lines.add("  " + e.endpoint() + "  " + e.cause()));
         details().forEach(detail -> lines.add("  " + detail));
         if (commandExit == CommandExit.NOT_STARTED) {
-            lines.add("  the command did not run; cause: " + code() + " (" + code().exit() + ")");
+            lines.add(usualCode());
         }
         lines.addAll(TextPage.advice(next()));
         lines.replaceAll(TerminalText::escape);
         return String.join("\n", lines);
+    }
+
+    private String usualCode() {
+        return "  the command did not run; cause: " + code() + " (" + code().exit() + ")";
     }
 
     private Json codes(Json json) {

@@ -7,6 +7,7 @@ import io.raftctl.output.TextStyle;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.ClusterMemory;
+import io.raftd.client.api.RaftdClient;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.InvalidInputException;
@@ -181,6 +182,11 @@ public final class Globals {
         return origin;
     }
 
+    /** Returns the words of the command line. */
+    public List<String> arguments() {
+        return List.of(args);
+    }
+
     /** Returns whether this line belongs to a script that the shell reads from standard input. */
     public boolean isScriptOnStdin() {
         return origin.startsWith("stdin:");
@@ -348,11 +354,18 @@ public final class Globals {
 
     /** Creates a client whose timeout defaults to {@code fallback}. */
     public ClusterClient client(Duration fallback) {
+        return watchedClient(reach(fallback), known());
+    }
+
+    /** Creates a client for transactions, locks and watches. */
+    public RaftdClient raftdClient() {
+        return RaftdClient.connect(reach(REQUEST_TIMEOUT), cluster(), known());
+    }
+
+    private ClusterMemory known() {
         // If a command in the shell names its own endpoints, they may belong to a different
         // cluster. Such a command must not use the shared cache.
-        boolean same = Objects.equals(endpoints, memoryEndpoints);
-        ClusterMemory known = same ? memory : new ClusterMemory();
-        return watchedClient(reach(fallback), known);
+        return Objects.equals(endpoints, memoryEndpoints) ? memory : new ClusterMemory();
     }
 
     /** Creates a client that contacts these addresses instead of the user's endpoints. */

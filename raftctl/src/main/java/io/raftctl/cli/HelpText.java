@@ -28,7 +28,7 @@ public final class HelpText {
 
     static String of(CommandSpec spec) {
         HelpText help = new HelpText(spec);
-        help.wrap("Usage: ", usage(spec) + " [OPTIONS]");
+        help.wrap("Usage: ", synopsis(spec));
         if (spec.parent() == null) {
             help.overview();
         } else {
@@ -37,8 +37,17 @@ public final class HelpText {
         return help.text.toString();
     }
 
+    /** Returns the {@link #usage} with the place of the other options. */
+    public static String synopsis(CommandSpec spec) {
+        return usage(spec, List.of("[OPTIONS]"));
+    }
+
     /** Returns the command with its arguments and required options: {@code raftctl kv get KEY}. */
     public static String usage(CommandSpec spec) {
+        return usage(spec, List.of());
+    }
+
+    private static String usage(CommandSpec spec, List<String> otherOptions) {
         List<String> words = new ArrayList<>(List.of(spec.qualifiedName()));
         if (spec.userObject() instanceof VerbGroup group) {
             words.add(group instanceof Callable ? "[VERB]" : "VERB");
@@ -53,6 +62,12 @@ public final class HelpText {
             if (option.required() && option.group() == null) {
                 words.add(usage(option));
             }
+        }
+        words.addAll(otherOptions);
+        if (words.remove("CMD...")) {
+            words.add("-- CMD...");
+        } else if (words.remove("[CMD...]")) {
+            words.add("[-- CMD...]");
         }
         return String.join(" ", words);
     }

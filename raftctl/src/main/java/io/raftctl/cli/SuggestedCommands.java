@@ -16,6 +16,7 @@ public record SuggestedCommands(@Nullable String endpoints, String tls) {
     /** Matches the start of a command that contacts a cluster. Group 1 is its own -e, if any. */
     private static final String ONLINE_COMMAND = "raftctl( -e \\S+)?"
             + "(?= (?:status|health|doctor|dashboard|events|elections|member|leader|read-lease"
+            + "|locks"
             + "|wait|kv|bench|debug|log(?! rebuild| repair)|snapshot(?! inspect| verify))\\b)"
             + "(?!(?:(?!raftctl ).)* --(?:data-dir|help|replay)\\b)";
 

@@ -121,7 +121,9 @@ final class TypedLine {
 
     @Nullable
     String unknownVerb() {
-        return verb.userObject() instanceof VerbGroup && plain.size() > verbCount
+        return verb.userObject() instanceof VerbGroup
+                        && plain.size() > verbCount
+                        && verb.positionalParameters().isEmpty()
                 ? arguments().get(0)
                 : null;
     }

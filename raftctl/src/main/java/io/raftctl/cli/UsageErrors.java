@@ -86,7 +86,9 @@ final class UsageErrors {
         }
         if (next.isEmpty()) {
             next.add(help());
-            if ((line.path().contains("kv") || line.path().contains("put"))
+            if (usage().contains("-- CMD")) {
+                next.add("if it belongs to the command, put -- before the command");
+            } else if ((line.path().contains("kv") || line.path().contains("put"))
                     && line.arguments().size() < verb.positionalParameters().size()) {
                 next.add("if it is a key or a value, put -- before it");
             }

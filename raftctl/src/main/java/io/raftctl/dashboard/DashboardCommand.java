@@ -31,7 +31,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
     /** The file name that means standard input or standard output. */
     private static final String STREAM = "-";
 
-    private static final int VIEWS = 6;
+    private static final int VIEWS = 7;
 
     private boolean readonly;
 
@@ -48,7 +48,8 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "Watch the cluster live",
                 "The first line says whether all is well and how many more voters can fail."
-                        + " Six views show the nodes, elections, network, log, events and speed.",
+                        + " Seven views show the nodes, elections, network, log, events, speed"
+                        + " and locks.",
                 "Press ? to list the keyboard shortcuts, and q to quit. Four keys change"
                         + " the cluster: T transfers leadership, S takes a snapshot, A adds"
                         + " a member, and R removes one. Before each change, the dashboard"
@@ -69,7 +70,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
         syntax.option("--once").about("print one screen as text and exit").flag(on -> once = on);
         syntax.option("--view")
                 .label("N")
-                .about("view to start with, 1 to 6 (default 1)")
+                .about("view to start with, 1 to 7 (default 1)")
                 .takes(Integer.class, value -> view = value);
         syntax.option("--record")
                 .label("FILE")
@@ -114,7 +115,8 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
         if (view < 1 || view > VIEWS) {
             throw Failure.usage("--view " + view + " is not between 1 and " + VIEWS)
                     .withDetails(
-                            List.of("1 Overview, 2 Elections, 3 Network, 4 Log, 5 Events, 6 Speed"))
+                            List.of("1 Overview, 2 Elections, 3 Network, 4 Log, 5 Events, 6 Speed,"
+                                    + " 7 Locks"))
                     .withNext("--view 1");
         }
         if (replay != null && (record != null || globals().hasEndpoints())) {

@@ -4,13 +4,13 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.events.JournalTail;
+import io.raftctl.lock.LockSurvey;
 import io.raftctl.log.LogTail;
 import io.raftctl.log.LogTailReader;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Sighting;
-
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Polls a cluster for the dashboard. A poll asks every node for its status and measures the latency
@@ -78,7 +79,17 @@ final class DashboardProbe implements Closeable {
         }
         var events = journals.next(answering);
         Map<String, LogTail> logs = tails.read(view);
-        return Poll.of(clusterId, timeMs, sightings, events, logs, readUs, readError);
+        return Poll.of(clusterId, timeMs, sightings, events, logs, readUs, readError)
+                .with(locks(view.leaderNode(), readUs != null));
+    }
+
+    private LockSurvey locks(@Nullable NodeView leader, boolean servesReads) {
+        if (!servesReads || leader == null || leader.status() == null) {
+            return LockSurvey.failed("the cluster serves no reads");
+        }
+        return leader.status().getCoordination().getLocks() == 0
+                ? LockSurvey.NONE
+                : LockSurvey.take(probe.client(), timeout);
     }
 
     @Override

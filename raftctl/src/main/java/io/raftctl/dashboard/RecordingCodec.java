@@ -1,17 +1,16 @@
 package io.raftctl.dashboard;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.events.EventDecoder;
 import io.raftctl.events.timeline.NodeEvent;
+import io.raftctl.lock.LockSurvey;
 import io.raftctl.log.LogTail;
 import io.raftctl.log.LogTail.Line;
 import io.raftctl.output.Json;
 import io.raftctl.output.JsonFields;
 import io.raftd.client.view.Sighting;
 import io.raftd.protocol.wire.Status;
-
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -35,11 +34,13 @@ final class RecordingCodec {
     /** Each node's last log entries in the previous poll, by node id. */
     private Map<String, LogTail> previousLogs = Map.of();
 
+    private LockSurvey previousLocks = LockSurvey.NONE;
+
     /** Encodes the next line, without a line terminator. */
     String write(Poll poll) {
         Map<String, LogTail> old = previousLogs;
         previousLogs = poll.logs();
-        return Json.object(json -> json.put("timeMs", poll.timeMs())
+        return Json.object(json -> locks(json.put("timeMs", poll.timeMs()), poll.locks())
                 .put("clusterId", Objects.toString(poll.cluster().clusterId(), null))
                 .put("readUs", poll.readUs())
                 .put("unserved", poll.readError())
@@ -53,6 +54,13 @@ final class RecordingCodec {
                         "logs",
                         new TreeMap<>(poll.logs()).entrySet(),
                         (item, log) -> log(item, log.getKey(), log.getValue(), old)));
+    }
+
+    /** Writes the locks if they have changed since the previous line. */
+    private Json locks(Json json, LockSurvey locks) {
+        boolean same = locks.equals(previousLocks);
+        previousLocks = locks;
+        return same ? json : json.object("locks", () -> locks.write(json));
     }
 
     private static void sighting(Json json, Sighting sighting) {
@@ -116,16 +124,20 @@ final class RecordingCodec {
             logs.put(log.string("node"), log(log));
         }
         previousLogs = logs;
+        if (poll.has("locks")) {
+            previousLocks = LockSurvey.read(poll.member("locks"));
+        }
         // Recordings made by the first release of raftctl have no cluster id.
         String clusterId = poll.has("clusterId") ? poll.stringOrNull("clusterId") : null;
         return Poll.of(
-                clusterId == null ? null : UUID.fromString(clusterId),
-                poll.number("timeMs"),
-                sightings,
-                events,
-                logs,
-                poll.numberOrNull("readUs"),
-                poll.stringOrNull("unserved"));
+                        clusterId == null ? null : UUID.fromString(clusterId),
+                        poll.number("timeMs"),
+                        sightings,
+                        events,
+                        logs,
+                        poll.numberOrNull("readUs"),
+                        poll.stringOrNull("unserved"))
+                .with(previousLocks);
     }
 
     private static Sighting sighting(JsonFields node) {

@@ -13,6 +13,9 @@ interface LiveSuggestions {
     /** Returns a limited number of keys that start with the prefix. */
     List<String> keys(String prefix);
 
+    /** Returns the names of a limited number of locks that are held. */
+    List<String> locks();
+
     /** Returns the names of the user's contexts. */
     default List<String> contexts() {
         return List.of();

@@ -5,6 +5,8 @@ import io.raftctl.cli.Console;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.config.ClusterContext;
+import io.raftctl.lock.LockQueue;
+import io.raftctl.lock.LockSurvey;
 import io.raftctl.output.Text;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
@@ -14,6 +16,7 @@ import io.raftd.protocol.NodeId;
 import io.raftd.protocol.wire.Item;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Scan;
+import io.raftd.text.TerminalText;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -155,6 +158,14 @@ final class ShellSession implements Closeable, LiveSuggestions {
     @Override
     public List<String> contexts() {
         return globals.contexts().names();
+    }
+
+    @Override
+    public List<String> locks() {
+        return LockSurvey.take(client(), COMPLETION_TIMEOUT).locks().stream()
+                .map(LockQueue::name)
+                .filter(name -> name.equals(TerminalText.escape(name)))
+                .toList();
     }
 
     private ClusterClient client() {

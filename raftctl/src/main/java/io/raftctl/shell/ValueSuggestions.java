@@ -59,6 +59,12 @@ final class ValueSuggestions {
                         .filter(name -> name.startsWith(word))
                         .map(name -> new Suggestion(name, "", true))
                         .toList();
+            case "LOCK" ->
+                live.locks().stream()
+                        .filter(name -> name.startsWith(word))
+                        .map(name -> new Suggestion(name, "", true))
+                        .toList();
+            case "CMD" -> files(word, false);
             case "COND" -> conditions(word);
             default -> List.of();
         };

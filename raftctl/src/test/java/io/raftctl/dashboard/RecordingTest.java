@@ -7,6 +7,9 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.events.timeline.NodeEvent;
+import io.raftctl.lock.LockOwner;
+import io.raftctl.lock.LockQueue;
+import io.raftctl.lock.LockSurvey;
 import io.raftctl.log.LogTail;
 import io.raftctl.log.LogTail.Line;
 import io.raftd.client.view.Sighting;
@@ -71,6 +74,25 @@ class RecordingTest {
                 logs,
                 readError == null ? 100 + number : null,
                 readError);
+    }
+
+    @Test
+    void locksAreRecordedOnlyWhenTheyChange() {
+        LockQueue.Place holder =
+                new LockQueue.Place(new LockOwner("ops", "web1", 41L, "deploy", 1234L), 7, "3a");
+        LockQueue.Place foreign =
+                new LockQueue.Place(new LockOwner(null, null, null, null, null), 8, "3b");
+        LockSurvey held =
+                new LockSurvey(List.of(new LockQueue("a/b", holder, List.of(foreign))), true, null);
+        RecordingCodec writer = new RecordingCodec();
+        RecordingCodec reader = new RecordingCodec();
+        Poll empty = Poll.of(null, 5, List.of(), List.of(), Map.of(), null, null);
+        List<LockSurvey> surveys =
+                List.of(held, held, LockSurvey.failed("denied"), LockSurvey.NONE);
+        List<String> lines =
+                surveys.stream().map(empty::with).map(writer::write).toList();
+        assertThat(lines.get(1)).doesNotContain("locks");
+        assertThat(lines).map(line -> reader.read(line).locks()).isEqualTo(surveys);
     }
 
     /** Returns a log tail. Different values of {@code salt} give different checksums. */

@@ -96,6 +96,7 @@ class LayeringTest {
     private static final String DRILL = "io.raftctl.drill";
     private static final String EVENTS = "io.raftctl.events";
     private static final String TIMELINE = "io.raftctl.events.timeline";
+    private static final String LOCK = "io.raftctl.lock";
     private static final String LOG = "io.raftctl.log";
     private static final String PLAYGROUND = "io.raftctl.playground";
     private static final String PROCESS = "io.raftctl.process";
@@ -162,7 +163,9 @@ class LayeringTest {
             Map.entry(OFFLINE, Set.of(RAFT, NODE, STORAGE, KV, FILES, PROTOCOL, CLI)),
             Map.entry(TIMELINE, Set.of()),
             Map.entry(PROCESS, Set.of(CLI, PROTOCOL, SIGNALS)),
-            Map.entry(DASHBOARD_UI, Set.of(PROTOCOL, CLIENT, OUTPUT, TIMELINE, LOG, CLUSTER, CLI)));
+            Map.entry(
+                    DASHBOARD_UI,
+                    Set.of(PROTOCOL, CLIENT, OUTPUT, TIMELINE, LOCK, LOG, CLUSTER, CLI)));
 
     /** The layers that every verb package may use. */
     private static final Set<String> FOR_ALL_VERBS =
@@ -171,7 +174,7 @@ class LayeringTest {
     /** Maps a verb package to the layers it may use in addition to {@link #FOR_ALL_VERBS}. */
     private static final Map<String, Set<String>> FOR_SOME_VERBS = Map.ofEntries(
             Map.entry(BENCH, Set.of(PLAYGROUND)),
-            Map.entry(DASHBOARD, Set.of(DASHBOARD_UI, EVENTS, TIMELINE, LOG)),
+            Map.entry(DASHBOARD, Set.of(DASHBOARD_UI, EVENTS, TIMELINE, LOCK, LOG)),
             Map.entry("io.raftctl.debug", Set.of(EVENTS, TIMELINE)),
             Map.entry(DOCTOR, Set.of(EVENTS, TIMELINE)),
             Map.entry(DRILL, Set.of(PLAYGROUND, OFFLINE)),
@@ -180,7 +183,7 @@ class LayeringTest {
             Map.entry(TRACE_VERBS, Set.of(KV_VERBS, TIMELINE)),
             Map.entry(PLAYGROUND, Set.of(TLS_VERBS)),
             Map.entry(RECOVER, Set.of(OFFLINE, RAFT, NODE, STORAGE, KV)),
-            Map.entry(SHELL, Set.of(PLAYGROUND)),
+            Map.entry(SHELL, Set.of(PLAYGROUND, LOCK)),
             Map.entry(SNAPSHOT, Set.of(OFFLINE)));
 
     /**

@@ -61,18 +61,21 @@ class GeneratedFilesTest {
     }
 
     /**
-     * Searches the global options for the environment variables that raftctl reads, and compares
+     * Searches the sources for the environment variables that raftctl reads or sets, and compares
      * them with the manual page.
      */
     @Test
     void manualPageListsEveryEnvironmentVariable() throws IOException {
         Path cli = Sources.ROOT.resolve("raftctl/src/main/java/io/raftctl/cli");
         TreeSet<String> read = new TreeSet<>();
-        Pattern.compile("\\b(?:or\\(\\w+, |variable\\(|getOrDefault\\((?=\"RAFT))"
+        Pattern.compile("\\b(?:or\\(\\w+, |variable\\("
+                        + "|(?:getOrDefault\\(|fileVariable\\(|put\\(\\s*|JOB = )(?=\"RAFT))"
                         + "\"(?:RAFTCTL_)?([A-Z_]+)\"")
                 .matcher(Files.readString(cli.resolve("Globals.java"))
                         + Files.readString(cli.resolve("ContextOption.java"))
-                        + Files.readString(cli.resolve("TlsOptions.java")))
+                        + Files.readString(cli.resolve("TlsOptions.java"))
+                        + Files.readString(cli.resolveSibling("lock/LockedJob.java"))
+                        + Files.readString(cli.resolveSibling("process/ChildCommand.java")))
                 .results()
                 .forEach(match -> read.add("RAFTCTL_" + match.group(1)));
         assertThat(read).isNotEmpty().isSubsetOf(RaftctlPage.VARIABLES.keySet());

@@ -30,6 +30,7 @@ final class Programs {
             "ID=HOST:PORT",
             "INDEX",
             "KEY",
+            "LOCK",
             "N",
             "NAME",
             "NUMBER",
@@ -99,7 +100,7 @@ final class Programs {
                                 ? ValueCompletion.NODES
                                 : ValueCompletion.MEMBERS;
                     case "DIR" -> ValueCompletion.DIRECTORIES;
-                    case "DIR|FILE|HOST:PORT" -> ValueCompletion.FILES;
+                    case "DIR|FILE|HOST:PORT", "CMD" -> ValueCompletion.FILES;
                     case "COND" -> ValueCompletion.CONDITIONS;
                     case "VERB" -> ValueCompletion.UNKNOWN;
                     case "SHELL" -> ValueCompletion.words(SHELLS);

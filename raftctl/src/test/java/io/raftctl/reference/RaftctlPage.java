@@ -1,5 +1,6 @@
 package io.raftctl.reference;
 
+import io.raftctl.cli.CommandExit;
 import io.raftctl.cli.CommandSpecs;
 import io.raftctl.cli.HelpText;
 import io.raftd.protocol.ErrorCode;
@@ -34,6 +35,14 @@ final class RaftctlPage {
                     "XDG_CONFIG_HOME",
                     "The base directory of your contexts and default certificate (see FILES)."
                             + " The default is ~/.config."),
+            Map.entry("RAFTCTL_CACERT", "The default for `--cacert`, unless RAFTCTL_TLS is set."),
+            Map.entry("RAFTCTL_CERT", "The certificate to use with RAFTCTL_CACERT."),
+            Map.entry("RAFTCTL_KEY_FILE", "The private key to use with RAFTCTL_CACERT."),
+            Map.entry("RAFTCTL_LOCK", "Set for CMD: the name of the lock that it runs under."),
+            Map.entry("RAFTCTL_LOCK_TOKEN", "Set for CMD: a number that grows with each holder."),
+            Map.entry(
+                    "RAFTCTL_LOCK_FENCE", "Set for CMD: makes writes fail once the lock is lost."),
+            Map.entry("RAFTCTL_JOB", "Set for CMD: marks the processes that raftctl stops."),
             Map.entry("RAFTCTL_OUTPUT", "The default for `--output`."),
             Map.entry("RAFTCTL_TIMEOUT", "The default for `--timeout`."),
             Map.entry("RAFTCTL_DIAL_TIMEOUT", "The default for `--dial-timeout`."),
@@ -113,7 +122,7 @@ final class RaftctlPage {
         if (spec.usageMessage().hidden()) {
             return;
         }
-        page.subsection(spec.qualifiedName()).synopsis(HelpText.usage(spec) + " [OPTIONS]");
+        page.subsection(spec.qualifiedName()).synopsis(HelpText.synopsis(spec));
         page.paragraph(HelpText.summary(spec) + ".").description(HelpText.details(spec));
         CommandPage.arguments(page, spec);
         CommandPage.options(page, HelpText.ownOptions(spec));
@@ -132,6 +141,10 @@ final class RaftctlPage {
                         Roff.bold(String.valueOf(code.exit())),
                         code.meaning() + " (" + code.name() + ")."));
         page.item(Roff.bold("143"), "terminated by SIGTERM.");
+        page.paragraph("`lock`, `elect` and `once` exit with CMD's own code, or with:");
+        for (CommandExit code : CommandExit.values()) {
+            page.item(Roff.bold(String.valueOf(code.exit())), code.meaning() + " (" + code + ").");
+        }
         page.paragraph("The names in parentheses appear in the `error` field of a JSON "
                 + "error. A command also exits with 10 if it made its change but "
                 + "cannot print the result.");

@@ -3,6 +3,7 @@ package io.raftctl.dashboard.model;
 import io.raftctl.events.timeline.ElectionHistory;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.NodeEvent;
+import io.raftctl.lock.LockSurvey;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import java.util.ArrayList;
@@ -43,7 +44,8 @@ public record DashboardState(
         List<LeaderChange> changes,
         List<PerformanceSample> samples,
         Map<String, NodeLog> logs,
-        Outages outages) {
+        Outages outages,
+        LockSurvey locks) {
     public static final int EVENTS = 2000;
     public static final int SAMPLES = 600;
 
@@ -58,7 +60,8 @@ public record DashboardState(
             List.of(),
             List.of(),
             Map.of(),
-            Outages.NONE);
+            Outages.NONE,
+            LockSurvey.NONE);
 
     public DashboardState {
         nodes = List.copyOf(nodes);
@@ -81,7 +84,8 @@ public record DashboardState(
                 changes,
                 samples,
                 logs,
-                outages);
+                outages,
+                locks);
     }
 
     /** Returns the state after a new poll. */
@@ -101,7 +105,8 @@ public record DashboardState(
                 poll.events().isEmpty() ? changes : ElectionHistory.withLosses(all),
                 last(samples, List.of(PerformanceSample.of(poll)), SAMPLES),
                 logs(poll),
-                outages.with(poll, nodes, next));
+                outages.with(poll, nodes, next),
+                locks.updated(poll.locks()));
     }
 
     /** Concatenates the two lists and keeps the last {@code max} elements. */

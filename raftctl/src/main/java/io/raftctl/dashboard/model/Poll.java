@@ -2,6 +2,7 @@ package io.raftctl.dashboard.model;
 
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.events.timeline.NodeEvent;
+import io.raftctl.lock.LockSurvey;
 import io.raftctl.log.LogTail;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -34,7 +35,8 @@ public record Poll(
         List<NodeEvent> events,
         Map<String, LogTail> logs,
         @Nullable Long readUs,
-        @Nullable String readError) {
+        @Nullable String readError,
+        LockSurvey locks) {
     public Poll {
         sightings = List.copyOf(sightings);
         events = List.copyOf(events);
@@ -57,7 +59,19 @@ public record Poll(
         ClusterView view = ClusterView.of(clusterId, sightings, ClusterProbe.MAX_LAG);
         ClusterView cluster = readError == null ? view : ClusterProbe.unserved(view, readError);
         return new Poll(
-                timeMs, sightings, checkLogs(cluster, logs), events, logs, readUs, readError);
+                timeMs,
+                sightings,
+                checkLogs(cluster, logs),
+                events,
+                logs,
+                readUs,
+                readError,
+                LockSurvey.NONE);
+    }
+
+    /** Returns this poll with the locks that were found. */
+    public Poll with(LockSurvey survey) {
+        return new Poll(timeMs, sightings, cluster, events, logs, readUs, readError, survey);
     }
 
     /** Returns the view, marked as diverged if two members have committed different entries. */

@@ -370,6 +370,9 @@ public final class Dashboard {
         if (page != null) {
             return KeyLine.ofOneNode(canvas, changes);
         }
+        if (pane().listsLocks()) {
+            return KeyLine.ofLocks(canvas);
+        }
         return pane().isHistory() ? KeyLine.ofHistory(canvas) : KeyLine.ofNodes(canvas, changes);
     }
 

@@ -30,6 +30,10 @@ final class KeyLine {
                 changes ? "T transfer  S snapshot  R remove" : "");
     }
 
+    static String ofLocks(Canvas canvas) {
+        return fit(canvas, GENERAL, "/ filter  p pause");
+    }
+
     static String ofHistory(Canvas canvas) {
         return fit(canvas, GENERAL, "/ filter  G newest  p pause");
     }

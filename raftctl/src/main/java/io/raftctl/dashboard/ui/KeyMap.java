@@ -33,6 +33,7 @@ final class KeyMap {
             view(4, "logs side by side"),
             view(5, "all events"),
             view(6, "latency and load"),
+            view(7, "locks and who waits"),
             bind("Tab, S-Tab", "next, previous view", d -> d.cycleView(1), "Tab"),
             bind("k, Up", "up", d -> d.move(-1), "k", "ArrowUp"),
             bind("j, Down", "down", d -> d.move(1), "j", "ArrowDown"),

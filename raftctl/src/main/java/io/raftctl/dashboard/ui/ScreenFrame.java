@@ -6,7 +6,6 @@ import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.view.Pane;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.StateSize;
-
 import java.util.List;
 
 /**
@@ -42,18 +41,20 @@ final class ScreenFrame {
             return;
         }
         boolean named = canvas.columns() >= Canvas.NORMAL;
+        boolean spaced =
+                named && (tag.length() <= SHORT_ID_LENGTH || canvas.columns() >= Canvas.WIDE);
         int column = current == 0 ? 0 : 1;
         for (int i = 0; i < panes.size(); i++) {
             String name = (i + 1) + (named || i == current ? " " + panes.get(i).name() : "");
             String tab = i == current ? "[" + name + "]" : name;
             canvas.put(column, 1, tab, i == current ? CellStyle.SELECTED : CellStyle.PLAIN);
-            column += tab.length() + (named && i != current && i + 1 != current ? 2 : 1);
+            column += tab.length() + (spaced && i != current && i + 1 != current ? 2 : 1);
         }
         ClusterView known = state.answered();
         int right = canvas.columns();
         if (known != null
                 && known.clusterId() != null
-                && column + tag.length() + SHORT_ID_LENGTH < right) {
+                && column + tag.length() + SHORT_ID_LENGTH <= right) {
             String id = known.clusterId().toString().substring(0, SHORT_ID_LENGTH);
             canvas.putRight(0, 1, id, CellStyle.FAINT);
             right -= SHORT_ID_LENGTH + 1;

@@ -45,7 +45,7 @@ public final class Pane<T extends ViewItem> {
         this.followsEnd = followsEnd;
     }
 
-    /** Creates a pane for each view, ordered by the keyboard shortcuts 1 to 6. */
+    /** Creates a pane for each view, ordered by the keyboard shortcuts 1 to 7. */
     public static List<Pane<?>> all() {
         IntFunction<String> nodes = n -> Phrases.count(n, "node");
         return List.of(
@@ -58,7 +58,8 @@ public final class Pane<T extends ViewItem> {
                 new Pane<>("Network", nodes, new NetworkView(), false),
                 new Pane<>("Log", n -> Phrases.count(n, "entry", "entries"), new LogsView(), true),
                 new Pane<>("Events", n -> Phrases.count(n, "event"), new EventsView(), true),
-                new Pane<>("Speed", nodes, new SpeedView(), false));
+                new Pane<>("Speed", nodes, new SpeedView(), false),
+                new Pane<>("Locks", n -> Phrases.count(n, "lock"), new LocksView(), false));
     }
 
     public String name() {
@@ -101,9 +102,13 @@ public final class Pane<T extends ViewItem> {
         return old;
     }
 
-    /** Returns true if the view lists a history, newest last, and false if it lists the nodes. */
+    /** Returns true if the view lists a history, newest last. */
     public boolean isHistory() {
         return followsEnd;
+    }
+
+    public boolean listsLocks() {
+        return view instanceof LocksView;
     }
 
     /**
@@ -123,10 +128,10 @@ public final class Pane<T extends ViewItem> {
     public String heading(DashboardState state) {
         int size = filtered(state).size();
         String filtered = filter.isEmpty() ? "" : "; filter: " + filter;
-        if (!followsEnd) {
+        if (!followsEnd && !listsLocks()) {
             return filter.isEmpty() ? "" : count.apply(size) + filtered;
         }
-        boolean follows = selectedKey == null && size > 0 && view.saysFollowing();
+        boolean follows = followsEnd && selectedKey == null && size > 0 && view.saysFollowing();
         return view.heading(state, count.apply(size)) + (follows ? ", following" : "") + filtered;
     }
 

@@ -1,5 +1,5 @@
 /**
- * The dashboard's six views. A {@link io.raftctl.dashboard.view.View} derives items from the
+ * The dashboard's seven views. A {@link io.raftctl.dashboard.view.View} derives items from the
  * dashboard state and draws them. A {@link io.raftctl.dashboard.view.Pane} holds the selection and
  * the filter for one view.
  */

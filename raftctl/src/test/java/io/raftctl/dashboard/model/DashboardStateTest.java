@@ -3,6 +3,7 @@ package io.raftctl.dashboard.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.events.timeline.NodeEvent;
+import io.raftctl.lock.LockSurvey;
 import io.raftctl.log.LogTail;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Sighting;
@@ -44,7 +45,8 @@ class DashboardStateTest {
 
     private static Poll poll(long timeMs, List<NodeEvent> events, Sighting... sightings) {
         ClusterView view = ClusterView.of(List.of(sightings), 10);
-        return new Poll(timeMs, List.of(sightings), view, events, Map.of(), 5L, null);
+        return new Poll(
+                timeMs, List.of(sightings), view, events, Map.of(), 5L, null, LockSurvey.NONE);
     }
 
     @Test
@@ -131,8 +133,8 @@ class DashboardStateTest {
         ClusterView all = ClusterView.of(List.of(answered(1), answered(2)), 10);
         LogTail tail = new LogTail(3, List.of());
         Map<String, LogTail> logs = Map.of("n1", tail, "n2", tail, "n9", tail);
-        DashboardState state =
-                DashboardState.EMPTY.with(new Poll(1, List.of(), all, List.of(), logs, null, null));
+        DashboardState state = DashboardState.EMPTY.with(
+                new Poll(1, List.of(), all, List.of(), logs, null, null, LockSurvey.NONE));
         assertThat(state.logs()).containsOnlyKeys("n1", "n2");
         state = state.with(poll(2, answered(1), silent(2))).with(poll(3, silent(1)));
         assertThat(state.logs()).containsOnlyKeys("n1", "n2");

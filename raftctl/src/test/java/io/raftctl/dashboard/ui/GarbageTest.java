@@ -10,6 +10,7 @@ import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.events.timeline.NodeEvent;
+import io.raftctl.lock.LockSurvey;
 import io.raftctl.log.LogTail;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Lease;
@@ -129,7 +130,8 @@ class GarbageTest {
             logs.put(node.name(), new LogTail(Long.MAX_VALUE, List.of(line)));
         }
         logs.put("gone", new LogTail(-1, List.of()));
-        return new UiEvent.Polled(new Poll(0, List.of(), view, events, logs, Long.MAX_VALUE, null));
+        return new UiEvent.Polled(
+                new Poll(0, List.of(), view, events, logs, Long.MAX_VALUE, null, LockSurvey.NONE));
     }
 
     private static ClusterView view(List<NodeView> nodes, @Nullable String leader) {

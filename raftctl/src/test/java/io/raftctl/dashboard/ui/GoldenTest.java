@@ -9,12 +9,16 @@ import io.raftctl.dashboard.model.ActionRunner.Answer;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.house.Sources;
+import io.raftctl.lock.LockOwner;
+import io.raftctl.lock.LockQueue;
+import io.raftctl.lock.LockSurvey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -78,6 +82,7 @@ class GoldenTest {
     }
 
     private void views() {
+        lockView();
         for (int view = 0; view < VIEWS.size(); view++) {
             for (int[] size : new int[][] {{60, 15}, {80, 24}, {120, 40}, {200, 50}}) {
                 String name = "%s-%dx%d".formatted(VIEWS.get(view), size[0], size[1]);
@@ -103,6 +108,43 @@ class GoldenTest {
             screen.on(cluster.pass(500).poll());
         }
         return screen;
+    }
+
+    private void lockView() {
+        LockOwner unknown = new LockOwner(null, null, null, null, null);
+        List<LockQueue.Place> places = IntStream.range(1, 7)
+                .mapToObj(i -> new LockQueue.Place(
+                        new LockOwner(
+                                "ops",
+                                "web" + i,
+                                4100L + i,
+                                "deploy.sh",
+                                PollFixture.NOON - 240_000 / i),
+                        810 + i,
+                        "3a" + i))
+                .toList();
+        LockSurvey locks = new LockSurvey(
+                List.of(
+                        new LockQueue("deploy", places.get(0), places.subList(1, 6)),
+                        new LockQueue(
+                                "etcd\033[2J",
+                                new LockQueue.Place(unknown, 17, "694d"),
+                                List.of())),
+                false,
+                null);
+        screens.put("locks-none", plain(60, 15).on(polled(LockSurvey.NONE)).type("7"));
+        screens.put("locks", plain(80, 24).on(polled(locks)).type("7"));
+        screens.put(
+                "locks-60x15",
+                plain(60, 15)
+                        .on(polled(locks))
+                        .on(polled(LockSurvey.failed("the cluster serves no reads")))
+                        .type("7"));
+        screens.put("details-lock", plain(80, 24).on(polled(locks)).type("7").press(KeyType.Enter));
+    }
+
+    private static UiEvent polled(LockSurvey locks) {
+        return new UiEvent.Polled(new PollFixture(3).poll().poll().with(locks));
     }
 
     private void edgeCases() {

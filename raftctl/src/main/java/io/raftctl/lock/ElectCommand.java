@@ -1,0 +1,37 @@
+package io.raftctl.lock;
+
+import io.raftctl.cli.Syntax;
+import io.raftctl.process.ChildCommand;
+import io.raftd.client.api.HeldLock;
+
+/** {@code raftctl elect} keeps a service running on one of several machines. */
+public final class ElectCommand extends JobVerb {
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Keep a service running on one machine",
+                "Run this on each machine. One of them gets the lock and runs CMD, as with"
+                        + " raftctl lock. If it loses the lock, it stops CMD and waits to be"
+                        + " elected again. CMD must stay in the foreground.",
+                "If CMD exits by itself or raftctl gets a signal, raftctl releases the lock"
+                        + " and exits with CMD's exit code.");
+        describeJob(syntax);
+        syntax.examples(
+                "raftctl elect scheduler -- ./scheduler --foreground",
+                "raftctl elect mailer --ttl 1m --grace 20s -- ./mailer");
+    }
+
+    @Override
+    int run(LockedJob job) throws InterruptedException {
+        while (true) {
+            try (HeldLock lock = job.acquire(LockedJob.FOR_EVER).orElseThrow()) {
+                globals().say("Elected for '" + job.name() + "' with token " + lock.token());
+                ChildCommand.Result result = job.run(lock);
+                if (!result.expired() || result.signalled()) {
+                    return job.exit(lock, result);
+                }
+                globals().say("raftctl: " + job.loss(lock) + "; waiting to be elected again");
+            }
+        }
+    }
+}

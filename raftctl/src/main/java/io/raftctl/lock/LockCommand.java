@@ -1,0 +1,66 @@
+package io.raftctl.lock;
+
+import io.raftctl.cli.CommandExit;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Syntax;
+import io.raftd.client.api.HeldLock;
+import io.raftd.client.api.RaftdException;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Phrases;
+import io.raftd.text.ShellWord;
+import java.time.Duration;
+import java.util.List;
+
+/** {@code raftctl lock} runs a command while it holds a lock. */
+public final class LockCommand extends JobVerb {
+    private Duration wait = LockedJob.FOR_EVER;
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Run a command while holding a lock",
+                "Callers get the lock in the order in which they came. If the lock cannot be"
+                        + " renewed, or raftctl is killed, all processes of CMD are stopped before"
+                        + " anyone else can get the lock. Give a long job a long --ttl.",
+                "CMD sees the lock's name in RAFTCTL_LOCK, and a number that grows with each"
+                        + " holder in RAFTCTL_LOCK_TOKEN.",
+                "The exit code is CMD's own, or 123 if the lock was lost, 124 if --wait ran"
+                        + " out, and 125 to 127 if CMD did not start.");
+        syntax.option("--wait")
+                .label("DURATION")
+                .about("how long to wait for the lock; 0 does not wait (default: no limit)")
+                .takes(Duration.class, JobVerb::durationOrZero, value -> wait = value);
+        describeJob(syntax);
+        syntax.examples(
+                "raftctl lock deploy -- ./deploy.sh v42",
+                "raftctl lock reindex --wait 0 --ttl 10m -- ./reindex",
+                "raftctl lock demo -- sh -c 'echo $RAFTCTL_LOCK_TOKEN'");
+    }
+
+    @Override
+    int run(LockedJob job) throws InterruptedException {
+        try (HeldLock lock = job.acquire(wait).orElseThrow(() -> notObtained(job))) {
+            return job.exit(lock, job.run(lock));
+        }
+    }
+
+    private Failure notObtained(LockedJob job) {
+        String detail;
+        try {
+            detail = "it is held by " + job.holder();
+        } catch (RaftdException e) {
+            detail = "its holder is unknown: " + e.getMessage();
+        }
+        return new Failure(
+                        ErrorCode.WAIT_TIMED_OUT,
+                        "lock '" + job.name() + "' "
+                                + (wait.isZero()
+                                        ? "is not free"
+                                        : "was not free within "
+                                                + Phrases.duration(wait.toMillis())))
+                .withDetails(List.of(detail))
+                .withNext("use a longer --wait, or see the queue: raftctl locks "
+                        + ShellWord.of(job.name()))
+                .withExit(CommandExit.LOCK_HELD);
+    }
+}

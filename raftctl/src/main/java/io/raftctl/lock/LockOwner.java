@@ -1,0 +1,104 @@
+package io.raftctl.lock;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.raftctl.output.Json;
+import io.raftctl.output.JsonFields;
+import io.raftctl.output.Text;
+import io.raftd.client.api.Bytes;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A process that holds a lock or waits for it. raftctl stores this as the value of its key. Other
+ * clients may store anything, so every field can be unknown.
+ *
+ * @param command the program's name. Its arguments are left out, because they may hold secrets.
+ * @param sinceMs when the process began to hold or to wait, by its own clock
+ */
+public record LockOwner(
+        @Nullable String user,
+        @Nullable String host,
+        @Nullable Long pid,
+        @Nullable String command,
+        @Nullable Long sinceMs) {
+    private static final int MAX_LENGTH = 256;
+
+    static LockOwner self(String program, long nowMs) {
+        try (BufferedReader host = Files.newBufferedReader(Path.of("/proc/sys/kernel/hostname"))) {
+            return new LockOwner(
+                    System.getProperty("user.name"),
+                    host.readLine(),
+                    ProcessHandle.current().pid(),
+                    new File(program).getName(),
+                    nowMs);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Parses a key's value. The value of another client stands in for the command. */
+    static LockOwner of(Bytes value) {
+        try {
+            return read(JsonFields.of(new String(value.toByteArray(), UTF_8)));
+        } catch (IllegalArgumentException foreign) {
+            byte[] start = Arrays.copyOf(value.toByteArray(), Math.min(MAX_LENGTH, value.size()));
+            return new LockOwner(
+                    null,
+                    null,
+                    null,
+                    start.length == 0 ? null : Text.start(Text.printable(start)),
+                    null);
+        }
+    }
+
+    static LockOwner read(JsonFields json) {
+        String since = json.stringOrNull("since");
+        try {
+            return new LockOwner(
+                    json.stringOrNull("user"),
+                    json.stringOrNull("host"),
+                    json.numberOrNull("pid"),
+                    json.stringOrNull("command"),
+                    since == null ? null : Instant.parse(since).toEpochMilli());
+        } catch (DateTimeException | ArithmeticException e) {
+            throw new IllegalArgumentException("field 'since' is not a time", e);
+        }
+    }
+
+    void write(Json json) {
+        json.put("user", user)
+                .put("host", host)
+                .put("pid", pid)
+                .put("command", command)
+                .time("since", sinceMs);
+    }
+
+    Bytes value() {
+        return Bytes.of(Json.object(this::write));
+    }
+
+    /** Returns the process for a sentence, such as "backup on db1 (pid 412)". */
+    public String name() {
+        return host == null
+                ? "another client" + (command == null ? "" : " (" + command + ")")
+                : command + " on " + host + " (pid " + pid + ")";
+    }
+
+    @Nullable
+    String time() {
+        return sinceMs == null ? null : Text.clock(sinceMs, System.currentTimeMillis());
+    }
+
+    String nameAndTime() {
+        return name() + (sinceMs == null ? "" : " since " + time());
+    }
+}

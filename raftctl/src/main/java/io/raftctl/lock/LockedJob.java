@@ -1,0 +1,247 @@
+package io.raftctl.lock;
+
+import io.raftctl.cli.CommandExit;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.process.ChildCommand;
+import io.raftctl.process.StopSignals;
+import io.raftd.client.api.Bytes;
+import io.raftd.client.api.HeldLock;
+import io.raftd.client.api.Keys;
+import io.raftd.client.api.LockOptions;
+import io.raftd.client.api.LossReason;
+import io.raftd.client.api.RaftdClient;
+import io.raftd.client.api.RaftdException;
+import io.raftd.client.api.TxnCondition;
+import io.raftd.client.api.TxnOp;
+import io.raftd.client.api.TxnRequest;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Phrases;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * A command together with the lock that it needs. It acquires the lock, and runs the command while
+ * the lock lasts.
+ */
+final class LockedJob implements AutoCloseable {
+    static final Duration FOR_EVER = Duration.ofDays(36_500);
+    static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
+
+    private final Globals globals;
+    private final String name;
+    private final String program;
+    private final LockTimes times;
+    private final boolean fenced;
+    private final StopSignals signals;
+    private final ChildCommand command;
+    private final RaftdClient client;
+
+    /**
+     * Whether the job has ever reached the head of the queue. From then on it waits out outages.
+     */
+    private boolean persistent;
+
+    LockedJob(
+            Globals globals,
+            String name,
+            List<String> words,
+            LockTimes times,
+            boolean fenced,
+            StopSignals signals) {
+        this.globals = globals;
+        this.name = name;
+        this.times = times;
+        this.fenced = fenced;
+        this.signals = signals;
+        program = words.get(0);
+        command = new ChildCommand(globals, words, times.grace());
+        client = globals.raftdClient();
+    }
+
+    String name() {
+        return name;
+    }
+
+    RaftdClient client() {
+        return client;
+    }
+
+    /** Describes this process for the value of a key. */
+    Bytes self(long nowMs) {
+        return LockOwner.self(program, nowMs).value();
+    }
+
+    /** Describes the process that keeps this job from running. */
+    String holder() {
+        return LockQueue.find(client, name)
+                .map(queue -> queue.holder().owner())
+                .or(() -> client.get(LockNames.stoppingKey(name))
+                        .map(key -> LockOwner.of(key.value())))
+                .map(LockOwner::nameAndTime)
+                .orElse("another client");
+    }
+
+    /**
+     * Returns the lock when the command may start, or nothing if that takes longer than
+     * {@code wait}.
+     */
+    Optional<HeldLock> acquire(Duration wait) throws InterruptedException {
+        long deadline = System.nanoTime() + wait.toNanos();
+        if (!persistent && !mayQueue(wait)) {
+            return Optional.empty();
+        }
+        LockOptions options = LockOptions.ttl(times.ttl())
+                .renewEvery(times.renewEvery())
+                .holder(self(System.currentTimeMillis()));
+        do {
+            try {
+                Optional<HeldLock> lock = client.tryLock(name, options, until(deadline));
+                persistent = true;
+                if (lock.isEmpty() || awaitStart(lock.get(), deadline)) {
+                    return lock;
+                }
+            } catch (RaftdException e) {
+                if (!persistent || until(deadline).isZero()) {
+                    throw e;
+                }
+                pauseAfter(e);
+            }
+        } while (!until(deadline).isZero());
+        return Optional.empty();
+    }
+
+    private static Duration until(long deadline) {
+        return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
+    }
+
+    private boolean mayQueue(Duration wait) {
+        Optional<LockQueue> queue = LockQueue.find(client, name);
+        if (queue.isEmpty() || wait.isZero()) {
+            return queue.isEmpty();
+        }
+        LockQueue.Place holder = queue.get().holder();
+        Map<String, String> outer = globals.console().environment();
+        if (name.equals(outer.get("RAFTCTL_LOCK"))
+                && Long.toString(holder.token()).equals(outer.get("RAFTCTL_LOCK_TOKEN"))) {
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            "this command already runs under lock '" + name
+                                    + "', and would wait for itself")
+                    .withNext("run it directly, or use another name");
+        }
+        globals.say("Waiting for lock '" + name + "', held by " + holder.owner().nameAndTime());
+        return true;
+    }
+
+    /**
+     * Waits until the command of a broken lock has stopped, and records since when this process
+     * holds the lock. Releases the lock unless the result is true.
+     */
+    private boolean awaitStart(HeldLock lock, long deadline) {
+        boolean ready = false;
+        try {
+            boolean recorded = recordStart(lock);
+            if (!recorded && !until(deadline).isZero()) {
+                globals.say("Waiting for the former holder of '" + name + "' to stop its command");
+            }
+            while (!recorded && lock.isHeld() && !until(deadline).isZero()) {
+                globals.pause(RETRY_INTERVAL);
+                recorded = client.get(LockNames.stoppingKey(name)).isEmpty() && recordStart(lock);
+            }
+            ready = recorded && !times.left(lock).isOver();
+            return ready;
+        } finally {
+            if (!ready) {
+                lock.close();
+            }
+        }
+    }
+
+    private boolean recordStart(HeldLock lock) {
+        return client.txn(TxnRequest.when(
+                                TxnCondition.createRevision(
+                                        Keys.of(lock.key()), TxnCondition.Is.EQUAL, lock.token()),
+                                TxnCondition.absent(LockNames.stoppingKey(name)))
+                        .then(TxnOp.put(lock.key(), self(System.currentTimeMillis()))
+                                .lease(lock.id())))
+                .succeeded();
+    }
+
+    private void pauseAfter(RaftdException error) {
+        if (!error.outcome().isTemporary()) {
+            throw error;
+        }
+        globals.pause(RETRY_INTERVAL);
+    }
+
+    /** Repeats a request through an outage, for as long as the lock is held. */
+    <T> T whileHeld(HeldLock lock, Supplier<T> request) {
+        while (true) {
+            try {
+                return request.get();
+            } catch (RaftdException e) {
+                if (!lock.isHeld()) {
+                    throw e;
+                }
+                pauseAfter(e);
+            }
+        }
+    }
+
+    /** Runs the command, and returns when all its processes are gone. */
+    ChildCommand.Result run(HeldLock lock) {
+        Map<String, String> variables = command.environment();
+        variables.put("RAFTCTL_LOCK", name);
+        variables.put("RAFTCTL_LOCK_TOKEN", Long.toString(lock.token()));
+        variables.remove("RAFTCTL_LOCK_FENCE");
+        if (fenced) {
+            variables.put(
+                    "RAFTCTL_LOCK_FENCE",
+                    client.cluster().orElseThrow() + ":" + Long.toHexString(lock.id()));
+        }
+        globals.changed();
+        return command.run(signals, () -> times.left(lock));
+    }
+
+    /** Returns the exit code for a run, or fails if the lock was lost. */
+    int exit(HeldLock lock, ChildCommand.Result result) {
+        if (result.expired()) {
+            throw new Failure(ErrorCode.COMPARE_FAILED, loss(lock))
+                    .withDetails(List.of(
+                            "the command was stopped, and may have done only part of its work"))
+                    .withNext(
+                            wasBroken(lock)
+                                    ? "raftctl locks"
+                                    : "raftctl doctor; a longer --ttl outlasts a longer outage")
+                    .withExit(CommandExit.LOCK_LOST);
+        }
+        // A script of raftctl shell must end on a signal, even if the command takes it well.
+        return result.signalled() && result.status() == 0 && globals.isNested()
+                ? signals.exit()
+                : result.status();
+    }
+
+    /** Says why the command had to stop. */
+    String loss(HeldLock lock) {
+        return "lost lock '" + name + "': "
+                + (wasBroken(lock)
+                        ? "another client broke it"
+                        : "it was not renewed for "
+                                + Phrases.duration(times.termAfter().toMillis()));
+    }
+
+    private boolean wasBroken(HeldLock lock) {
+        return !lock.isHeld()
+                && lock.lost().join() != LossReason.TTL_PASSED
+                && lock.renewedAt().elapsed().compareTo(times.ttl()) < 0;
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

@@ -1,0 +1,149 @@
+package io.raftctl.lock;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.output.Document;
+import io.raftctl.output.Json;
+import io.raftctl.output.TextPage;
+import io.raftd.client.api.Bytes;
+import io.raftd.client.api.KeyItem;
+import io.raftd.client.api.Keys;
+import io.raftd.client.api.RaftdClient;
+import io.raftd.client.api.TxnCondition;
+import io.raftd.client.api.TxnOp;
+import io.raftd.client.api.TxnRequest;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.ShellWord;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/**
+ * {@code raftctl locks break} takes a lock from its holder. One transaction deletes the holder's
+ * key, which fences off its writes, and creates the {@link LockNames#stoppingKey}, which delays the
+ * next command.
+ */
+final class LocksBreakCommand extends Verb implements Callable<Integer> {
+    /** Outlasts the default ttl. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    private String name = "";
+    private boolean force;
+    private boolean dryRun;
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Take a lock from its holder",
+                "The holder stops its command and exits with 123. The next command starts when"
+                        + " the holder has confirmed this, or when its ttl has passed. If that"
+                        + " takes longer than --timeout (default 20s), the exit code is 11.");
+        syntax.parameter("LOCK")
+                .about("the name of the lock")
+                .takes(String.class, LockNames::parse, value -> name = value);
+        syntax.option("--force")
+                .about("let the next command start at once; for a holder that is dead")
+                .flag(on -> force = on);
+        syntax.option("--dry-run")
+                .about("show what would happen, and change nothing")
+                .flag(on -> dryRun = on);
+        syntax.examples("raftctl locks break deploy", "raftctl locks break deploy --force --yes");
+    }
+
+    @Override
+    public Integer call() {
+        try (RaftdClient client = globals().raftdClient()) {
+            List<KeyItem> queue = new ArrayList<>(client.lockQueue(name));
+            // A repeated command continues with the same holder, and spares the next one.
+            client.get(LockNames.stoppingKey(name)).ifPresent(former -> queue.add(0, former));
+            if (queue.isEmpty()) {
+                throw LocksCommand.notHeld(name);
+            }
+            KeyItem key = queue.get(0);
+            LockOwner holder = LockOwner.of(key.value());
+            String now = "Now    '" + name + "' is held by " + holder.nameAndTime();
+            String after = "After  "
+                    + (queue.size() == 1
+                            ? "it is free"
+                            : "it goes to " + LockOwner.of(queue.get(1).value()).name());
+            if (dryRun) {
+                print(holder, now, after);
+                return 0;
+            }
+            // Other clients may go on renewing their lease, so waiting for them would never end.
+            boolean waits = !force && holder.pid() != null && key.lease() != 0;
+            globals()
+                    .confirm(
+                            "Break lock '" + name + "'? "
+                                    + (waits
+                                            ? "Its command will be stopped."
+                                            : "Two holders may then run at once."),
+                            now,
+                            after);
+            take(client, key, waits);
+            if (waits) {
+                awaitStop(client, holder);
+            }
+            print(holder, "Lock '" + name + "' is no longer held by " + holder.name());
+            return 0;
+        }
+    }
+
+    private void take(RaftdClient client, KeyItem key, boolean waits) {
+        Bytes stopping = Bytes.of(LockNames.stoppingKey(name));
+        if (waits && key.key().equals(stopping)) {
+            return;
+        }
+        TxnRequest same = TxnRequest.when(TxnCondition.createRevision(
+                Keys.of(key.key()), TxnCondition.Is.EQUAL, key.createRevision()));
+        TxnOp delete = TxnOp.delete(Keys.of(key.key()));
+        if (!client.txn(
+                        waits
+                                ? same.then(
+                                        delete, TxnOp.put(stopping, key.value()).lease(key.lease()))
+                                : same.then(delete))
+                .succeeded()) {
+            throw new Failure(
+                            ErrorCode.COMPARE_FAILED,
+                            "that holder has already released '" + name + "'; nothing changed")
+                    .withNext("raftctl locks");
+        }
+        globals().changed();
+    }
+
+    private void awaitStop(RaftdClient client, LockOwner holder) {
+        long deadline = System.nanoTime() + globals().timeout(TIMEOUT).toNanos();
+        globals().say("Waiting until the holder has stopped its command, or its ttl has passed");
+        while (client.get(LockNames.stoppingKey(name)).isPresent()) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new Failure(
+                                ErrorCode.PARTLY_DONE,
+                                "lock '" + name + "' is broken, but " + holder.name()
+                                        + " may still run")
+                        .withDetails(List.of(
+                                "the next command starts when that holder's ttl has passed"))
+                        .withNext("if that process is dead: raftctl locks break --force "
+                                + ShellWord.of(name));
+            }
+            globals().pause(LockedJob.RETRY_INTERVAL);
+        }
+    }
+
+    private void print(LockOwner holder, String... lines) {
+        globals().output().print(new Document() {
+            @Override
+            public void text(TextPage page) {
+                List.of(lines).forEach(page::line);
+            }
+
+            @Override
+            public void json(Json json) {
+                json.put("name", name)
+                        .put("dryRun", dryRun)
+                        .object("holder", () -> holder.write(json));
+            }
+        });
+    }
+}

@@ -1,0 +1,123 @@
+package io.raftctl.lock;
+
+import io.raftctl.cli.CommandExit;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Syntax;
+import io.raftctl.process.ChildCommand;
+import io.raftd.client.api.Bytes;
+import io.raftd.client.api.HeldLock;
+import io.raftd.client.api.KeyItem;
+import io.raftd.client.api.RaftdException;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.ShellWord;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * {@code raftctl once} runs a command unless it is running or has recently succeeded on any
+ * machine.
+ */
+public final class OnceCommand extends JobVerb {
+    /**
+     * A success that lies further in the future comes from a wrong clock, and would suppress runs
+     * unnoticed.
+     */
+    private static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofHours(1);
+
+    private final Clock clock;
+    private Duration period = Duration.ZERO;
+    private boolean takeover;
+
+    public OnceCommand(Clock clock) {
+        this.clock = clock;
+    }
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Run a scheduled job on only one machine",
+                "Schedule this on each machine. If CMD is running elsewhere, or has exited"
+                        + " with 0 within --per, raftctl says so and exits with 0. Otherwise it"
+                        + " runs CMD as raftctl lock does. With -q, a skipped run prints nothing.",
+                "The machines' own clocks measure --per. Use half the job's interval.");
+        syntax.option("--per")
+                .label("DURATION")
+                .about("skip the job for this long after a success")
+                .required()
+                .takes(Duration.class, value -> period = value);
+        syntax.option("--takeover")
+                .about("wait for a running job, and run CMD if it fails or its machine dies")
+                .flag(on -> takeover = on);
+        describeJob(syntax);
+        syntax.examples(
+                "raftctl once -q backup --per 12h -- ./nightly-backup",
+                "raftctl once report --per 30m --takeover -- ./hourly-report");
+    }
+
+    @Override
+    int run(LockedJob job) throws InterruptedException {
+        if (skipIfDone(job)) {
+            return 0;
+        }
+        HeldLock lock =
+                job.acquire(takeover ? LockedJob.FOR_EVER : Duration.ZERO).orElse(null);
+        if (lock == null) {
+            String holder = job.holder();
+            if (!skipIfDone(job)) {
+                globals().say("Skipped '" + job.name() + "': it is being run by " + holder);
+            }
+            return 0;
+        }
+        try (lock) {
+            if (job.whileHeld(lock, () -> skipIfDone(job))) {
+                return 0;
+            }
+            ChildCommand.Result result = job.run(lock);
+            if (result.status() == 0 && !result.expired()) {
+                recordSuccess(job, lock);
+            }
+            return job.exit(lock, result);
+        }
+    }
+
+    /** Reports a success within the period, and returns whether there is one. */
+    private boolean skipIfDone(LockedJob job) {
+        String key = LockNames.successKey(job.name());
+        LockOwner last =
+                LockOwner.of(job.client().get(key).map(KeyItem::value).orElse(Bytes.EMPTY));
+        Long doneMs = last.sinceMs();
+        if (doneMs == null || clock.millis() - doneMs >= period.toMillis()) {
+            return false;
+        }
+        if (doneMs - clock.millis() > MAX_CLOCK_DIFFERENCE.toMillis()) {
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            "the last success of '" + job.name() + "' is in the future: "
+                                    + last.time())
+                    .withNext(
+                            "check the clocks of this machine and " + last.host(),
+                            "to forget that run: raftctl kv del " + ShellWord.of(key));
+        }
+        globals()
+                .say("Skipped '" + job.name() + "': it was done by " + last.name() + " at "
+                        + last.time());
+        return true;
+    }
+
+    /** The write has no fence, because the success is a fact even if the lock is lost now. */
+    private void recordSuccess(LockedJob job, HeldLock lock) {
+        Bytes value = job.self(clock.millis());
+        try {
+            job.whileHeld(
+                    lock,
+                    () -> job.client().put(Bytes.of(LockNames.successKey(job.name())), value));
+        } catch (RaftdException e) {
+            Failure cause = Failure.of(e);
+            throw cause.withMessage(
+                            "the command succeeded, but recording that failed; it may run again")
+                    .withDetails(List.of(String.valueOf(cause.getMessage())))
+                    .withExit(CommandExit.LOCK_LOST);
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package io.raftctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.raftctl.cli.Cli;
+import io.raftctl.cli.VerbThread;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Starts lock verbs in the background, in this JVM or as processes, and ends them after a test. */
+final class LockJobs implements AutoCloseable {
+    static final String RAFTCTL = Launchers.ROOT.resolve("raftctl/bin/raftctl").toString();
+
+    private final ProcessCluster cluster;
+    private final Path directory;
+    private final List<Thread> threads = new ArrayList<>();
+    private final List<Process> processes = new ArrayList<>();
+
+    LockJobs(ProcessCluster cluster, Path directory) {
+        this.cluster = cluster;
+        this.directory = directory;
+    }
+
+    Map<String, String> environment() {
+        Map<String, String> variables = new HashMap<>(cluster.environment());
+        variables.put("PATH", Launchers.ROOT.resolve("raftctl/bin") + ":/usr/bin:/bin");
+        variables.put("JAVA_HOME", System.getProperty("java.home"));
+        variables.put("RAFTCTL_NODE_FILES", "/dev/null");
+        variables.put("RAFTCTL_TIMEOUT", "30s");
+        return variables;
+    }
+
+    Cli cli() {
+        Cli cli = new Cli();
+        environment().forEach(cli::with);
+        return cli;
+    }
+
+    /** Returns the arguments that run a script in the test's directory. */
+    String[] words(String verb, String script) {
+        return words(verb, List.of("sh", "-c", "cd '" + directory + "'; " + script));
+    }
+
+    static String[] words(String verb, List<String> command) {
+        return Stream.concat(Stream.of((verb + " --").split(" ")), command.stream())
+                .toArray(String[]::new);
+    }
+
+    CompletableFuture<Cli.Result> start(String verb, String script) {
+        return start(() -> cli().run(words(verb, script)));
+    }
+
+    /** Uses a {@link VerbThread}, so that the verb leaves this JVM's signal handlers alone. */
+    <T> CompletableFuture<T> start(Supplier<T> verb) {
+        return CompletableFuture.supplyAsync(verb, task -> {
+            Thread thread = new VerbThread(() -> {
+                task.run();
+                return 0;
+            });
+            threads.add(thread);
+            thread.start();
+        });
+    }
+
+    Process launch(String... words) throws IOException {
+        return execute(Stream.concat(Stream.of(RAFTCTL), Stream.of(words)).toArray(String[]::new));
+    }
+
+    /** Starts a program, whose output is appended to the file "output". */
+    Process execute(String... command) throws IOException {
+        // The build may run in the background, where INT and HUP are ignored.
+        ProcessBuilder builder = new ProcessBuilder("env", "--default-signal")
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                        directory.resolve("output").toFile()));
+        builder.command().addAll(List.of(command));
+        builder.environment().clear();
+        builder.environment().putAll(environment());
+        Process process = builder.start();
+        processes.add(process);
+        return process;
+    }
+
+    void assertExit(Process process, int exit) throws IOException, InterruptedException {
+        assertThat(process.waitFor()).as("%s", lines("output")).isEqualTo(exit);
+    }
+
+    /** Signals processes, of which some may have exited. */
+    void signal(String name, List<ProcessHandle> targets) throws IOException, InterruptedException {
+        execute(
+                        "sh",
+                        "-c",
+                        "kill -s " + name + " "
+                                + targets.stream()
+                                        .map(target -> "" + target.pid())
+                                        .collect(Collectors.joining(" ")))
+                .waitFor();
+    }
+
+    List<String> lines(String file) throws IOException {
+        return Files.exists(directory.resolve(file))
+                ? Files.readAllLines(directory.resolve(file), StandardCharsets.ISO_8859_1)
+                : List.of();
+    }
+
+    List<String> awaitLines(String file, int count) {
+        return await().atMost(ProcessCluster.BOUND)
+                .until(() -> lines(file), lines -> lines.size() >= count);
+    }
+
+    void awaitWaiters(String lock, int count) {
+        await().atMost(ProcessCluster.BOUND)
+                .pollInterval(Duration.ofMillis(20))
+                .until(
+                        () -> cluster.inside("locks", lock, "-o", "json").out(),
+                        json -> json.contains("\"waiting\":" + count + ","));
+    }
+
+    @Override
+    public void close() {
+        threads.forEach(Thread::interrupt);
+        for (Process process : processes) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+        }
+        await().atMost(ProcessCluster.BOUND)
+                .pollDelay(Duration.ZERO)
+                .until(() -> threads.stream().noneMatch(Thread::isAlive));
+    }
+}

@@ -1,0 +1,25 @@
+package io.raftctl.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks when a holder renews its lock and when its command gets the two signals. */
+class LockTimesTest {
+    @ParameterizedTest
+    @CsvSource({
+        "15, 5, 5000, 10000, 14250",
+        "600, 5, 200000, 565000, 570000",
+        "8, 5, 1000, 3000, 7600",
+        "3, 0, 1000, 2850, 2850"
+    })
+    void renewalComesBeforeTermAndTermBeforeKill(
+            int ttl, int grace, int renew, int term, int kill) {
+        LockTimes times = new LockTimes(Duration.ofSeconds(ttl), Duration.ofSeconds(grace));
+        assertThat(times.renewEvery()).hasMillis(renew);
+        assertThat(times.termAfter()).hasMillis(term);
+        assertThat(times.killAfter()).hasMillis(kill);
+    }
+}
