@@ -1,0 +1,203 @@
+package io.raftctl.e2e;
+
+import static io.raftctl.e2e.ProcessCluster.BOUND;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.ByteString;
+import io.raftctl.tls.ExternalTool;
+import io.raftd.etcd.grpc.GrpcClient;
+import io.raftd.etcd.grpc.GrpcStream;
+import io.raftd.etcd.wire.PutRequest;
+import io.raftd.etcd.wire.PutResponse;
+import io.raftd.etcd.wire.WatchCreateRequest;
+import io.raftd.etcd.wire.WatchRequest;
+import io.raftd.etcd.wire.WatchResponse;
+import io.raftd.protocol.Endpoint;
+import io.raftd.tls.TlsCredentials;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Reaches etcd's API on real nodes with curl and gRPC, with and without TLS. */
+class EtcdHttpIT {
+    private static final String PUT = "/etcdserverpb.KV/Put";
+    private static final ByteString KEY = ByteString.copyFromUtf8("app/k");
+    private static final String PUT_JSON = "/v3/kv/put -d {'key':'YXBwL2s=','value':'aGk='}";
+    private static final String GET_JSON = "/v3/kv/range -d {'key':'YXBwL2s='}";
+    private static final String HEALTHY = "{'health':'true','reason':''}200";
+    private static final String DENIED = "'code':7,'message':'etcdserver: permission denied'}403";
+
+    @RegisterExtension
+    final LaunchedDaemons daemons = new LaunchedDaemons();
+
+    @TempDir
+    private Path directory;
+
+    private final List<AutoCloseable> connections = new ArrayList<>();
+
+    @AfterEach
+    void disconnect() throws Exception {
+        for (AutoCloseable connection : connections) {
+            connection.close();
+        }
+    }
+
+    /** Returns the body and the HTTP status. Single quotes stand for double quotes. */
+    private String curl(String arguments) throws IOException {
+        return ExternalTool.run(
+                        directory,
+                        "curl -sS -m 60 --noproxy * -w %{http_code} "
+                                + arguments.replace('\'', '"'))
+                .replace('"', '\'');
+    }
+
+    private String curlAs(String name, String request) throws IOException {
+        return curl("--cacert pki/ca.crt --cert pki/%s/tls.crt --key pki/%s/tls.key https://%s%s"
+                .formatted(name, name, address(), request));
+    }
+
+    private Endpoint address() {
+        return Endpoint.parse(daemons.get("n1").address());
+    }
+
+    private GrpcClient connect(@Nullable TlsCredentials tls) throws Exception {
+        GrpcClient client = GrpcClient.connect(address(), tls, BOUND);
+        connections.add(client);
+        return client;
+    }
+
+    private static long put(GrpcClient client, ByteString key, int bytes) throws Exception {
+        return client.call(
+                        PUT,
+                        PutRequest.newBuilder()
+                                .setKey(key)
+                                .setValue(ByteString.copyFrom(new byte[bytes]))
+                                .build(),
+                        PutResponse.parser())
+                .getHeader()
+                .getRevision();
+    }
+
+    @Test
+    void rolesAndPrefixesHoldUnderTls() throws Exception {
+        SecuredCluster cluster = SecuredCluster.start(daemons, directory);
+        cluster.tls("client", "app", "--role", "writer", "--prefix", "app/");
+        cluster.tls("client", "viewer", "--role", "reader");
+        cluster.tls("client", "probe", "--role", "monitor");
+        assertThat(curlAs("app", PUT_JSON)).endsWith("200");
+        assertThat(curlAs("viewer", GET_JSON + " --no-alpn")).contains("'value':'aGk='");
+        assertThat(curlAs("viewer", PUT_JSON)).endsWith(DENIED);
+        assertThat(curlAs("probe", GET_JSON)).endsWith(DENIED);
+        assertThat(curlAs("app", "/v3/kv/put -d {'key':'eA=='}")).endsWith(DENIED);
+        assertThat(curlAs("app", "/v3/kv/range -d {'key':'YXBwLw==','range_end':'AA=='}"))
+                .endsWith(DENIED);
+        assertThat(curlAs("probe", "/health")).isEqualTo(HEALTHY);
+        assertThat(curl(address() + GET_JSON)).contains("requires TLS").endsWith("403");
+        assertThat(curl("--cacert pki/ca.crt https://" + address() + GET_JSON))
+                .contains("sent none")
+                .endsWith("403");
+
+        // curl sends this body before the node has checked the certificate.
+        Files.writeString(
+                directory.resolve("large"),
+                "{\"key\":\"YXBwL2s=\",\"value\":\"" + "A".repeat(2_000_000) + "\"}");
+        assertThat(curlAs("app", "/v3/kv/put -H Expect: -d @large")).endsWith("200");
+
+        GrpcClient app = connect(cluster.as("app").reach(BOUND).tls());
+        assertThat(put(app, KEY, 1_500_000)).isPositive();
+        assertThatThrownBy(() -> put(app, KEY.substring(1), 1))
+                .hasMessage("etcdserver: permission denied");
+        assertThatThrownBy(() -> put(connect(null), KEY, 1)).hasMessageContaining("requires TLS");
+
+        daemons.get("n2").kill();
+        daemons.get("n3").kill();
+        await().atMost(BOUND)
+                .untilAsserted(() -> assertThat(curlAs("probe", "/health"))
+                        .isEqualTo("{'health':'false','reason':'RAFT NO LEADER'}\n503"));
+        assertThat(curlAs("probe", "/health?serializable=true")).isEqualTo(HEALTHY);
+        assertThat(daemons.get("n1").stderr()).doesNotContain("\tat ");
+    }
+
+    @Test
+    void clientsGoOnBesideSilentConnectionsAndAStuckWatch() throws Exception {
+        daemons.bootstrap(1, daemon -> {});
+        daemons.awaitLeader();
+        List<Socket> silent = openSilentConnections();
+        assertThat(curl(address() + "/health")).isEqualTo(HEALTHY);
+        assertThat(curl(address() + PUT_JSON)).endsWith("200");
+        assertThat(daemons.inside("kv", "get", "app/k").out()).startsWith("hi");
+
+        GrpcClient client = connect(null);
+        ByteString large = ByteString.copyFromUtf8("large");
+        GrpcStream<WatchResponse> stuck = watch(client, large);
+        List<GrpcStream<WatchResponse>> watches = new ArrayList<>();
+        while (watches.size() < 199) {
+            watches.add(watch(client, KEY));
+        }
+        List<Long> missed = new ArrayList<>();
+        for (int round = 0; round < 20; round++) {
+            missed.add(put(client, large, 200_000));
+            long revision = put(client, KEY, 100);
+            for (var watch : watches) {
+                assertThat(nextRevisions(watch)).containsExactly(revision);
+            }
+        }
+        List<Long> caughtUp = new ArrayList<>();
+        while (caughtUp.size() < missed.size()) {
+            caughtUp.addAll(nextRevisions(stuck));
+        }
+        assertThat(caughtUp).isEqualTo(missed);
+
+        for (Socket socket : silent) {
+            // This returns when the node has closed the connection.
+            socket.getInputStream().readAllBytes();
+        }
+        daemons.get("n1").stop();
+        assertThatThrownBy(() -> stuck.next(BOUND)).hasMessage("etcdserver: server stopped");
+        assertThat(daemons.get("n1").stderr()).doesNotContain("\tat ");
+    }
+
+    private List<Socket> openSilentConnections() throws IOException {
+        List<String> starts = List.of("", "", "PR", "POST /v3", "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
+        List<Socket> sockets = new ArrayList<>();
+        for (int i = 0; i < 500; i++) {
+            Socket socket =
+                    new Socket(InetAddress.getLoopbackAddress(), address().port());
+            connections.add(socket);
+            sockets.add(socket);
+            socket.setSoTimeout((int) BOUND.toMillis());
+            socket.getOutputStream().write(starts.get(i % starts.size()).getBytes(UTF_8));
+        }
+        return sockets;
+    }
+
+    private static GrpcStream<WatchResponse> watch(GrpcClient client, ByteString key)
+            throws Exception {
+        GrpcStream<WatchResponse> watch =
+                client.stream("/etcdserverpb.Watch/Watch", WatchResponse.parser());
+        watch.send(WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(key))
+                .build());
+        assertThat(requireNonNull(watch.next(BOUND)).getCreated()).isTrue();
+        return watch;
+    }
+
+    private static List<Long> nextRevisions(GrpcStream<WatchResponse> watch) throws Exception {
+        return requireNonNull(watch.next(BOUND)).getEventsList().stream()
+                .map(event -> event.getKv().getModRevision())
+                .toList();
+    }
+}

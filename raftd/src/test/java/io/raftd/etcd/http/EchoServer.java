@@ -1,0 +1,203 @@
+package io.raftd.etcd.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.raftd.etcd.grpc.GrpcClient;
+import io.raftd.etcd.rpc.RpcApi;
+import io.raftd.etcd.rpc.RpcCall;
+import io.raftd.etcd.rpc.RpcCode;
+import io.raftd.etcd.rpc.RpcListener;
+import io.raftd.etcd.rpc.RpcMethod;
+import io.raftd.etcd.rpc.RpcService;
+import io.raftd.etcd.rpc.RpcStatus;
+import io.raftd.etcd.wire.PutRequest;
+import io.raftd.protocol.Endpoint;
+import io.raftd.security.Caller;
+import io.raftd.transport.accept.ProtocolDetector;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Serves test methods on a real socket, with a small memory limit. Every message is a put request.
+ * {@code Echo} and {@code Chat} return their requests, {@code Hold} never answers, {@code Fail}
+ * fails with the key as its message, and {@code Flood} repeats its request while there is room.
+ */
+final class EchoServer implements RpcApi, AutoCloseable {
+    static final int MEMORY = 8 << 20;
+    static final Duration BOUND = Duration.ofSeconds(30);
+
+    final AtomicInteger received = new AtomicInteger();
+    final AtomicInteger cancelled = new AtomicInteger();
+    final RpcServer rpc;
+    final int port;
+
+    /** Whether the server gets its input one byte at a time. */
+    volatile boolean cutting;
+
+    private final EventLoopGroup group =
+            new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    private final Channel listener;
+
+    EchoServer() {
+        rpc = new RpcServer(group.next(), this, MEMORY);
+        listener = new ServerBootstrap()
+                .group(group)
+                .channel(NioServerSocketChannel.class)
+                .childOption(ChannelOption.SO_SNDBUF, 128 << 10)
+                .childHandler(new ChannelInitializer<Channel>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        channel.pipeline()
+                                .addLast(
+                                        new Cutter(),
+                                        new ProtocolDetector(null, true, rpc::serve, any -> null));
+                    }
+                })
+                .bind("127.0.0.1", 0)
+                .syncUninterruptibly()
+                .channel();
+        port = ((InetSocketAddress) listener.localAddress()).getPort();
+    }
+
+    static PutRequest message(int bytes) {
+        byte[] value = new byte[bytes];
+        new Random(bytes).nextBytes(value);
+        return PutRequest.newBuilder().setValue(ByteString.copyFrom(value)).build();
+    }
+
+    GrpcClient client() throws IOException, InterruptedException {
+        return GrpcClient.connect(Endpoint.parse("127.0.0.1:" + port), null, BOUND);
+    }
+
+    Socket socket() throws IOException {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        socket.setSoTimeout((int) BOUND.toMillis());
+        return socket;
+    }
+
+    long used() {
+        return group.submit(rpc.budget::used).syncUninterruptibly().getNow();
+    }
+
+    void onLoop(Runnable task) {
+        group.submit(task).syncUninterruptibly();
+    }
+
+    /** Checks the timeouts now, and again as if some seconds had passed. */
+    void skip(int seconds) {
+        onLoop(() -> {
+            rpc.sweep(System.nanoTime());
+            rpc.sweep(System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds));
+        });
+    }
+
+    @Override
+    public List<RpcMethod> methods() {
+        return List.of(
+                method("Echo", RpcMethod.Kind.UNARY),
+                method("Hold", RpcMethod.Kind.UNARY),
+                method("Fail", RpcMethod.Kind.UNARY),
+                method("Flood", RpcMethod.Kind.SERVER_STREAM),
+                method("Chat", RpcMethod.Kind.BIDIRECTIONAL));
+    }
+
+    private static RpcMethod method(String name, RpcMethod.Kind kind) {
+        return new RpcMethod("/" + name, kind, PutRequest.getDefaultInstance(), "/v3/" + name);
+    }
+
+    @Override
+    public RpcService connect(Caller caller) {
+        return Responder::new;
+    }
+
+    /** Checks that the closed clients have left no memory reserved. */
+    @Override
+    public void close() {
+        try {
+            await().pollDelay(Duration.ZERO)
+                    .atMost(BOUND)
+                    .untilAsserted(() -> assertThat(used()).isZero());
+        } finally {
+            listener.close().syncUninterruptibly();
+            onLoop(rpc::close);
+            group.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+        }
+    }
+
+    private final class Responder implements RpcListener {
+        private final RpcCall call;
+        private PutRequest last = PutRequest.getDefaultInstance();
+
+        Responder(RpcCall call) {
+            this.call = call;
+        }
+
+        @Override
+        public void onRequest(Message request) {
+            last = (PutRequest) request;
+            switch (call.method().path()) {
+                case "/Echo" -> call.reply(request);
+                case "/Fail" ->
+                    call.close(new RpcStatus(RpcCode.OUT_OF_RANGE, last.getKey().toStringUtf8()));
+                case "/Flood" -> onRoom();
+                case "/Chat" -> {
+                    call.pauseInput(true);
+                    group.execute(() -> {
+                        call.send(request);
+                        call.pauseInput(false);
+                    });
+                }
+                default -> {}
+            }
+            received.incrementAndGet();
+        }
+
+        @Override
+        public void onRoom() {
+            while (call.hasRoom(last.getSerializedSize())) {
+                last = last.toBuilder().setLease(last.getLease() + 1).build();
+                call.send(last);
+            }
+        }
+
+        @Override
+        public void onHalfClose() {
+            call.close(RpcStatus.OK);
+        }
+
+        @Override
+        public void onCancel() {
+            cancelled.incrementAndGet();
+        }
+    }
+
+    private final class Cutter extends SimpleChannelInboundHandler<ByteBuf> {
+        @Override
+        protected void channelRead0(ChannelHandlerContext ctx, ByteBuf in) {
+            while (in.isReadable()) {
+                ctx.fireChannelRead(in.readRetainedSlice(cutting ? 1 : in.readableBytes()));
+            }
+        }
+    }
+}
