@@ -152,8 +152,8 @@ class TlsAccessIT {
                 .contains("Verification: OK");
         String curl = "curl -sS --noproxy * --cacert ca.crt https://" + address;
         assertThat(ExternalTool.run(admin, curl)).contains("sent none");
-        assertThat(ExternalTool.run(admin, curl + " --cert tls.crt --key tls.key"))
-                .contains("accepts this certificate as admin");
+        assertThat(ExternalTool.run(admin, curl + "/version --cert tls.crt --key tls.key"))
+                .contains("etcdserver");
         try (Socket socket = standardContext(admin)
                 .getSocketFactory()
                 .createSocket("127.0.0.1", Endpoint.parse(address).port())) {

@@ -26,12 +26,14 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -258,6 +260,29 @@ class ListenerTest {
         first.close();
         await().atMost(Duration.ofSeconds(20))
                 .until(() -> dial().send(TestClient.hello()).frame().kind() == FrameKind.WELCOME);
+    }
+
+    @Test
+    void httpClientsShareTheLimitOfClients() throws IOException {
+        AtomicInteger served = new AtomicInteger();
+        node.onLoop(() -> {
+            node.listener.serveHttp((channel, caller, http2) -> served.incrementAndGet());
+            return true;
+        });
+        byte[] request = "GET / HTTP/1.1\r\n\r\n".getBytes(US_ASCII);
+        for (int i = 0; i < TestNode.MAX_CLIENTS; i++) {
+            dial().send(request);
+        }
+        await().atMost(Duration.ofSeconds(20)).until(() -> served.get() == TestNode.MAX_CLIENTS);
+        assertRefused(ErrorCode.BUSY, "are in use", dial().send(TestClient.hello()));
+        try (Socket socket =
+                new Socket(InetAddress.getLoopbackAddress(), node.address().getPort())) {
+            socket.getOutputStream().write(request);
+            assertThat(socket.getInputStream())
+                    .asString(US_ASCII)
+                    .startsWith("HTTP/1.1 503")
+                    .contains("are in use");
+        }
     }
 
     @Test

@@ -61,7 +61,7 @@ final class TestNode implements AutoCloseable {
     private volatile int featureLevel = 1;
     private volatile Removal removal = new Removal(1, List.of());
     private final ExecutorService background = Executors.newSingleThreadExecutor();
-    private final Listener listener;
+    final Listener listener;
     private final InetSocketAddress address;
 
     /** The address that this node announces in handshakes. */

@@ -80,12 +80,17 @@ public final class Http2Link extends ByteToMessageDecoder {
     private boolean awaitsPreface;
     private boolean ready;
     private boolean goingAway;
+    private boolean flushing;
 
     public Http2Link(Channel channel, boolean server, Owner owner) {
         this.channel = channel;
         this.server = server;
         this.owner = owner;
-        writer = new Http2Writer(channel, owner::requestFlush);
+        writer = new Http2Writer(channel, () -> {
+            if (!flushing) {
+                owner.requestFlush();
+            }
+        });
         awaitsPreface = server;
     }
 
@@ -128,6 +133,7 @@ public final class Http2Link extends ByteToMessageDecoder {
         if (!channel.isActive()) {
             return;
         }
+        flushing = true;
         if (initialWindowGrew) {
             initialWindowGrew = false;
             streams.values().forEach(this::schedule);
@@ -139,6 +145,7 @@ public final class Http2Link extends ByteToMessageDecoder {
             writeFrame(stream);
         }
         writer.flush();
+        flushing = false;
         updateAutoRead();
     }
 

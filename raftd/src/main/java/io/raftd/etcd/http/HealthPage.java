@@ -3,7 +3,6 @@ package io.raftd.etcd.http;
 import static java.util.Objects.requireNonNull;
 
 import com.google.gson.JsonObject;
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -11,7 +10,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.etcd.wire.AlarmRequest;
 import io.raftd.etcd.wire.AlarmResponse;
-import io.raftd.etcd.wire.RangeRequest;
+import io.raftd.etcd.wire.MemberListRequest;
 import io.raftd.etcd.wire.StatusRequest;
 import io.raftd.etcd.wire.StatusResponse;
 import java.util.List;
@@ -62,14 +61,11 @@ final class HealthPage {
                 return;
             }
         }
+        // Reading a key would raise the cluster's feature level, which prevents a downgrade.
         call(
-                "/v3/kv/range",
-                RangeRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8("health"))
-                        .setCountOnly(true)
-                        .setSerializable(serializable)
-                        .build(),
-                range -> answer(""));
+                "/v3/cluster/member/list",
+                MemberListRequest.newBuilder().setLinearizable(!serializable).build(),
+                members -> answer(""));
     }
 
     private void answer(String problem) {

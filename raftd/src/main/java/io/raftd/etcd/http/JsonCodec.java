@@ -43,7 +43,7 @@ final class JsonCodec {
             throw new GrpcException(
                     RpcCode.INVALID_ARGUMENT,
                     "invalid value at " + in.getPath()
-                            + "; keys and values must be base64, and numbers must be integers");
+                            + "; next: check the field's type, and give bytes in base64");
         }
     }
 

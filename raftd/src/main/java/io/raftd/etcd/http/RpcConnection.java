@@ -46,6 +46,11 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
     private boolean greeted;
     private boolean flushDue;
 
+    /**
+     * Whether the next flush continues a long transfer, which must not keep the loop from its I/O.
+     */
+    private boolean continuing;
+
     RpcConnection(RpcServer server, Channel channel, Caller caller) {
         this.server = server;
         this.channel = channel;
@@ -71,15 +76,21 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
     public final void requestFlush() {
         if (!flushDue) {
             flushDue = true;
-            channel.eventLoop().execute(this::flush);
+            if (continuing) {
+                channel.eventLoop().schedule(this::flush, 0, TimeUnit.NANOSECONDS);
+            } else {
+                channel.eventLoop().execute(this::flush);
+            }
         }
     }
 
     private void flush() {
         flushDue = false;
+        continuing = true;
         try {
             writeOutput();
             countUnwritten();
+            continuing = !waiting.isEmpty();
             resumeCalls();
         } catch (RuntimeException e) {
             fail(e);

@@ -16,7 +16,7 @@ public interface RpcApi {
 
     /**
      * Lists the methods. {@code GET /health} is answered from {@code Maintenance/Alarm},
-     * {@code Maintenance/Status} and {@code KV/Range}.
+     * {@code Maintenance/Status} and {@code Cluster/MemberList}.
      */
     List<RpcMethod> methods();
 
