@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientEngine implements Closeable {
     /** The engine counts as idle if it has not polled for this long, in ns. */
-    private static final long IDLE = 1_000_000;
+    static final long IDLE = 1_000_000;
 
     /** Limits the reads after an idle period, so that a talkative node cannot delay a request. */
     private static final int CATCH_UP_READS = 16;

@@ -129,6 +129,30 @@ class ClientEngineTest {
     }
 
     @Test
+    void writeIsNotSentOverAConnectionThatClosedWhileIdle() throws Exception {
+        node.script((request, body, exchange) -> exchange.answer(ErrorCode.OK, ""));
+        assertThat(client.put(KEY, KEY).ok()).isTrue();
+        long idleSince = System.nanoTime();
+        node.close();
+        await().until(() -> System.nanoTime() - idleSince > ClientEngine.IDLE);
+        Request.Builder put = Request.newBuilder();
+        put.getPutBuilder().setKey(KEY);
+        assertThat(client.call(put.build(), KEY, Duration.ofMillis(200)).code())
+                .isEqualTo(ErrorCode.UNREACHABLE);
+    }
+
+    @Test
+    void timeoutOfAnotherRequestDoesNotFailAnUnrepeatableRequest() throws Exception {
+        Future<Outcome> transfer = start(() -> client.transfer("n2"));
+        await().until(() -> held.size() == 1);
+        assertThat(client.call(get().build(), ByteString.EMPTY, Duration.ofMillis(2200))
+                        .code())
+                .isEqualTo(ErrorCode.UNREACHABLE);
+        held.get(0).answer(ErrorCode.OK, "");
+        assertThat(transfer.get().code()).isEqualTo(ErrorCode.OK);
+    }
+
+    @Test
     void closeReleasesAllWaitingThreads() throws Exception {
         List<Future<Outcome>> puts = List.of(heldPut(), heldPut());
 

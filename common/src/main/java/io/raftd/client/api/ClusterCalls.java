@@ -8,9 +8,10 @@ import io.raftd.client.UpgradeAdvice;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -22,7 +23,6 @@ import java.util.function.Consumer;
  * Sends the requests of one {@link RaftdClient}, and tracks what must end with it. The futures of
  * this class complete on the I/O thread, so applications get them only through {@link #handOver}.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // the callbacks pass on both results and failures
 final class ClusterCalls {
     /** Runs the application's callbacks. A callback that blocks delays no other. */
     static final Executor CALLBACKS = Executors.newCachedThreadPool(action -> {
@@ -36,7 +36,7 @@ final class ClusterCalls {
     final AsyncClient wire;
     final KeyReads reads;
     private final Set<Resource> resources = new LinkedHashSet<>();
-    private final Set<CompletableFuture<?>> revocations = new HashSet<>();
+    private final Map<Long, CompletableFuture<?>> revocations = new HashMap<>();
     private boolean closed;
 
     /** Something that ends with the client. It is registered and called on the I/O thread. */
@@ -140,10 +140,10 @@ final class ClusterCalls {
     }
 
     /** Makes {@link #close} wait until the revocation is {@link #settled}. */
-    void delayClose(CompletableFuture<?> revocation) {
+    void delayClose(long lease, CompletableFuture<?> revocation) {
         CompletableFuture<Boolean> settled = settled(revocation);
-        wire.execute(() -> revocations.add(settled));
-        when(settled, succeeded -> revocations.remove(settled));
+        wire.execute(() -> revocations.put(lease, settled));
+        when(settled, succeeded -> revocations.remove(lease));
     }
 
     /** Adds a resource. If the client is closed, ends the resource and returns false. */
@@ -170,7 +170,7 @@ final class ClusterCalls {
         CompletableFuture.runAsync(this::closeResources, wire)
                 .thenComposeAsync(
                         none -> CompletableFuture.allOf(
-                                revocations.toArray(CompletableFuture<?>[]::new)),
+                                revocations.values().toArray(CompletableFuture<?>[]::new)),
                         wire)
                 .join();
         wire.close();

@@ -9,11 +9,9 @@ import java.util.concurrent.CompletableFuture;
  */
 public sealed class HeldLease implements AutoCloseable permits HeldLock {
     final LeaseKeeper keeper;
-    private final CompletableFuture<LossReason> lost;
 
     HeldLease(LeaseKeeper keeper) {
         this.keeper = keeper;
-        lost = keeper.lost;
     }
 
     /** Returns the lease's id, for {@link TxnOp.Write#lease}. */
@@ -41,6 +39,7 @@ public sealed class HeldLease implements AutoCloseable permits HeldLock {
 
     /** Returns a future that completes when this is no longer held, for whatever reason. */
     public CompletableFuture<LossReason> lost() {
+        CompletableFuture<LossReason> lost = keeper.lost;
         return lost.isDone()
                 ? lost.copy()
                 : lost.thenApplyAsync(reason -> reason, ClusterCalls.CALLBACKS);

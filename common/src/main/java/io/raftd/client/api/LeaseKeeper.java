@@ -164,7 +164,7 @@ final class LeaseKeeper implements ClusterCalls.Resource {
     void release() {
         if (revoking.compareAndSet(false, true)) {
             lost.complete(isOverdue() ? LossReason.TTL_PASSED : LossReason.RELEASED);
-            calls.delayClose(revoked);
+            calls.delayClose(id, revoked);
             calls.when(
                     calls.revoke(Request.newBuilder(), id),
                     revoked::complete,
