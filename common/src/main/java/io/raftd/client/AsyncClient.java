@@ -155,7 +155,7 @@ public final class AsyncClient implements Executor, Closeable {
     }
 
     /** Works like {@link ClusterClient#askAll(Request, Duration)}. */
-    CompletableFuture<List<NodeReply>> askAll(Request request, Duration within) {
+    public CompletableFuture<List<NodeReply>> askAll(Request request, Duration within) {
         long now = System.nanoTime();
         Broadcast driver = new Broadcast(routes, false, now, within.toNanos());
         CompletableFuture<List<NodeReply>> result = new CompletableFuture<>();

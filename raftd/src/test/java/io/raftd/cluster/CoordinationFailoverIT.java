@@ -35,10 +35,14 @@ class CoordinationFailoverIT {
     private static final Duration SOON = DaemonProcess.SOON;
 
     private static LiveCluster cluster;
-    private final RaftdClient client = RaftdClient.connect(new ClientOptions(
-            cluster.nodes().stream().map(cluster.network()::address).toList(),
-            SOON,
-            Duration.ofSeconds(2)));
+    private final RaftdClient client = connect();
+
+    private static RaftdClient connect() {
+        return RaftdClient.connect(new ClientOptions(
+                cluster.nodes().stream().map(cluster.network()::address).toList(),
+                SOON,
+                Duration.ofSeconds(2)));
+    }
 
     @BeforeAll
     static void startThreeNodes(@TempDir Path directory) throws IOException {

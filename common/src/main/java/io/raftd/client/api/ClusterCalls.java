@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.raftd.client.AsyncClient;
 import io.raftd.client.ChangeFeed;
 import io.raftd.client.Outcome;
-import io.raftd.client.UpgradeAdvice;
+import io.raftd.client.view.UpgradeAdvice;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;

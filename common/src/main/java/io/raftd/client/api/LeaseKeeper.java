@@ -40,8 +40,8 @@ final class LeaseKeeper implements ClusterCalls.Resource {
     private LeaseKeeper(ClusterCalls calls, long id, LockOptions options, ClockReading sentAt) {
         this.calls = calls;
         this.id = id;
-        ttl = options.ttl;
-        interval = options.interval;
+        ttl = options.ttl();
+        interval = options.interval();
         validity = ttl.minus(ttl.dividedBy(20));
         renewedAt = sentAt;
     }
@@ -55,7 +55,7 @@ final class LeaseKeeper implements ClusterCalls.Resource {
 
     static CompletableFuture<LeaseKeeper> grant(ClusterCalls calls, LockOptions options) {
         Request.Builder request = Request.newBuilder();
-        request.getLeaseBuilder().getGrantBuilder().setTtlMs(options.ttl.toMillis());
+        request.getLeaseBuilder().getGrantBuilder().setTtlMs(options.ttl().toMillis());
         ClockReading sentAt = ClockReading.now();
         return calls.send(request)
                 .thenApplyAsync(

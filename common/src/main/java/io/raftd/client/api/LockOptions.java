@@ -2,24 +2,31 @@ package io.raftd.client.api;
 
 import java.time.Duration;
 
-/** The settings of a lock or an election. Instances are immutable. */
-public final class LockOptions {
+/**
+ * The settings of a lock or an election.
+ *
+ * @param ttl how long the lock lasts after its last renewal
+ * @param interval the time between renewals
+ * @param holder the value of the lock's key
+ */
+public record LockOptions(Duration ttl, Duration interval, Bytes holder) {
     /** A ttl of 15 s and an empty holder value. */
     public static final LockOptions DEFAULT = ttl(Duration.ofSeconds(15));
 
-    final Duration ttl;
-    final Duration interval;
-    final Bytes holder;
-
-    private LockOptions(Duration ttl, Duration interval, Bytes holder) {
-        this.ttl = ttl;
-        this.interval = interval;
-        this.holder = holder;
+    /** Checks the durations. */
+    public LockOptions {
+        LeaseKeeper.checkTtl(ttl);
+        if (interval.isNegative()
+                || interval.isZero()
+                || interval.compareTo(ttl.dividedBy(2)) > 0) {
+            throw new IllegalArgumentException("renewal interval " + interval
+                    + " must be above zero and at most half of the ttl " + ttl);
+        }
     }
 
     /** Returns options for a lock that ends this long after its last renewal. */
     public static LockOptions ttl(Duration ttl) {
-        return new LockOptions(LeaseKeeper.checkTtl(ttl), ttl.dividedBy(3), Bytes.EMPTY);
+        return new LockOptions(ttl, ttl.dividedBy(3), Bytes.EMPTY);
     }
 
     /** Sets the value of the lock's key, which tells others who holds the lock. */
@@ -36,10 +43,6 @@ public final class LockOptions {
      * Sets the time between renewals. The default is a third of the ttl, and the maximum is half.
      */
     public LockOptions renewEvery(Duration time) {
-        if (time.isNegative() || time.isZero() || time.compareTo(ttl.dividedBy(2)) > 0) {
-            throw new IllegalArgumentException("renewal interval " + time
-                    + " must be above zero and at most half of the ttl " + ttl);
-        }
         return new LockOptions(ttl, time, holder);
     }
 }

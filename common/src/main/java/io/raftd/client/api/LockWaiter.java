@@ -85,8 +85,8 @@ final class LockWaiter implements ClusterCalls.Resource {
         }
         lease = own;
         step(own, own.lost, reason -> rejoin());
-        TxnOp put =
-                TxnOp.put(Bytes.of(LockKeys.key(name, own.id)), options.holder).lease(own.id);
+        TxnOp put = TxnOp.put(Bytes.of(LockKeys.key(name, own.id)), options.holder())
+                .lease(own.id);
         step(
                 own,
                 calls.send(Request.newBuilder().setTxn(TxnRequest.of(put).wire)),
@@ -133,7 +133,7 @@ final class LockWaiter implements ClusterCalls.Resource {
         }
         lease = null;
         end();
-        int progressMs = (int) LeaseKeeper.clamp(options.interval, WatchSource.PROGRESS_MS, 5000)
+        int progressMs = (int) LeaseKeeper.clamp(options.interval(), WatchSource.PROGRESS_MS, 5000)
                 .toMillis();
         DeletionWatch watch = new DeletionWatch(
                 calls, key, progressMs, () -> own.lost.complete(LossReason.KEY_DELETED));

@@ -1,15 +1,19 @@
 package io.raftd.client.api;
 
-/** Says where a watch starts and what it delivers. Instances are immutable. */
-public final class WatchOptions {
-    final long from;
-    final boolean initial;
-    final boolean previous;
-
-    private WatchOptions(long from, boolean initial, boolean previous) {
-        this.from = from;
-        this.initial = initial;
-        this.previous = previous;
+/**
+ * Says where a watch starts and what it delivers.
+ *
+ * @param firstRevision the first revision to deliver, or 0 for the next one
+ * @param listsKeys whether the existing keys come first; {@code firstRevision} must then be 0
+ * @param previous whether events have {@link KeyEvent#previous}
+ */
+public record WatchOptions(long firstRevision, boolean listsKeys, boolean previous) {
+    /** Checks the revision. */
+    public WatchOptions {
+        if (firstRevision < 0 || listsKeys && firstRevision != 0) {
+            throw new IllegalArgumentException(
+                    "revision " + firstRevision + " must be " + (listsKeys ? "0" : "at least 0"));
+        }
     }
 
     /** Starts with the next change. */
@@ -32,6 +36,6 @@ public final class WatchOptions {
 
     /** Also delivers {@link KeyEvent#previous}. */
     public WatchOptions withPrevious() {
-        return new WatchOptions(from, initial, true);
+        return new WatchOptions(firstRevision, listsKeys, true);
     }
 }

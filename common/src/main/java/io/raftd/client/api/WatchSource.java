@@ -30,11 +30,11 @@ final class WatchSource implements ClusterCalls.Resource {
         this.calls = calls;
         this.watch = watch;
         this.revision = revision;
-        unlisted = options.initial ? keys : null;
+        unlisted = options.listsKeys() ? keys : null;
         HistoryOp.Watch request = HistoryOp.Watch.newBuilder()
                 .setKeys(keys.wire)
-                .setFrom(options.from == 0 ? revision + 1 : options.from)
-                .setPrevious(options.previous)
+                .setFrom(options.firstRevision() == 0 ? revision + 1 : options.firstRevision())
+                .setPrevious(options.previous())
                 .setProgressMs(PROGRESS_MS)
                 .build();
         feed = new ChangeFeed(

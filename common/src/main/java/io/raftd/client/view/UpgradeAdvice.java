@@ -1,5 +1,9 @@
-package io.raftd.client;
+package io.raftd.client.view;
 
+import io.raftd.client.AsyncClient;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.NodeReply;
+import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Request;
@@ -66,12 +70,14 @@ public final class UpgradeAdvice {
             return outcome;
         }
         String names = Phrases.and(old);
-        return Outcome.of(
+        return new Outcome(
                 ErrorCode.REFUSED,
                 Advice.join(
                         names + " must be upgraded first: transactions, expiring keys,"
                                 + " locks and watches need a newer raftd on every node",
                         "upgrade raftd on " + names),
+                outcome.response(),
+                outcome.body(),
                 List.of());
     }
 
