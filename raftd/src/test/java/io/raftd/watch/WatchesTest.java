@@ -158,7 +158,7 @@ class WatchesTest {
                 store.installAfter(write);
             } else if (action < 57) {
                 String prefix = Integer.toString(random.nextInt(9), 3);
-                long from = 1 + random.nextInt(written.size() + 10);
+                long from = 1L + random.nextInt(written.size() + 10);
                 asked.add(new Asked(prefix, from, watch(prefix, from)));
             } else if (action < 75) {
                 asked.get(random.nextInt(asked.size())).recorder.room =
