@@ -31,6 +31,7 @@ import io.raftd.raft.ReplicaId;
 import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.server.ClientRequest.Kind;
 import io.raftd.server.coordination.TxnDecoder;
+import io.raftd.server.events.EventJournal;
 import io.raftd.text.Phrases;
 import io.raftd.watch.Watches;
 import java.util.Map;

@@ -125,6 +125,15 @@ public final class StatusReport {
         if (faults != null) {
             status.setFaults(FaultRequests.wire(faults.active()));
         }
+        addAlarms(status, now);
+        gauges.elsewhere()
+                .forEach(m -> status.addElsewhere(ClientResponse.member(m, isVoter(now, m))));
+        return ClientResponse.of(Response.newBuilder()
+                .setStatus(status)
+                .setClusterTimeMs(now.machine().clusterTimeMs()));
+    }
+
+    private static void addAlarms(Status.Builder status, NodeStatus now) {
         if (now.alarms().full()) {
             status.addAlarms("NO_SPACE");
         }
@@ -135,11 +144,6 @@ public final class StatusReport {
         if (hint != null) {
             status.setHint(hint);
         }
-        gauges.elsewhere()
-                .forEach(m -> status.addElsewhere(ClientResponse.member(m, isVoter(now, m))));
-        return ClientResponse.of(Response.newBuilder()
-                .setStatus(status)
-                .setClusterTimeMs(now.machine().clusterTimeMs()));
     }
 
     private static void addTls(Status.Builder status, @Nullable TlsStatus tls) {

@@ -1,8 +1,8 @@
 /**
  * Serves the requests of clients and operators. Each REQUEST frame becomes an input to the node.
  * The node's answer is sent as a RESPONSE frame with the same id. Responses may be sent in a
- * different order than the requests. Every request gets exactly one response, unless its connection
- * closes.
+ * different order than the requests. Every request except a watch gets exactly one response, unless
+ * its connection closes.
  *
  * <p>Three limits bound the memory in use:
  *

@@ -18,9 +18,9 @@ class PermissionsTest {
             CertificateAuthority.create(Validity.days(1)).certificate();
     private static final String MONITOR =
             "barrier status log_stats snapshot_list events_read trace_read";
-    private static final String READ = " get scan";
-    private static final String SAVE = " snapshot_take snapshot_read backup_made";
-    private static final String WRITE = " put delete compare_and_set increment";
+    private static final String READ = " get scan txn";
+    private static final String SAVE = " snapshot_take snapshot_read backup_made history";
+    private static final String WRITE = " put delete compare_and_set increment lease";
 
     /** Tries every kind of request, with {@code key} in its key or prefix field. */
     private static void assertAllowed(AccessRole role, String prefix, String key, String expected) {
@@ -61,7 +61,8 @@ class PermissionsTest {
         assertAllowed(AccessRole.READER, "web/", "web/secret", MONITOR + READ);
         assertAllowed(AccessRole.WRITER, "web/", "web/secret", MONITOR + READ + WRITE);
         for (String outside : List.of("", "web", "secret", "secret/web/")) {
-            assertAllowed(AccessRole.WRITER, "web/", outside, MONITOR);
+            // These two name no key here. CoordinationRequestsTest checks their parts.
+            assertAllowed(AccessRole.WRITER, "web/", outside, MONITOR + " txn lease");
         }
     }
 }

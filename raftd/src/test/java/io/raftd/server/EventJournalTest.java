@@ -19,6 +19,7 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.raft.Event;
 import io.raftd.raft.Event.LeaderContact;
 import io.raftd.raft.VoteReason;
+import io.raftd.server.events.EventJournal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -38,6 +38,7 @@ import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
 import io.raftd.security.Caller;
 import io.raftd.server.coordination.Coordination;
+import io.raftd.server.events.EventJournal;
 import io.raftd.server.housekeeping.Housekeeping;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.raftd.server;
+package io.raftd.server.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

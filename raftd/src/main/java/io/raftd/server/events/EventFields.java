@@ -1,4 +1,4 @@
-package io.raftd.server;
+package io.raftd.server.events;
 
 import io.raftd.protocol.wire.JournalEvent;
 import io.raftd.protocol.wire.JournalEvent.Field;

@@ -1,4 +1,4 @@
-package io.raftd.server;
+package io.raftd.server.events;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

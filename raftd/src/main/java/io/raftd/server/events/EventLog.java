@@ -1,4 +1,4 @@
-package io.raftd.server;
+package io.raftd.server.events;
 
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Event;

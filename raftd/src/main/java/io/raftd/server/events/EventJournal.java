@@ -1,4 +1,4 @@
-package io.raftd.server;
+package io.raftd.server.events;
 
 import io.raftd.files.FileProblem;
 import io.raftd.node.Refusal;
@@ -135,7 +135,7 @@ public final class EventJournal implements Consumer<Event> {
      * Reads the events whose sequence numbers are greater than {@code after}. The read waits for
      * all queued writes. Call this method only on the event loop.
      */
-    void read(long after, int maxBytes, Reply<JournalPage> reply) {
+    public void read(long after, int maxBytes, Reply<JournalPage> reply) {
         if (reads.incrementAndGet() > MAX_READS) {
             reads.decrementAndGet();
             reply.refused(new Refusal(
