@@ -52,7 +52,7 @@ class MonitoringIT {
         assertThat(total("raftd_requests_total{code='OK',type='put'}")).isOne();
         assertThat(total("raftd_requests_total{code='OK',type='get'}")).isZero();
         for (String series : List.of(
-                "raftd_request_seconds_sum{type='get'}",
+                "raftd_request_seconds_sum{type='other'}",
                 "raftd_commit_seconds_sum",
                 "raftd_fsync_seconds_sum",
                 "raftd_leader_changes_total",

@@ -40,18 +40,13 @@ public final class AlertRecording {
             minute.put("up" + target + "}", samples.isEmpty() ? "0" : "1");
             samples.forEach((series, value) -> {
                 String[] parts = series.split("\\{", 2);
-                if (metrics.contains(parts[0]) && !isInEmptyHistogram(series, samples)) {
+                if (metrics.contains(parts[0])) {
                     minute.put(
                             parts[0] + target + (parts.length == 1 ? "}" : "," + parts[1]), value);
                 }
             });
         });
         minutes.add(minute);
-    }
-
-    private static boolean isInEmptyHistogram(String series, Map<String, String> samples) {
-        return series.contains("_bucket{")
-                && "0".equals(samples.get(series.replaceFirst("le=\".*?\"", "le=\"+Inf\"")));
     }
 
     /** States whether the alert must fire in the minute that was added last. */

@@ -79,7 +79,7 @@ public final class Histogram {
                 continue;
             }
             max = Math.max(max, window.max);
-            for (int i = 0; i < BUCKETS; i++) {
+            for (int i = indexOf(max); i >= 0; i--) {
                 long n = window.counts.getAcquire(i);
                 counts[i] += n;
                 count += n;

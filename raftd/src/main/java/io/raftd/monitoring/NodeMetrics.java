@@ -89,9 +89,14 @@ final class NodeMetrics {
 
     private void requests(RequestType type, RequestMeter meter) {
         String name = label(type);
+        out.counter(
+                Metric.RAFTD_REQUESTS_TOTAL, meter.count(ErrorCode.OK), "code", "OK", "type", name);
+        if (meter.durations().sumSeconds() == 0) {
+            return;
+        }
         for (ErrorCode code : ErrorCode.values()) {
             long count = meter.count(code);
-            if (count > 0 || code == ErrorCode.OK) {
+            if (count > 0 && code != ErrorCode.OK) {
                 out.counter(Metric.RAFTD_REQUESTS_TOTAL, count, "code", code.name(), "type", name);
             }
         }
