@@ -50,7 +50,7 @@
     <!-- A test that hangs fails with a stack trace. -->
     <test.parameters>junit.jupiter.execution.timeout.default=5m</test.parameters>
     <!-- The tags of long-running tests, which run only in their own profiles. -->
-    <long.proofs>gate,monitoring,soak,upgrade</long.proofs>
+    <long.proofs>etcd,gate,monitoring,soak,upgrade</long.proofs>
     <!-- Reasons for the disabled checks:
          OperatorPrecedence: every reader knows that && binds more tightly than ||.
          ArrayRecordComponent: records only pass byte arrays along, and never compare them.
@@ -311,6 +311,14 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn verify -Petcd -Detcd.binary=FILE compares raftd with etcd 3.5.16, and skips all other tests. -->
+      <id>etcd</id>
+      <properties>
+        <groups>etcd</groups>
+        <long.proofs>gate,soak</long.proofs>
       </properties>
     </profile>
     <profile>

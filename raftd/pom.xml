@@ -125,7 +125,7 @@
           <plugin>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
-              <excludedGroups>soak</excludedGroups>
+              <excludedGroups>etcd,soak</excludedGroups>
               <systemPropertyVariables>
                 <hostile.seconds>600</hostile.seconds>
               </systemPropertyVariables>

@@ -4,7 +4,6 @@ import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftd.kv.RestoreStep;
 import io.raftd.kv.RestoreStep.Pair;
 import io.raftd.kv.RestoreTotals;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -49,6 +48,11 @@ public final class RestoreSource {
 
     public Contents contents() {
         return contents;
+    }
+
+    /** Returns the number of keys to restore, which excludes the keys with a lease. */
+    public long keys() {
+        return totals.items();
     }
 
     /** Returns the size of all keys and values, plus a fixed overhead per key. */

@@ -2,7 +2,6 @@ package io.raftctl.snapshot;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.RestoreSource;
@@ -13,7 +12,6 @@ import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Restore;
 import io.raftd.text.Advice;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +49,7 @@ final class RestoreSteps {
 
     void begin(RestoreSource source) {
         Restore.Begin.Builder begin = Restore.Begin.newBuilder()
-                .setItems(source.contents().keys())
+                .setItems(source.keys())
                 .setBytes(source.bytes())
                 .setDigest(source.digest());
         stage(step().setBegin(begin).build(), ByteString.EMPTY);

@@ -49,7 +49,8 @@ final class ClusterService {
     static void status(EtcdCall call) {
         NodeStatus now = call.backend().status();
         Configuration members = now.membership().configuration();
-        long bytes = now.machine().size().bytes();
+        // Some clients divide by the size.
+        long bytes = Math.max(1, now.machine().size().bytes());
         StatusResponse.Builder response = StatusResponse.newBuilder()
                 .setHeader(call.backend().header())
                 .setVersion(RpcApi.ETCD_VERSION)

@@ -16,6 +16,7 @@ import io.raftd.etcd.wire.TxnResponse;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.KeyValue;
+import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Txn;
@@ -65,7 +66,10 @@ final class KvService {
         if (!admit(call, KvValidation.check(request)) || !admitWrite(call, request)) {
             return;
         }
-        call.ask(KvTranslation.single(KvTranslation.put(request), false), response -> {
+        EtcdCall putting = request.getIgnoreValue() && request.getLease() != 0
+                ? blamingLeaseFirst(call, request.getLease())
+                : call;
+        putting.ask(KvTranslation.single(KvTranslation.put(request), false), response -> {
             TxnResult result = response.getTxn();
             PutResponse.Builder put =
                     PutResponse.newBuilder().setHeader(call.header(result.getRevision()));
@@ -77,6 +81,24 @@ final class KvService {
                 put.setPrevKv(KvTranslation.pair(previous));
             }
             call.reply(put.build());
+        });
+    }
+
+    /**
+     * If both the key and the lease are missing, etcd reports the lease for a put, but the key for
+     * a transaction.
+     */
+    private static EtcdCall blamingLeaseFirst(EtcdCall call, long lease) {
+        return call.catching(error -> {
+            if (error.equals(EtcdErrors.KEY_NOT_FOUND)) {
+                LeaseService.read(
+                        call,
+                        LeaseOp.Read.newBuilder().setId(lease),
+                        found -> call.fail(
+                                found.getLeasesCount() == 0 ? EtcdErrors.LEASE_NOT_FOUND : error));
+            } else {
+                call.fail(error);
+            }
         });
     }
 

@@ -87,7 +87,7 @@ final class LeaseService {
         });
     }
 
-    private static void read(EtcdCall call, LeaseOp.Read.Builder read, Consumer<LeaseList> then) {
+    static void read(EtcdCall call, LeaseOp.Read.Builder read, Consumer<LeaseList> then) {
         ask(call, LeaseOp.newBuilder().setRead(read), response -> {
             if (response.getLeases().getMore()) {
                 call.fail(EtcdErrors.RESULT_TOO_LARGE);

@@ -156,7 +156,11 @@ final class QueueWaiter implements RpcListener, Watcher.Patient {
         leave(() -> {});
     }
 
-    /** Deletes the key, even if the call has ended. If that fails, the key ends with its lease. */
+    /**
+     * Deletes the key, even if the call has ended. This does not wait for an election, because the
+     * client may meanwhile take the lock with the same key at another node. A key that stays ends
+     * with its lease.
+     */
     private void leave(Runnable then) {
         stopWatching();
         LeaderKey own = queued;

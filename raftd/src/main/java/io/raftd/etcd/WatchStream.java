@@ -13,7 +13,9 @@ import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Request;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -23,11 +25,19 @@ import java.util.concurrent.TimeUnit;
 final class WatchStream implements RpcListener {
     private static final long NO_WATCH = -1;
     private static final long PROGRESS_RETRY_MS = 20;
+    private static final int MAX_COMPACTED = 16;
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
     private final EtcdCall call;
     private final Backend backend;
     private final Map<Long, StreamedWatch> watches = new HashMap<>();
+
+    /**
+     * The ids of the latest watches that a compaction has ended. etcd still confirms their
+     * cancellation.
+     */
+    private final Set<Long> compacted = new LinkedHashSet<>();
+
     private final Future<?> ticking;
     private long nextId;
 
@@ -86,13 +96,21 @@ final class WatchStream implements RpcListener {
             refuse("mvcc: duplicate watch ID provided on the WatchStream");
         } else {
             long id = request.getWatchId() == 0 ? unusedId() : request.getWatchId();
-            StreamedWatch watch = new StreamedWatch(call, id, request, () -> watches.remove(id));
+            StreamedWatch watch = new StreamedWatch(call, id, request, () -> ended(id));
             if (watch.open(keys)) {
                 watches.put(id, watch);
                 call.rpc().send(response(id).setCreated(true).build());
             } else {
                 refuse(EtcdErrors.BUSY.message());
             }
+        }
+    }
+
+    private void ended(long id) {
+        watches.remove(id);
+        compacted.add(id);
+        if (compacted.size() > MAX_COMPACTED) {
+            compacted.remove(compacted.iterator().next());
         }
     }
 
@@ -116,6 +134,8 @@ final class WatchStream implements RpcListener {
         StreamedWatch watch = watches.remove(id);
         if (watch != null) {
             watch.close();
+        }
+        if (compacted.remove(id) || watch != null) {
             call.rpc().send(response(id).setCanceled(true).build());
         }
     }

@@ -160,7 +160,13 @@ final class RandomRequests {
                         && nestedPuts.stream().anyMatch(key -> keys.contains(key.toByteArray())));
         return oneIn(3) && !overlooked
                 ? op.setRequestDeleteRange(delete)
-                : op.setRequestRange(range());
+                : op.setRequestRange(rangeInTxn());
+    }
+
+    /** A negative revision means the current one. Within a transaction, etcd calls it compacted. */
+    private RangeRequest.Builder rangeInTxn() {
+        RangeRequest range = range();
+        return range.toBuilder().setRevision(Math.max(0, range.getRevision()));
     }
 
     private Compare compare() {

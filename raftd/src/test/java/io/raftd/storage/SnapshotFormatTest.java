@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.raftd.files.SectorPadding;
+import io.raftd.files.Sha256;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.ConfigurationCodec;
 import io.raftd.raft.Entry;
@@ -195,6 +197,21 @@ class SnapshotFormatTest {
         byte[] longer = Arrays.copyOf(SMALL.bytes(), SMALL.bytes().length + 1);
         assertThat(damage(longer))
                 .hasMessage("offset " + SMALL.bytes().length + ": extra bytes follow the end");
+    }
+
+    @Test
+    void acceptsOnlyAnIntactPadding() throws IOException {
+        int length = SMALL.bytes().length;
+        Sha256 sha = new Sha256();
+        sha.update(SMALL.bytes(), 0, length);
+        byte[] padding = SectorPadding.append(sha, length);
+        byte[] padded = Arrays.copyOf(SMALL.bytes(), length + padding.length);
+        System.arraycopy(padding, 0, padded, length, padding.length);
+        assertThat(SnapshotReader.verify(new ByteArrayInputStream(padded)).digest())
+                .isEqualTo(sha.hex());
+        assertThat(damage(Arrays.copyOf(padded, padded.length + 1))).hasMessageContaining("extra");
+        padded[padded.length - 1] ^= 1;
+        assertThat(damage(padded)).hasMessageContaining("extra");
     }
 
     @Test
