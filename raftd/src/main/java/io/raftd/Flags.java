@@ -99,7 +99,7 @@ final class Flags {
         return setting.parameter() == null
                 ? option.type(boolean.class)
                         .arity(setting.fallback() == null ? "0" : "0..1")
-                        .paramLabel("false")
+                        .paramLabel("BOOLEAN")
                         .build()
                 : option.type(String.class).paramLabel(setting.parameter()).build();
     }

@@ -106,7 +106,7 @@ enum Setting {
                     + " 24MiB) * 3/8. The default leaves room in the heap for a second copy"
                     + " of the data, which a node may need while it takes or restores a"
                     + " snapshot."),
-    ETCD(null, "true", "Serve etcd's v3 API on the node's port. Turn it off with --etcd=false."),
+    ETCD(null, "true", "Serve etcd's v3 API on the node's port. The value false turns it off."),
     METRICS_LISTEN(
             "HOST:PORT",
             null,

@@ -113,6 +113,7 @@ final class Programs {
         return switch (arg.paramLabel()) {
             case "LEVEL" -> ValueCompletion.words(DaemonFacts.logLevels());
             case "FORMAT" -> ValueCompletion.words(DaemonFacts.logFormats());
+            case "BOOLEAN" -> ValueCompletion.words(List.of("true", "false"));
             default -> common(path, arg);
         };
     }
