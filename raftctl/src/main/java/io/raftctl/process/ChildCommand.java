@@ -112,6 +112,11 @@ public final class ChildCommand {
         builder.environment().merge(JOB, job, (outer, inner) -> outer + " " + inner);
         try (GuardedRun run = new GuardedRun(job, grace, ownSession, limit, globals::say)) {
             Failure.checkInterrupted();
+            // This process may have been stopped while it started the guard.
+            TimeLeft left = limit.get();
+            if (left != null && left.isOver()) {
+                return new Result(CommandExit.LOCK_LOST.exit(), false, true);
+            }
             Process process = builder.start();
             if (input != null) {
                 feed(process, input);

@@ -56,6 +56,14 @@ class ChildCommandTest {
     }
 
     @Test
+    void commandDoesNotStartAfterItsDeadline() throws Exception {
+        left = new TimeLeft(Duration.ZERO, LONG);
+        assertThat(start(LONG, List.of("touch", directory + "/ran")).get())
+                .isEqualTo(new Result(123, false, true));
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
     void termReachesEveryDescendant() throws Exception {
         try (ProcessTree tree = new ProcessTree(directory)) {
             FutureTask<Result> run = start(LONG, tree.command(""));
