@@ -10,7 +10,9 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.ByteString;
 import io.raftctl.tls.ExternalTool;
 import io.raftd.etcd.grpc.GrpcClient;
+import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.grpc.GrpcStream;
+import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.wire.PutRequest;
 import io.raftd.etcd.wire.PutResponse;
 import io.raftd.etcd.wire.WatchCreateRequest;
@@ -120,7 +122,11 @@ class EtcdHttpIT {
         assertThat(put(app, KEY, 1_500_000)).isPositive();
         assertThatThrownBy(() -> put(app, KEY.substring(1), 1))
                 .hasMessage("etcdserver: permission denied");
-        assertThatThrownBy(() -> put(connect(null), KEY, 1)).hasMessageContaining("requires TLS");
+        assertThatThrownBy(() -> put(connect(null), KEY, 1))
+                .hasMessageContaining("requires TLS")
+                .isInstanceOfSatisfying(
+                        GrpcException.class,
+                        e -> assertThat(e.status().code()).isEqualTo(RpcCode.PERMISSION_DENIED));
 
         daemons.get("n2").kill();
         daemons.get("n3").kill();

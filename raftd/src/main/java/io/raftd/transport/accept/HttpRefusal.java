@@ -3,51 +3,113 @@ package io.raftd.transport.accept;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.http2.DefaultHttp2FrameWriter;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2FrameTypes;
+import io.netty.handler.codec.http2.Http2FrameWriter;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Settings;
 import io.raftd.text.TerminalText;
+import java.net.URLEncoder;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Tells an HTTP client why its connection is refused, without parsing what it has sent. */
-enum HttpRefusal {
-    DENIED("403 Forbidden"),
-    DISABLED("404 Not Found"),
-    UNAVAILABLE("503 Service Unavailable");
+/**
+ * Tells an HTTP client why its connection is refused. The client may be unauthenticated, so its
+ * input never reaches an HTTP parser. A gRPC client gets the reason as the status of its first
+ * call. After a mere GOAWAY, it would hide the reason and reconnect at once.
+ */
+final class HttpRefusal extends ByteToMessageDecoder {
+    enum Kind {
+        DENIED("403 Forbidden", "7"),
+        DISABLED("404 Not Found", "12"),
+        UNAVAILABLE("503 Service Unavailable", "14");
 
-    private static final long LINGER_MS = 1000;
-    private static final int SETTINGS = 4;
-    private static final int GOAWAY = 7;
-    private static final int REFUSED_STREAM = 7;
+        private final String httpStatus;
+        private final String grpcStatus;
 
-    private final String status;
-
-    HttpRefusal(String status) {
-        this.status = status;
+        Kind(String httpStatus, String grpcStatus) {
+            this.httpStatus = httpStatus;
+            this.grpcStatus = grpcStatus;
+        }
     }
 
-    /** Sends the reason, and closes the connection after the client has had time to read it. */
-    void send(ChannelHandlerContext ctx, boolean http2, String reason) {
-        byte[] text = (TerminalText.escape(reason) + (http2 ? "" : "\n")).getBytes(UTF_8);
-        ByteBuf out = ctx.alloc().buffer();
+    /** The time for the client to read the reason. */
+    private static final long LINGER_MS = 2000;
+
+    private final Kind kind;
+    private final boolean http2;
+    private final String reason;
+
+    /** The bytes before the next frame header that matters. */
+    private long ignored = Long.MAX_VALUE;
+
+    HttpRefusal(Kind kind, boolean http2, String reason) {
+        this.kind = kind;
+        this.http2 = http2;
+        this.reason = TerminalText.escape(reason);
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
         if (http2) {
-            out.writeMedium(0).writeByte(SETTINGS).writeByte(0).writeInt(0);
-            out.writeMedium(2 * Integer.BYTES + text.length)
-                    .writeByte(GOAWAY)
-                    .writeByte(0)
-                    .writeInt(0);
-            out.writeInt(0).writeInt(REFUSED_STREAM);
+            ignored = Http2CodecUtil.connectionPrefaceBuf().readableBytes();
+            try (Http2FrameWriter writer = new DefaultHttp2FrameWriter()) {
+                writer.writeSettings(ctx, new Http2Settings(), ctx.newPromise());
+            }
         } else {
-            out.writeCharSequence(
+            String body = reason + "\n";
+            ctx.write(Unpooled.copiedBuffer(
                     String.join(
                             "\r\n",
-                            "HTTP/1.1 " + status,
+                            "HTTP/1.1 " + kind.httpStatus,
                             "Content-Type: text/plain; charset=utf-8",
-                            "Content-Length: " + text.length,
+                            "Content-Length: " + body.getBytes(UTF_8).length,
                             "Connection: close",
                             "",
-                            ""),
-                    UTF_8);
+                            body),
+                    UTF_8));
         }
-        ctx.writeAndFlush(out.writeBytes(text));
+        ctx.flush();
         ctx.executor().schedule(() -> ctx.close(), LINGER_MS, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
+        int skipped = (int) Math.min(ignored, in.readableBytes());
+        ignored -= skipped;
+        if (in.skipBytes(skipped).readableBytes() < Http2CodecUtil.FRAME_HEADER_LENGTH) {
+            return;
+        }
+        ignored = in.readUnsignedMedium();
+        byte type = in.readByte();
+        int stream = in.skipBytes(1).readInt();
+        if (type == Http2FrameTypes.HEADERS && stream > 0) {
+            ignored = Long.MAX_VALUE;
+            failCall(ctx, stream);
+        }
+    }
+
+    private void failCall(ChannelHandlerContext ctx, int stream) {
+        Http2Headers status = new DefaultHttp2Headers()
+                .status("200")
+                .add("content-type", "application/grpc")
+                .add("grpc-status", kind.grpcStatus)
+                .add("grpc-message", URLEncoder.encode(reason, UTF_8).replace('+', ' '));
+        try (Http2FrameWriter writer = new DefaultHttp2FrameWriter()) {
+            writer.writeHeaders(ctx, stream, status, 0, true, ctx.newPromise());
+            writer.writeGoAway(
+                    ctx,
+                    stream,
+                    Http2Error.NO_ERROR.code(),
+                    Unpooled.copiedBuffer(reason, UTF_8),
+                    ctx.newPromise());
+        }
+        ctx.flush();
     }
 }

@@ -142,15 +142,24 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
                 && !TlsCredentials.ALPN.equals(ssl.engine().getApplicationProtocol());
     }
 
+    private void refuse(
+            ChannelHandlerContext ctx, HttpRefusal.Kind kind, boolean http2, String reason) {
+        ctx.pipeline().replace(this, null, new HttpRefusal(kind, http2, reason));
+    }
+
     private void startHttp(ChannelHandlerContext ctx, Future<Caller> result, boolean http2) {
-        discarding = true;
         if (!result.isSuccess()) {
-            HttpRefusal.DENIED.send(ctx, http2, String.valueOf(result.cause().getMessage()));
+            refuse(
+                    ctx,
+                    HttpRefusal.Kind.DENIED,
+                    http2,
+                    String.valueOf(result.cause().getMessage()));
             return;
         }
         if (http == null) {
-            HttpRefusal.DISABLED.send(
+            refuse(
                     ctx,
+                    HttpRefusal.Kind.DISABLED,
                     http2,
                     "raftd accepts this certificate as " + result.getNow().role()
                             + ", but has no HTTP pages");
@@ -158,7 +167,7 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
         }
         String refusal = gate.admit(ctx.channel());
         if (refusal != null) {
-            HttpRefusal.UNAVAILABLE.send(ctx, http2, refusal);
+            refuse(ctx, HttpRefusal.Kind.UNAVAILABLE, http2, refusal);
             return;
         }
         while (ctx.pipeline().last() != this) {
