@@ -130,9 +130,12 @@ class ClientEngineTest {
 
     @Test
     void writeIsNotSentOverAConnectionThatClosedWhileIdle() throws Exception {
-        node.script((request, body, exchange) -> exchange.answer(ErrorCode.OK, ""));
-        assertThat(client.put(KEY, KEY).ok()).isTrue();
+        Future<Outcome> first = heldPut();
+        held.get(0).answer(ErrorCode.OK, "");
+        assertThat(first.get().ok()).isTrue();
         long idleSince = System.nanoTime();
+        // Unlike a reset, a normal close lets the client's next socket write succeed.
+        held.get(0).close();
         node.close();
         await().until(() -> System.nanoTime() - idleSince > ClientEngine.IDLE);
         Request.Builder put = Request.newBuilder();
