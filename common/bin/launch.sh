@@ -4,12 +4,13 @@
 #
 # The script that sources this file must set:
 #   program         the program's name, also the prefix of messages
-#   root            the checkout, with symbolic links resolved
+#   root            the checkout or the installed package, with symbolic links resolved
 #   operator_flags  the JVM flags that the operator set for this program
 #
 # A build puts an immutable copy of both programs in raftctl/target/run/<digest of the jars>. Its
 # last step atomically points the link raftctl/target/stage at that copy, so the link marks a
 # complete build. The launchers do not detect changed sources. Run `mvn package` to rebuild.
+# A package holds one such build directly in its root.
 
 : "${program:?}" "${root:?}" "${operator_flags?}"
 target=$root/raftctl/target
@@ -82,14 +83,15 @@ java_version() {
 }
 
 # Finds a Java >= 17 that has bin/$1, and sets $java_home, $version and $major. It prefers
-# JAVA_HOME, and otherwise takes the newest. Fails if there is none.
+# JAVA_HOME, then the package's runtime, and otherwise takes the newest. Fails if there is none.
 find_java() {
     java_home=
-    if [ -n "${JAVA_HOME-}" ] && [ -x "$JAVA_HOME/bin/$1" ] && java_version "$JAVA_HOME" \
-        && [ "$major" -ge 17 ]; then
-        java_home=$JAVA_HOME
-        return
-    fi
+    for home in ${JAVA_HOME:+"$JAVA_HOME"} "$root/runtime"; do
+        if [ -x "$home/bin/$1" ] && java_version "$home" && [ "$major" -ge 17 ]; then
+            java_home=$home
+            return
+        fi
+    done
     newest=16 newest_version=
     on_path=$(command -v java) && on_path=$(readlink -f "$on_path")
     for home in ${on_path:+"${on_path%/bin/java}"} /usr/lib/jvm/*; do
@@ -109,7 +111,10 @@ require_java() {
 }
 
 # Sets $run to the directory of the newest complete build. Fails if there is none.
-find_build() { run=$(cd -P "$target/stage" 2>/dev/null && pwd); }
+find_build() {
+    run=$root
+    [ -e "$run/lib/raftd.jars" ] || run=$(cd -P "$target/stage" 2>/dev/null && pwd)
+}
 
 # Exports CLASSPATH with the jars of program $1. A variable is used instead of -cp to keep the
 # command line readable in ps.
@@ -232,19 +237,67 @@ choose_flags() {
     done
 }
 
-# Sets $archive to the flag for the best start-up archive of the build. In order of preference:
+# Start-up archives are valid only for the Java and the jars that they were created with. So their
+# directory has a stamp for each: a link to one file, and an empty file with that file's time.
+#
+# Succeeds if the stamp $1 describes the file $2.
+# shellcheck disable=SC3013 # every Linux shell has these operators
+stamped() { [ "$1" -ef "$2" ] && ! [ "$1.time" -nt "$2" ] && ! [ "$1.time" -ot "$2" ]; }
+
+# Succeeds if the archives in directory $1 were created for the selected Java and build.
+archives_fit() {
+    stamped "$1/java" "$java_home/bin/java" && stamped "$1/jars" "$run/lib/raftd.jars"
+}
+
+user_cache=${XDG_CACHE_HOME:-${HOME-}/.cache}/raftd
+
+# Sets $archives to the directory with the archives for the selected Java: the build's own, the
+# system's or the user's. Fails if there is none. A build without a digest uses only its own.
+# shellcheck disable=SC3067
+find_archives() {
+    archives=$run
+    if archives_fit "$run" || ! [ -r "$run/digest" ]; then
+        return 0
+    fi
+    read -r digest <"$run/digest"
+    for archives in /var/cache/raftd/"$digest"-*; do
+        archives_fit "$archives" && [ -r "$archives/$program.jsa" ] && return
+    done
+    # An archive holds code, so root must not load one from the home of the user who ran sudo.
+    for archives in "$user_cache/$digest"-*; do
+        [ -O "$user_cache" ] && archives_fit "$archives" && return
+    done
+    return 1
+}
+
+# Sets $archive to the flag for the best start-up archive. In order of preference:
 #   1. this Java version's ahead-of-time cache for the verb group $1
 #   2. this Java version's ahead-of-time cache for the whole program
-#   3. the class-data archive, which the JVM silently ignores if another Java made it
+#   3. the class-data archive
+# Fails if the archives have yet to be created.
 # shellcheck disable=SC2034
 find_archive() {
     archive=
     [ -n "$use_archive" ] || return 0
-    archive=-XX:SharedArchiveFile=$run/$program.jsa
-    for cache in "$run/$program.$major.aot" ${1:+"$run/$program-$1.$major.aot"}; do
+    find_archives || return
+    # Naming a missing archive would also turn off the one that comes with Java.
+    [ ! -e "$archives/$program.jsa" ] || archive=-XX:SharedArchiveFile=$archives/$program.jsa
+    for cache in "$archives/$program.$major.aot" ${1:+"$archives/$program-$1.$major.aot"}; do
         [ ! -e "$cache" ] || archive=-XX:AOTCache=$cache
     done
 }
+
+# Starts the script $1, which creates archives in the user's cache for later commands. The script
+# shares no stream, terminal or setting with this command, so nothing waits for it.
+# shellcheck disable=SC3067
+train_in_background() (
+    case $user_cache in /.cache/* | [!/]*) return ;; esac
+    existing=$user_cache
+    until [ -e "$existing/" ]; do existing=${existing%/*}; done
+    [ -O "$existing/" ] && [ -w "$existing/" ] || return
+    exec </dev/null >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
+    env -i PATH="$PATH" JAVA_HOME="$java_home" setsid nice "$1" "$user_cache" &
+)
 
 run_maven() {
     say "nothing is built yet: building now; the log is $target/build.log"

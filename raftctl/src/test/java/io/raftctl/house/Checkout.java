@@ -48,6 +48,8 @@ final class Checkout {
         for (var file : List.of(
                 "pom.xml",
                 "common/bin/launch.sh",
+                "common/bin/train.sh",
+                "common/bin/cache",
                 "raftd/bin/raftd",
                 "raftctl/bin/raftctl",
                 "raftctl/src/build/publish")) {
@@ -60,6 +62,7 @@ final class Checkout {
                 launch,
                 Files.readString(launch)
                         .replace("/usr/lib/jvm", machine + "/jvm")
+                        .replace("/var/cache", machine + "/cache")
                         .replace("/usr/lib/locale", machine + "/locale"));
         having("flock", "ln", "mkdir", "readlink", "tee");
         environment.put("PATH", machine.resolve("bin").toString());
@@ -114,6 +117,7 @@ final class Checkout {
         for (var program : List.of("raftctl", "raftd")) {
             var lib = Files.createDirectories(root.resolve("raftctl/target/run/0123/lib"));
             Files.createFile(lib.resolve(program + "-0.1.0.jar"));
+            Files.createFile(lib.resolveSibling(program + ".jsa"));
             Files.writeString(lib.resolve(program + ".jars"), program + "-0.1.0.jar other.jar\n");
         }
         Files.createSymbolicLink(root.resolve("raftctl/target/stage"), Path.of("run/0123"));

@@ -75,7 +75,7 @@ class PublishIT {
     @Test
     void sendsNoRequestsIfTrainingPortIsTaken() throws Exception {
         var asked = machine.resolve("asked");
-        checkout.having("rm", "sed", "sleep", "sort");
+        checkout.having("rm", "sed", "sleep", "sort", "touch");
         checkout.java("jvm/a", "17", """
                 case "$*" in
                 *-XX:DumpLoadedClassList=*) list=${1#*=}; : >"$list" ;;

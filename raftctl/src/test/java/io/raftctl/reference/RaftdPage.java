@@ -114,8 +114,8 @@ final class RaftdPage {
                 .item(
                         Roff.bold("JAVA_HOME"),
                         "The Java installation to use. If the variable is unset or names a"
-                                + " version older than Java 17, the newest installed Java"
-                                + " is used.")
+                                + " version older than Java 17, the package's own runtime is"
+                                + " used, or else the newest installed Java.")
                 .item(
                         Roff.bold("LC_ALL") + ", " + Roff.bold("LANG"),
                         "Ignored. File names are always UTF-8, and messages are always "

@@ -1,0 +1,96 @@
+package io.raftctl.house;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests when the launchers create start-up archives, and which ones they use, with a fake Java. */
+class ArchivesIT {
+    private static final String CTL = "raftctl/bin/raftctl";
+    private static final String DAEMON = "raftd/bin/raftd";
+    private static final String FLAG = "-XX:SharedArchiveFile=";
+
+    /** Creates empty class lists and archives, and otherwise prints its first flag. */
+    private static final String JAVA = """
+            case "$*" in
+            -XX:DumpLoadedClassList=*) : >"${1#*=}" ;;
+            *-Xshare:dump*) : >"${4#*=}" ;;
+            *) echo "$1" ;;
+            esac""";
+
+    @TempDir
+    private Path machine;
+
+    private Checkout checkout;
+    private Path cache;
+
+    @BeforeEach
+    void build() throws Exception {
+        cache = machine.resolve(".cache/raftd");
+        checkout = new Checkout(machine)
+                .with("HOME", machine)
+                .having("cat", "cp", "cut", "env", "grep", "mv", "nice", "rm", "sed", "setsid")
+                .having("sha256sum", "sleep", "sort", "tail", "touch");
+        checkout.java("jvm/builder", "17.0.1", JAVA);
+        String jar = Files.createFile(machine.resolve("a.jar")).toString();
+        assertThat(checkout.run("raftctl/src/build/publish", jar, jar).exit()).isZero();
+    }
+
+    @Test
+    void javaThatBuiltUsesTheBuildsArchives() throws Exception {
+        assertThat(checkout.run(CTL).out()).startsWith(FLAG + checkout.root);
+    }
+
+    @Test
+    void anotherJavaGetsItsArchivesAtFirstUse() throws Exception {
+        checkout.java("jvm/other", "21", JAVA);
+
+        assertFirstUseCreatesArchives();
+    }
+
+    @Test
+    void upgradedJavaGetsNewArchives() throws Exception {
+        Files.setLastModifiedTime(machine.resolve("jvm/builder/bin/java"), FileTime.fromMillis(0));
+
+        assertFirstUseCreatesArchives();
+    }
+
+    @Test
+    void archivesOfARemovedJavaAreDeleted() throws Exception {
+        Path removed = checkout.java("jvm/removed", "21", JAVA);
+        Path outdated = createForAllUsers();
+        Files.delete(removed.resolve("bin/java"));
+        checkout.java("jvm/kept", "22", JAVA);
+        Path kept = createForAllUsers();
+        checkout.java("jvm/newest", "23", JAVA);
+
+        assertThat(createForAllUsers()).exists().isNotEqualTo(kept);
+        assertThat(kept).exists();
+        assertThat(outdated).doesNotExist();
+    }
+
+    private Path createForAllUsers() throws Exception {
+        assertThat(checkout.run("common/bin/cache", machine + "/cache/raftd"))
+                .isEqualTo(new Checkout.Outcome(0, "", ""));
+        return Path.of(checkout.run(DAEMON).out().strip().substring(FLAG.length()));
+    }
+
+    private void assertFirstUseCreatesArchives() throws Exception {
+        Checkout.Outcome first = checkout.run(CTL);
+        assertThat(first.out()).isNotEmpty().doesNotContain(FLAG);
+        assertThat(first.err()).isEmpty();
+
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+            assertThat(checkout.run(DAEMON).out()).startsWith(FLAG + cache);
+            assertThat(cache.resolve("training.tmp")).doesNotExist();
+        });
+        assertThat(checkout.run(CTL).out()).startsWith(FLAG + cache);
+    }
+}
