@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds the messages that explain problems with the {@code --data} directory to the operator. */
 final class DataPathProblem {
     private static final int MAX_NAMES_SHOWN = 5;
+    private static final Path THIS_PROCESS = Path.of("/proc/self");
 
     private DataPathProblem() {}
 
@@ -34,8 +35,8 @@ final class DataPathProblem {
         while (!java.nio.file.Files.exists(place) && place.getParent() != null) {
             place = place.getParent();
         }
-        String user = System.getProperty("user.name");
-        String owner = owner(place);
+        Account user = Account.owning(THIS_PROCESS);
+        Account owner = Account.owning(place);
         String permission = "no permission to write in " + place + ": ";
         if (owner.equals(user)) {
             return permission + "its mode denies access to its owner " + user
@@ -43,8 +44,8 @@ final class DataPathProblem {
         }
         String why = permission + "it belongs to " + owner + ", raftd runs as " + user + "; next: ";
         return place.startsWith(data)
-                ? why + "chown -R " + user + " " + data
-                : why + "install -d -m 700 -o " + user + " " + data;
+                ? why + "chown -R " + user.name() + " " + data
+                : why + "install -d -m 700 -o " + user.name() + " " + data;
     }
 
     /**
@@ -52,21 +53,32 @@ final class DataPathProblem {
      * change.
      */
     static String readable(Path data, Path file) {
-        String user = System.getProperty("user.name");
-        String owner = owner(file);
+        Account user = Account.owning(THIS_PROCESS);
+        Account owner = Account.owning(file);
         String problem = "other users can read " + file + ", and raftd cannot change that: ";
         return owner.equals(user)
                 ? problem + "its file system does not support file permissions; next: mount the"
                         + " file system so that only " + user + " can read it"
                 : problem + "it belongs to " + owner + ", raftd runs as " + user
-                        + "; next: chown -R " + user + " " + data;
+                        + "; next: chown -R " + user.name() + " " + data;
     }
 
-    private static String owner(Path place) {
-        try {
-            return java.nio.file.Files.getOwner(place).getName();
-        } catch (IOException e) {
-            return "an unknown user (" + FileProblem.reason(e) + ")";
+    /** A user. In a container, a user often has no name, and the uid then serves as the name. */
+    private record Account(String name, String description) {
+        static Account owning(Path place) {
+            try {
+                String name = java.nio.file.Files.getOwner(place).getName();
+                String uid = java.nio.file.Files.getAttribute(place, "unix:uid").toString();
+                return new Account(
+                        name, name.equals(uid) ? "uid " + uid : name + " (uid " + uid + ")");
+            } catch (IOException e) {
+                return new Account("USER", "an unknown user (" + FileProblem.reason(e) + ")");
+            }
+        }
+
+        @Override
+        public String toString() {
+            return description;
         }
     }
 

@@ -24,7 +24,16 @@ public final class Main {
         // reads them at its first DNS lookup.
         Security.setProperty("networkaddress.cache.ttl", "1");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
+        openAllJars();
         Runtime.getRuntime().halt(run(args).number());
+    }
+
+    /**
+     * Keeps this release's classes available after an upgrade has replaced the jars. The search for
+     * a missing resource opens every jar, and the class loader never closes one.
+     */
+    private static void openAllJars() {
+        ClassLoader.getSystemResource("io/raftd/missing");
     }
 
     private static ExitCode run(String[] args) throws InterruptedException {
