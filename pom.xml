@@ -36,6 +36,7 @@
     <logback.version>1.5.38</logback.version>
     <netty.version>4.2.18.Final</netty.version>
     <nullaway.version>0.13.8</nullaway.version>
+    <packager.version>0.21.0</packager.version>
     <palantir.version>2.103.0</palantir.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.36.2</protobuf.version>
@@ -50,7 +51,7 @@
     <!-- A test that hangs fails with a stack trace. -->
     <test.parameters>junit.jupiter.execution.timeout.default=5m</test.parameters>
     <!-- The tags of long-running tests, which run only in their own profiles. -->
-    <long.proofs>etcd,gate,monitoring,soak,upgrade</long.proofs>
+    <long.proofs>etcd,gate,monitoring,packages,soak,upgrade</long.proofs>
     <!-- Reasons for the disabled checks:
          OperatorPrecedence: every reader knows that && binds more tightly than ||.
          ArrayRecordComponent: records only pass byte arrays along, and never compare them.
@@ -356,6 +357,16 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- mvn verify -Ppackages installs the packages in containers, and skips all other tests. See
+           raftd/docs/testing.md. -->
+      <id>packages</id>
+      <properties>
+        <groups>packages</groups>
+        <long.proofs>gate,soak</long.proofs>
+        <test.parameters>junit.jupiter.execution.timeout.default=30m</test.parameters>
+      </properties>
     </profile>
     <profile>
       <!-- All checks of the code. With -DskipChecks, the build only compiles and packages. -->

@@ -16,6 +16,8 @@
     <!-- This module has many short tests that spend most of their time waiting. -->
     <test.forks>3</test.forks>
     <test.jvm.compilers>-XX:TieredStopAtLevel=1</test.jvm.compilers>
+    <!-- With -DskipTraining, the start-up archives are created at first use instead of by the build. -->
+    <skipTraining>false</skipTraining>
   </properties>
 
   <dependencies>
@@ -143,6 +145,9 @@
                 <argument>${raftd.classpath}</argument>
                 <argument>${project.build.directory}/${project.build.finalName}.jar:${raftctl.classpath}</argument>
               </arguments>
+              <environmentVariables>
+                <SKIP_TRAINING>${skipTraining}</SKIP_TRAINING>
+              </environmentVariables>
             </configuration>
           </execution>
         </executions>
@@ -160,6 +165,54 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- mvn -Pdist package builds the packages in target/dist. -Druntime adds packages that include Java. -->
+      <id>dist</id>
+      <properties>
+        <runtime>false</runtime>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <dependencies>
+              <dependency>
+                <groupId>org.eclipse.packager</groupId>
+                <artifactId>packager-rpm</artifactId>
+                <version>${packager.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>dist</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/src/dist/assemble</executable>
+                  <includePluginDependencies>true</includePluginDependencies>
+                  <arguments>
+                    <argument>${project.version}</argument>
+                    <argument>${project.build.outputTimestamp}</argument>
+                    <argument>${runtime}</argument>
+                    <classpath/>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>packages</id>
+      <properties>
+        <!-- The tests share one build of the packages and one Debian image. -->
+        <test.forks>1</test.forks>
+      </properties>
+    </profile>
     <profile>
       <id>upgrade</id>
       <properties>

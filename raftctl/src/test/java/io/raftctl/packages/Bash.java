@@ -1,0 +1,69 @@
+package io.raftctl.packages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Runs scripts in a directory of this machine, or in a container. */
+record Bash(List<String> prefix) {
+    static Bash in(Path directory) {
+        return new Bash(List.of("env", "--chdir=" + directory));
+    }
+
+    /** Runs scripts as root in the container whose process 1 is {@code init}. */
+    static Bash inside(ProcessHandle init) {
+        return new Bash(List.of(
+                "nsenter",
+                "--all",
+                "--target=" + init.pid(),
+                "env",
+                "-i",
+                "--chdir=/root",
+                "HOME=/root",
+                "PATH=/usr/local/bin:/usr/sbin:/usr/bin"));
+    }
+
+    /** Returns a shell in the same place, for another user. */
+    Bash as(String user) {
+        return new Bash(with("runuser", "-u", user, "--", "env", "--chdir=/"));
+    }
+
+    /** Returns the output and the errors of a script. Fails if any of its commands fails. */
+    String run(String script) throws IOException, InterruptedException {
+        Path log = Files.createTempFile("bash", ".log");
+        Process process = new ProcessBuilder(with("bash", "-euo", "pipefail", "-c", script))
+                .redirectInput(Path.of("/dev/null").toFile())
+                .redirectOutput(log.toFile())
+                .redirectErrorStream(true)
+                .start();
+        try {
+            int exit = process.waitFor();
+            String output = Files.readString(log).strip();
+            assertThat(exit)
+                    .as("the exit code of%n%s%nwhich printed%n%s", script, output)
+                    .isZero();
+            return output;
+        } finally {
+            process.descendants().forEach(ProcessHandle::destroy);
+            process.destroy();
+            Files.delete(log);
+        }
+    }
+
+    /** Repeats a script until it succeeds. */
+    void eventually(String script) {
+        await().atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> run(script));
+    }
+
+    private List<String> with(String... words) {
+        return Stream.concat(prefix.stream(), Stream.of(words)).toList();
+    }
+}

@@ -1,0 +1,40 @@
+package io.raftctl.packages;
+
+import io.raftctl.house.Sources;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The packages of the checkout's last commit, built once from a fresh clone. */
+final class BuiltPackages {
+    private BuiltPackages() {}
+
+    /** Returns the directory with the packages. */
+    static Path directory() throws IOException, InterruptedException {
+        String commit = Bash.in(Sources.ROOT).run("git rev-parse " + revision());
+        Path clone = Sources.ROOT.resolve("raftctl/target/packages").resolve(commit);
+        return Files.exists(dist(clone)) ? dist(clone) : build(clone, ":");
+    }
+
+    /** Builds the packages in a new clone, after the shell command {@code setup}. */
+    static Path build(Path clone, String setup) throws IOException, InterruptedException {
+        Bash.in(Sources.ROOT).run("""
+                %1$s
+                commit=$(git rev-parse %3$s)
+                rm -rf '%2$s'
+                git clone -q --no-checkout . '%2$s'
+                cd '%2$s'
+                git checkout -q $commit
+                mvn -B -q -Pdist -Druntime -DskipChecks -DskipTraining package
+                """.formatted(setup, clone, revision()));
+        return dist(clone);
+    }
+
+    private static String revision() {
+        return System.getProperty("packages.commit", "HEAD");
+    }
+
+    private static Path dist(Path clone) {
+        return clone.resolve("raftctl/target/dist");
+    }
+}

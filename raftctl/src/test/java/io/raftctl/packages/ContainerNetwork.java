@@ -1,0 +1,86 @@
+package io.raftctl.packages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.raftctl.house.Sources;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Containers that each have a network namespace, and that can reach only each other. */
+final class ContainerNetwork {
+    private static final Path SCRIPTS = Sources.ROOT.resolve("raftctl/src/test/resources/packages");
+
+    private final String name = "raftd-" + ProcessHandle.current().pid();
+    private final List<Process> containers = new ArrayList<>();
+    private final Path directory;
+
+    ContainerNetwork(Path directory) throws IOException, InterruptedException {
+        this.directory = directory;
+        Bash.in(directory)
+                .run("ip netns add %1$s; ip -n %1$s link add switch up type bridge"
+                        .formatted(name));
+    }
+
+    /** Returns a directory with a minimal Debian, which containers never change. */
+    static Path debian() throws IOException, InterruptedException {
+        Path image = Sources.ROOT.resolve("raftctl/target/debian");
+        Bash.in(SCRIPTS).run("./debian '" + image + "'");
+        return image;
+    }
+
+    /** Boots a fresh Debian at 10.0.0.{@code number}. It has the packages in /dist. */
+    Bash boot(int number) throws IOException, InterruptedException {
+        String packages = "--bind-ro=" + BuiltPackages.directory() + ":/dist";
+        Bash machine = Bash.inside(start(number, debian(), List.of(packages, "--boot"), "systemd"));
+        machine.eventually("systemctl is-active multi-user.target");
+        return machine;
+    }
+
+    /** Runs systemd-nspawn, and returns the container's process 1 once that is {@code program}. */
+    ProcessHandle start(int number, Path image, List<String> arguments, String program)
+            throws IOException {
+        Path log = directory.resolve(number + ".log");
+        List<String> command = new ArrayList<>(List.of(
+                "unshare",
+                "--mount",
+                SCRIPTS + "/machine",
+                name,
+                "" + number,
+                image.toString(),
+                directory + "/" + number));
+        command.addAll(arguments);
+        Process container = new ProcessBuilder(command)
+                .redirectOutput(log.toFile())
+                .redirectErrorStream(true)
+                .start();
+        containers.add(container);
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(init(container)
+                                .flatMap(init -> init.info().command())
+                                .orElse(""))
+                        .as("process 1, after the output%n%s", Files.readString(log))
+                        .endsWith("/" + program));
+        return init(container).orElseThrow();
+    }
+
+    /** Process 1 is the child of systemd-nspawn, which is the child of the script. */
+    private static Optional<ProcessHandle> init(Process container) {
+        return container.children().flatMap(ProcessHandle::children).findFirst();
+    }
+
+    /** Kills all containers and deletes the network. */
+    void destroy() throws IOException, InterruptedException {
+        containers.forEach(container -> init(container).ifPresent(ProcessHandle::destroyForcibly));
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> containers.stream().noneMatch(Process::isAlive));
+        Bash.in(directory).run("ip netns delete " + name);
+        // JUnit would warn about each absolute link in the containers' files.
+        Bash.in(directory).run("find . -xdev -type l -delete");
+    }
+}

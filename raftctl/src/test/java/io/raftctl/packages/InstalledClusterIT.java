@@ -1,0 +1,245 @@
+package io.raftctl.packages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Follows the install page on three servers that run systemd. The tests are the stages of that
+ * cluster's life, so they run in order.
+ */
+@Tag("packages")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class InstalledClusterIT {
+    private static final String PID = "systemctl show -P MainPID raftd";
+
+    /** Makes a later release whose jars have other names, so that the upgrade deletes all jars. */
+    private static final String REPACK = """
+            dpkg-deb --raw-extract /dist/*_all.deb new
+            sed -i '/^Version/s/$/.1/' new/DEBIAN/control
+            rm new/DEBIAN/md5sums
+            (
+                cd new/usr/share/raftd
+                for jar in lib/*.jar; do mv $jar ${jar%.jar}.1.jar; done
+                sed -i 's/[.]jar/.1.jar/g' lib/*.jars
+                echo 0123456789abcdef >digest
+            )
+            dpkg-deb -Znone --build new new.deb""";
+
+    /** Makes n1 run code for the first time, as the leader and as a follower. */
+    private static final String VERBS = """
+            raftctl shell <<EOF
+            leader transfer n1
+            kv put key value
+            kv get key
+            kv cas key --expect value other
+            kv incr counter
+            read-lease on
+            kv scan
+            read-lease off
+            kv del key
+            status
+            health
+            events
+            elections history
+            member list
+            log show n1
+            log verify n1
+            log compare
+            log stats n1
+            dashboard --once
+            snapshot take n1
+            snapshot list
+            snapshot install n2
+            snapshot save all.snap
+            snapshot restore all.snap --yes
+            member demote n3 --yes
+            member promote n3
+            trace put key value
+            debug bundle bundle.tar.gz
+            leader step-down
+            wait healthy
+            leader transfer n1
+            EOF
+            systemctl reload raftd
+            exec 3<>/dev/tcp/127.0.0.1/9101
+            printf 'GET /metrics HTTP/1.0\\r\\n\\r\\n' >&3
+            grep raftd_build_info <&3""";
+
+    private ContainerNetwork network;
+    private Bash n1;
+    private Bash n2;
+    private Bash n3;
+
+    @BeforeAll
+    void bootServers(@TempDir Path directory) throws Exception {
+        network = new ContainerNetwork(directory);
+        n1 = network.boot(1);
+        n2 = network.boot(2);
+        n3 = network.boot(3);
+    }
+
+    @AfterAll
+    void destroyServers() throws Exception {
+        network.destroy();
+    }
+
+    @Test
+    @Order(1)
+    void twentyCommandsStartThreeSecuredServers() throws Exception {
+        String script = PageScript.of("install.md", "Three servers with TLS");
+        assertThat(script.lines().filter(line -> !line.equals("done")))
+                .hasSizeLessThanOrEqualTo(20);
+        Bash workstation = network.boot(9);
+        workstation.run("apt-get install -y default-jre-headless; mkdir -p raftctl/target");
+
+        // Maven has run outside, because the containers cannot reach its repository.
+        workstation.run(script.replaceFirst("^mvn -Pdist .*", "cp -r /dist raftctl/target"));
+
+        assertThat(n3.run("raftctl kv get greeting")).isEqualTo("hello");
+        assertThat(n3.as("guest").run("raftctl kv get greeting || echo exit $?"))
+                .endsWith("exit 8");
+        n1.eventually("systemctl status raftd | grep 'Status: .*term'");
+    }
+
+    @Test
+    @Order(2)
+    void upgradeLeavesTheRunningNodeWorking() throws Exception {
+        n1.run("sed -i 's/^#metrics/metrics/' /etc/raftd/raftd.toml; systemctl restart raftd");
+        String pid = n1.run(PID);
+        n1.run(REPACK);
+
+        String advice = "raftctl member can-stop n1 && systemctl restart raftd"
+                + " && raftctl wait caught-up=n1";
+        assertThat(n1.run("dpkg -i new.deb"))
+                .contains("n1 still runs 0.1.0; on one node at a time:  " + advice);
+
+        assertThat(n1.run("readlink /proc/" + pid
+                        + "/fd/* | grep -F '.jar' | sort -u | grep -c deleted"))
+                .as("the jars that the node holds open")
+                .isEqualTo(n1.run("wc -w </usr/share/raftd/lib/raftd.jars"));
+        n1.run(VERBS);
+        assertThat(n1.run(PID)).isEqualTo(pid);
+        n1.run(advice);
+        assertThat(n1.run("journalctl -u raftd"))
+                .contains("Deactivated successfully")
+                .doesNotContain("java.lang", "ERROR", "Failed with");
+        assertThat(n1.run("ls -d /var/cache/raftd/*/"))
+                .hasLineCount(1)
+                .contains("0123456789abcdef");
+    }
+
+    @Test
+    @Order(3)
+    void upgradeRestartsOnlyIfTheQuorumSurvives() throws Exception {
+        n1.run("sed -i 's/UPGRADE=false/UPGRADE=true/' /etc/default/raftd");
+        String pid = n1.run(PID);
+
+        n3.run("systemctl stop raftd");
+        assertThat(n1.run("dpkg -i new.deb")).contains("n1 still runs");
+        assertThat(n1.run(PID)).isEqualTo(pid);
+
+        n3.run("systemctl start raftd; raftctl wait healthy");
+        assertThat(n1.run("dpkg -i new.deb")).contains("n1 now runs");
+        assertThat(n1.run(PID)).isNotEqualTo(pid);
+    }
+
+    @Test
+    @Order(4)
+    void watchdogReplacesAHungNode() throws Exception {
+        override(n2, "WatchdogSec=10", "WatchdogSignal=SIGKILL");
+        n2.run("systemctl restart raftd");
+        String lastFed = "systemctl show -P WatchdogTimestampMonotonic raftd";
+        n2.eventually("(($(%s) > %s + 10000000))".formatted(lastFed, n2.run(lastFed)));
+        assertThat(n2.run("systemctl show -P NRestarts raftd")).isEqualTo("0");
+
+        n2.run("systemctl kill --signal STOP raftd");
+
+        n2.eventually("journalctl -u raftd | grep 'Watchdog timeout'; raftctl health");
+    }
+
+    @Test
+    @Order(5)
+    void timersBackupRestoresIntoANewCluster() throws Exception {
+        n1.run(PageScript.of("install.md", "Nightly backups"));
+        n1.run("""
+                rm /var/backups/raftd/*.snap
+                raftctl kv put greeting nightly
+                # The timer fires now if it has missed a night.
+                systemctl stop raftd-backup.timer
+                touch -d '3 days ago' /var/lib/systemd/timers/stamp-raftd-backup.timer
+                mkdir /run/systemd/system/raftd-backup.timer.d
+                printf '[Timer]\\nRandomizedDelaySec=0' >$_/test.conf
+                systemctl daemon-reload
+                systemctl start raftd-backup.timer""");
+        n1.eventually("cp /var/backups/raftd/*.snap backup.snap");
+        for (Bash server : List.of(n1, n2, n3)) {
+            server.run("systemctl stop raftd; find /var/lib/raftd -mindepth 1 -delete");
+        }
+
+        n1.run(PageScript.of("install.md", "Restore into a new cluster"));
+
+        assertThat(n1.run("raftctl wait leader -q; raftctl kv get greeting")).endsWith("nightly");
+    }
+
+    @Test
+    @Order(6)
+    void startOutlastsItsTimeoutWhileALongLogIsRead() throws Exception {
+        n1.run("sed -i '1i snapshot-entries = 100000000' /etc/raftd/raftd.toml");
+        n1.run("""
+                systemctl restart raftd
+                raftctl wait leader
+                until (($(raftctl kv put revision probe) > 1000000)); do
+                    raftctl bench put --duration 5s --inflight 512 --size 16 --keep
+                done""");
+        // Without its compilers, the JVM reads this log as slowly as a much longer one.
+        override(n1, "TimeoutStartSec=10", "Environment=RAFTD_JAVA_OPTS=-Xint");
+
+        String seconds =
+                n1.run("systemctl stop raftd; SECONDS=0; systemctl start raftd; echo $SECONDS");
+
+        assertThat(Integer.parseInt(seconds)).isGreaterThan(10);
+    }
+
+    @Test
+    @Order(7)
+    void wrongConfigurationIsNotRetried() throws Exception {
+        n3.run("echo nonsense >/etc/raftd/raftd.toml; ! systemctl restart raftd");
+
+        assertThat(n3.run("systemctl show -p SubState,ExecMainStatus raftd").lines())
+                .containsOnly("SubState=failed", "ExecMainStatus=2");
+    }
+
+    @Test
+    @Order(8)
+    void removeKeepsTheDataAndPurgeDeletesIt() throws Exception {
+        String pid = n1.run(PID);
+        n1.run("systemctl revert raftd; apt-get remove -y raftd; [ ! -e /proc/" + pid + " ]");
+        n1.run("dpkg -i new.deb; systemctl enable --now raftd; raftctl wait leader");
+        assertThat(n1.run("raftctl kv get greeting --timeout 1m")).endsWith("nightly");
+
+        n1.run("apt-get purge -y raftd");
+
+        assertThat(n1.run("find /etc /usr /var -name 'raft*' -prune"))
+                .isEqualTo("/var/backups/raftd");
+    }
+
+    private static void override(Bash server, String... settings) throws Exception {
+        server.run("""
+                mkdir /run/systemd/system/raftd.service.d
+                echo '[Service]
+                %s' >$_/test.conf
+                systemctl daemon-reload""".formatted(String.join("\n", settings)));
+    }
+}

@@ -1,0 +1,157 @@
+package io.raftctl.packages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftctl.house.Sources;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the package files, and each kind of package on a fresh machine. */
+@Tag("packages")
+class PackagesIT {
+    @TempDir
+    private Path directory;
+
+    private ContainerNetwork network;
+
+    @BeforeEach
+    void createNetwork() throws Exception {
+        network = new ContainerNetwork(directory);
+    }
+
+    @AfterEach
+    void destroyNetwork() throws Exception {
+        network.destroy();
+    }
+
+    @Test
+    void secondBuildGivesTheSameBytes() throws Exception {
+        Path first = BuiltPackages.directory();
+        Path second = BuiltPackages.build(
+                directory.resolve("other clone"), "umask 077; export TZ=Asia/Tokyo");
+
+        assertThat(second.resolve("SHA256SUMS"))
+                .hasSameTextualContentAs(first.resolve("SHA256SUMS"));
+        assertThat(Bash.in(second).run("sha256sum --check SHA256SUMS")).hasLineCount(6);
+    }
+
+    @Test
+    void lintianFindsNoError() throws Exception {
+        Bash.in(BuiltPackages.directory()).run("lintian --fail-on error *.deb");
+    }
+
+    @Test
+    void everyLibraryHasALicenceNote() throws Exception {
+        String libraries = Bash.in(BuiltPackages.directory()).run("""
+                dpkg -c *_all.deb | grep -o '[^/]*[.]jar$' | cut -d- -f1 | grep -Ev 'raft|common'
+                """);
+        assertThat(Sources.ROOT.resolve("raftctl/licenses/libraries.txt"))
+                .content()
+                .contains(libraries.lines().toList());
+    }
+
+    @Test
+    void tarballRunsReadOnlyThroughALinkAndCreatesArchivesAtFirstUse() throws Exception {
+        Bash machine = network.boot(1);
+        machine.run("""
+                apt-get install -y default-jre-headless
+                tar -xf /dist/raftd-0.1.0.tar.gz -C /opt
+                cp -r /opt/raftd-* '/opt/any folder'
+                mount --bind -o ro /opt /opt
+                ln -s /opt/raftd-*/bin/* /usr/local/bin""");
+        Bash guest = machine.as("guest");
+
+        machine.as("nobody").run("""
+                ln -s '/opt/any folder/bin/raftctl' /tmp/link
+                /tmp/link playground --detach --dir /tmp/playground
+                /tmp/link playground destroy --yes --dir /tmp/playground""");
+        guest.run("raftctl playground --detach; raftctl kv put key value");
+        assertThat(guest.run("raftctl kv get key")).isEqualTo("value");
+        guest.run("raftctl playground destroy --yes");
+
+        guest.eventually("ls ~/.cache/raftd/*/java");
+        assertStartsFromArchives(guest);
+    }
+
+    @Test
+    void debWithRuntimeNeedsNoJava() throws Exception {
+        Bash machine = network.boot(1);
+        machine.run("dpkg -i /dist/*_$(dpkg --print-architecture).deb; [ ! -e /usr/lib/jvm ]");
+        Bash guest = machine.as("guest");
+
+        assertStartsFromArchives(guest);
+        assertThat(guest.run("""
+                cd
+                raftctl playground --detach --tls
+                eval "$(raftctl playground env)"
+                raftctl wait healthy
+                raftctl debug bundle bundle.tar.gz
+                raftctl dashboard --once
+                raftctl playground destroy --yes
+                [ ! -e .cache/raftd ]""")).doesNotContain("java.lang");
+    }
+
+    @Test
+    void rpmInstallsAndItsPrintedStepsStartTheFirstNodeOfThree() throws Exception {
+        Bash machine = network.boot(1);
+        machine.run("apt-get install -y default-jre-headless; rpm --checksig /dist/*.rpm");
+        // Debian's rpm does not know what dpkg has installed.
+        String install = "rpm -U --force-debian --nodeps --replacepkgs /dist/*.noarch.rpm";
+        followFirstSteps(machine, machine.run(install));
+        machine.run("rpm --verify --nodeps raftd; echo '# mine' >>/etc/default/raftd");
+
+        assertThat(machine.run(install)).contains("n1 still runs ");
+        machine.run("systemctl is-active raftd; grep mine /etc/default/raftd");
+
+        machine.run("rpm -e --force-debian raftd; [ ! -e /usr/share/raftd ]");
+        assertThat(machine.run("systemctl show -P ActiveState raftd")).isEqualTo("inactive");
+        assertThat(machine.run("ls /var/lib/raftd")).isNotEmpty();
+    }
+
+    @Test
+    void debInstallsAndItsPrintedStepsStartTheFirstNodeOfThree() throws Exception {
+        Bash machine = network.boot(1);
+        followFirstSteps(machine, machine.run("apt-get install -y /dist/*_all.deb"));
+
+        assertThat(machine.run("systemd-analyze verify --man=no /lib/systemd/system/raftd*"))
+                .isEmpty();
+        System.out.println(machine.run(
+                "systemd-analyze security --threshold=20 raftd raftd-backup | grep Overall"));
+        assertStartsFromArchives(machine.as("guest"));
+
+        machine.run("touch -c /usr/lib/jvm/default-java/bin/java");
+        machine.run("dpkg-trigger --no-await --by-package=dpkg /usr/lib/jvm");
+        machine.run("dpkg --triggers-only --pending");
+        assertStartsFromArchives(machine.as("nobody"));
+    }
+
+    private static void followFirstSteps(Bash machine, String printed) throws Exception {
+        assertThat(machine.run("systemctl show -P UnitFileState raftd raftd-backup.timer"))
+                .isEqualToIgnoringWhitespace("disabled disabled");
+        assertThat(machine.run("systemctl start raftd; systemctl show -P ActiveState raftd"))
+                .as("the unit without a configuration")
+                .isEqualTo("inactive");
+        assertThat(machine.run("stat -c '%a %U' /var/lib/raftd")).isEqualTo("700 raftd");
+
+        machine.run(printed.lines()
+                .dropWhile(line -> !line.contains("To run a node:"))
+                .filter(line -> line.startsWith("       "))
+                .collect(Collectors.joining("\n")));
+
+        machine.run("systemctl is-active raftd");
+        System.out.println("The first node was ready after "
+                + machine.run("systemd-analyze blame | grep raftd.service"));
+    }
+
+    private static void assertStartsFromArchives(Bash user) throws Exception {
+        assertThat(user.run("""
+                export RAFTD_JAVA_OPTS=-Xlog:class+load RAFTCTL_JAVA_OPTS=-Xlog:class+load
+                { raftctl --help; raftd --help; } | grep -F '.Main source'"""))
+                .contains("io.raftctl.Main source: shared", "io.raftd.Main source: shared");
+    }
+}
