@@ -26,7 +26,8 @@ final class ForeignCommands {
         scan, kv list, kv ls, kv keys => kv scan
         delete, rm, remove          ?> raftctl kv del KEY | for a node: raftctl member remove ID
         list, ls                    ?> raftctl kv scan | for the nodes: raftctl member list
-        txn                         ?> raftctl kv cas --help
+        txn                         ?> raftctl kv txn --help
+        lease                       ?> raftctl kv put KEY VALUE --ttl DURATION
         members list, members ls, member ls, node list, node ls => member list
         members add                 => member add
         members remove, member rm, member delete, member del => member remove
@@ -42,11 +43,12 @@ final class ForeignCommands {
         alarm                       ?> raftctl doctor
         snapshot status             => snapshot inspect
         snapshot ls                 => snapshot list
-        backup, kv export           ?> raftctl snapshot save FILE
-        kv import                   ?> raftctl snapshot restore FILE
-        compact, compaction, defrag ?> raftctl snapshot take --all
+        backup                      ?> raftctl snapshot save FILE
+        compaction                  => kv compact
+        compact                     ?> raftctl kv compact REVISION
+        defrag                      ?> raftctl snapshot take --all
         logs, monitor               ?> raftctl events | for the Raft log: raftctl log show
-        watch, kv watch             ?> raftctl log show --follow
+        watch                       ?> raftctl kv watch PREFIX | for the nodes: raftctl dashboard
         top                         ?> raftctl dashboard
         check perf                  ?> raftctl bench put
         recovery                    ?> raftctl help recovery
@@ -54,7 +56,12 @@ final class ForeignCommands {
         --version, -V               => version
         -v, --verbose               ?> -o wide shows more | for the version: raftctl version
         kv get --prefix, kv get --recurse, kv scan --prefix, kv scan --recurse => kv scan
-        kv del --prefix, kv del --recurse ?> raftctl kv scan PREFIX, then kv del for each key
+        kv del --recurse            => --prefix
+        kv get --rev, kv get --revision => --at
+        kv watch --rev, kv watch --revision => --from
+        kv watch --prefix           => kv watch
+        kv export --prefix          => kv export
+        kv put --lease              ?> --ttl DURATION
         kv get --print-value-only, kv get --consistency=l => kv get
         member add --peer-urls      => member add
         member update --peer-urls   => member update

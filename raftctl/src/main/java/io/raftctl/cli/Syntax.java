@@ -194,6 +194,12 @@ public final class Syntax {
             bind(Binding.all(type, setter));
         }
 
+        /** Like {@link #takesAll}, but each occurrence has two values. */
+        public void takesPairs(Consumer<List<String>> setter) {
+            option.arity("2");
+            takesAll(String.class, setter);
+        }
+
         private void bind(Binding binding) {
             syntax.add(option.getter(binding).setter(binding).build());
         }

@@ -159,6 +159,9 @@ final class UsageErrors {
     }
 
     private Failure missing(List<ArgSpec> args) {
+        if (args.get(0) instanceof OptionSpec pair && pair.arity().min() == 2) {
+            return Failure.usage(name(pair) + " needs two values").withNext(HelpText.usage(pair));
+        }
         if (args.get(0) instanceof OptionSpec option
                 && line.args().stream().anyMatch(word -> option.equals(line.find(word)))) {
             return Failure.usage(name(option) + " needs a value; '--' ends the options")

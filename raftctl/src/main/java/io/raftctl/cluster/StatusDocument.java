@@ -77,6 +77,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
             page.line(limits);
         }
         level.details(page);
+        HistoryStatus.of(view).text(page);
         Lease lease = view.lease();
         if (lease != null) {
             page.line("read lease " + Text.exactly(lease.durationMs()) + " ("
@@ -129,6 +130,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
                 .put("joint", view.joint());
         lease(json, view.lease());
         FeatureLevelStatus.of(view).json(json);
+        HistoryStatus.of(view).json(json);
         json.put("commitIndex", view.commitIndex())
                 .array(
                         "alarms",

@@ -1,7 +1,6 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.output.Json;
 import io.raftctl.output.Text;
 
@@ -18,6 +17,16 @@ record KeyValue(
         long modRevision,
         long version,
         long revision) {
+    static KeyValue of(io.raftd.protocol.wire.KeyValue item, long revision) {
+        return new KeyValue(
+                item.getKey(),
+                item.getValue(),
+                item.getCreateRevision(),
+                item.getModRevision(),
+                item.getVersion(),
+                revision);
+    }
+
     static void json(Json json, KeyValue kv) {
         json.bytes("key", kv.key.toByteArray())
                 .bytes("value", kv.value.toByteArray())

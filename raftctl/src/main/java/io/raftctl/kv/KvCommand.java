@@ -6,13 +6,14 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
+import io.raftctl.output.OutputFormat;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.wire.Written;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@code raftctl kv}, which groups the subcommands that read and write keys. */
 public final class KvCommand extends VerbGroup {
-    private static final int MAX_KEY = 4096;
+    static final int MAX_KEY = 4096;
 
     @Override
     public void describe(Syntax syntax) {
@@ -21,7 +22,8 @@ public final class KvCommand extends VerbGroup {
                 "raftctl kv put greeting hello",
                 "raftctl kv get greeting",
                 "raftctl kv scan user/ --limit 10",
-                "raftctl kv incr visits");
+                "raftctl kv incr visits",
+                "raftctl kv watch config/");
     }
 
     @Override
@@ -32,6 +34,12 @@ public final class KvCommand extends VerbGroup {
         if (name.is("cas")) return new KvCasCommand();
         if (name.is("scan")) return new KvScanCommand();
         if (name.is("incr")) return new KvIncrCommand();
+        if (name.is("txn")) return new KvTxnCommand();
+        if (name.is("watch")) return new KvWatchCommand();
+        if (name.is("history")) return new KvHistoryCommand();
+        if (name.is("compact")) return new KvCompactCommand();
+        if (name.is("export")) return new KvExportCommand();
+        if (name.is("import")) return new KvImportCommand();
         return null;
     }
 
@@ -46,6 +54,22 @@ public final class KvCommand extends VerbGroup {
                     .withNext("use a key of 1 to " + MAX_KEY + " bytes");
         }
         return key;
+    }
+
+    /** Checks the revision that an option or a parameter names. */
+    static long revision(String name, long revision) {
+        if (revision < 1) {
+            throw Failure.usage(name + " " + revision + " is less than 1")
+                    .withNext("raftctl status shows which revisions are kept");
+        }
+        return revision;
+    }
+
+    /** Rejects {@code -o json} for a verb that prints a stream of objects. */
+    static void checkStreamFormat(Globals globals, String verb) {
+        if (globals.format() == OutputFormat.JSON) {
+            throw Failure.usage(verb + " cannot be used with -o json").withNext("-o jsonl");
+        }
     }
 
     /** Returns the result of a write and records that it took effect. Fails if the write failed. */

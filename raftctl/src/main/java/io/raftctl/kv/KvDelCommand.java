@@ -1,6 +1,7 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.ClusterClient;
@@ -9,25 +10,49 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Written;
 import java.util.concurrent.Callable;
 
-/** Implements {@code raftctl kv del}, which deletes one key. A missing key is not an error. */
+/**
+ * Implements {@code raftctl kv del}, which deletes one key or all keys with a prefix. A missing key
+ * is not an error.
+ */
 final class KvDelCommand extends Verb implements Callable<Integer> {
     private final LockFence fence = new LockFence();
     private String key = "";
+    private boolean prefix;
+    private boolean force;
+    private boolean dryRun;
 
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Delete a key",
+                "Delete a key, or all keys with a prefix",
                 "Prints the new revision of the store, or 'unchanged' if the key does"
-                        + " not exist.");
+                        + " not exist.",
+                "With --prefix, it asks first, and then deletes the keys in one atomic write.");
         syntax.parameter("KEY").about("the key").takes(String.class, value -> key = value);
+        syntax.option("--prefix")
+                .about("delete all keys that start with KEY")
+                .flag(on -> prefix = on);
+        syntax.option("--force")
+                .about("with --prefix: allow a prefix that is empty or covers held locks")
+                .flag(on -> force = on);
+        syntax.option("--dry-run")
+                .about("with --prefix: show the plan and change nothing")
+                .flag(on -> dryRun = on);
         fence.describe(syntax);
-        syntax.examples("raftctl kv del greeting");
+        syntax.examples("raftctl kv del greeting", "raftctl kv del --prefix user/");
     }
 
     @Override
     public Integer call() {
+        if (!prefix && (force || dryRun)) {
+            throw Failure.usage((force ? "--force" : "--dry-run") + " needs --prefix");
+        }
         try (ClusterClient client = globals().client()) {
+            if (prefix) {
+                new PrefixDeletion(new KvRequests(globals(), client), key)
+                        .run(fence, force, dryRun);
+                return 0;
+            }
             Request.Builder delete =
                     Request.newBuilder().setDelete(Delete.newBuilder().setKey(KvCommand.key(key)));
             Written written = KvCommand.written(

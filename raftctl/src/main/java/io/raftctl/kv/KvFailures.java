@@ -1,13 +1,11 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.output.Text;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.ShellWord;
-
 import java.util.List;
 
 /** Explains why a request for a key failed, and what to do next. */
@@ -39,6 +37,19 @@ final class KvFailures {
 
     static Failure missing(String key) {
         return new Failure(ErrorCode.NOT_FOUND, "key '" + key + "' does not exist");
+    }
+
+    static Failure compacted(long revision, long oldest) {
+        return new Failure(
+                        ErrorCode.NOT_FOUND,
+                        "revision " + revision
+                                + " is no longer kept; the history begins at revision " + oldest)
+                .withNext("use revision " + oldest + " or later");
+    }
+
+    static Failure future(long revision, long newest) {
+        return new Failure(ErrorCode.NOT_FOUND, "revision " + revision + " does not exist yet")
+                .withNext("use revision " + newest + " or earlier");
     }
 
     /** Explains why the condition of {@code kv cas} did not hold. */
@@ -103,7 +114,7 @@ final class KvFailures {
     }
 
     /** Quotes a key for a command line. */
-    private static String argument(String key) {
+    static String argument(String key) {
         String word = ShellWord.of(key);
         return key.startsWith("-") ? "-- " + word : word;
     }

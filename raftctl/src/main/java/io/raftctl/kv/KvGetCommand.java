@@ -8,17 +8,19 @@ import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Got;
-
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@code raftctl kv get}, which prints the value of one key. The read is linearizable
  * unless {@code --stale} is given.
  */
-final class KvGetCommand extends Verb implements Callable<Integer> {
+final class KvGetCommand extends Verb implements Callable<Integer>, Consumer<Long> {
     private String key = "";
     private boolean stale;
     private boolean raw;
+    private @Nullable Long at;
 
     @Override
     public void describe(Syntax syntax) {
@@ -34,13 +36,24 @@ final class KvGetCommand extends Verb implements Callable<Integer> {
         syntax.option("--stale")
                 .about("read from any node; the result may be stale")
                 .flag(on -> stale = on);
+        syntax.option("--at")
+                .label("REVISION")
+                .about("print the value that the key had at this revision")
+                .takes(Long.class, this);
         syntax.option("--raw")
                 .about("add no newline, and escape no characters even on a terminal")
                 .flag(on -> raw = on);
         syntax.examples(
                 "raftctl kv get greeting",
+                "raftctl kv get greeting --at 12",
                 "raftctl kv get photo --raw > photo.jpg",
                 "raftctl kv get greeting --stale -o json");
+    }
+
+    /** Takes {@code --at}. Another lambda would slow the start of the most frequent verb. */
+    @Override
+    public void accept(Long revision) {
+        at = revision;
     }
 
     @Override
@@ -51,25 +64,14 @@ final class KvGetCommand extends Verb implements Callable<Integer> {
                     .withNext("omit --raw; valueBase64 has the exact bytes");
         }
         try (ClusterClient client = globals().client()) {
-            Outcome outcome = client.get(KvCommand.key(key), stale);
-            if (outcome.code() == ErrorCode.NOT_FOUND) {
-                throw KvFailures.missing(key);
-            }
-            if (!outcome.ok()) {
-                throw KvFailures.ofRead(outcome, stale);
-            }
-            Got got = outcome.response().getGot();
+            KeyValue kv = at == null
+                    ? current(client)
+                    : new KvRequests(globals(), client)
+                            .get(key, KvCommand.revision("--at", at), stale);
             if (output.format().isJson()) {
-                KeyValue kv = new KeyValue(
-                        KvCommand.key(key),
-                        outcome.body(),
-                        got.getCreateRevision(),
-                        got.getModRevision(),
-                        got.getVersion(),
-                        got.getRevision());
                 output.print("", json -> KeyValue.json(json, kv));
             } else {
-                byte[] value = outcome.body().toByteArray();
+                byte[] value = kv.value().toByteArray();
                 if (raw || !globals().console().isTerminal("STDOUT")) {
                     output.write(value);
                 } else {
@@ -80,5 +82,23 @@ final class KvGetCommand extends Verb implements Callable<Integer> {
             }
             return 0;
         }
+    }
+
+    private KeyValue current(ClusterClient client) {
+        Outcome outcome = client.get(KvCommand.key(key), stale);
+        if (outcome.code() == ErrorCode.NOT_FOUND) {
+            throw KvFailures.missing(key);
+        }
+        if (!outcome.ok()) {
+            throw KvFailures.ofRead(outcome, stale);
+        }
+        Got got = outcome.response().getGot();
+        return new KeyValue(
+                KvCommand.key(key),
+                outcome.body(),
+                got.getCreateRevision(),
+                got.getModRevision(),
+                got.getVersion(),
+                got.getRevision());
     }
 }

@@ -1,17 +1,21 @@
 package io.raftctl.kv;
 
+import com.google.protobuf.ByteString;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.ClusterClient;
-import io.raftd.client.Outcome;
 import io.raftd.protocol.wire.Put;
 import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Txn;
+import java.time.Duration;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /** Implements {@code raftctl kv put}, which writes one key and prints the store's new revision. */
 final class KvPutCommand extends Verb implements Callable<Integer> {
     private final KeyValueArguments arguments = new KeyValueArguments();
     private final LockFence fence = new LockFence();
+    private @Nullable Duration ttl;
 
     @Override
     public void describe(Syntax syntax) {
@@ -22,9 +26,14 @@ final class KvPutCommand extends Verb implements Callable<Integer> {
                         + " byte for byte. If it ends with a newline, the newline is stored"
                         + " too.");
         arguments.describe(syntax);
+        syntax.option("--ttl")
+                .label("DURATION")
+                .about("delete the key after this time, unless it is written again")
+                .takes(Duration.class, value -> ttl = value);
         fence.describe(syntax);
         syntax.examples(
                 "raftctl kv put greeting hello",
+                "raftctl kv put alive/web1 yes --ttl 30s",
                 "date | raftctl kv put now -",
                 "raftctl kv put motd --file /etc/motd",
                 "raftctl kv put temperature -- -5");
@@ -33,14 +42,22 @@ final class KvPutCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         try (ClusterClient client = globals().client()) {
-            Request.Builder put =
-                    Request.newBuilder().setPut(Put.newBuilder().setKey(arguments.key()));
-            Outcome outcome = fence.write(globals(), client, put, arguments.value(globals()));
-            long revision = KvCommand.written(globals(), outcome).getRevision();
+            long revision = put(client, arguments.key(), arguments.value(globals()));
             globals()
                     .output()
                     .print(String.valueOf(revision), json -> json.put("revision", revision));
             return 0;
         }
+    }
+
+    private long put(ClusterClient client, ByteString key, ByteString value) {
+        if (ttl == null) {
+            Request.Builder put = Request.newBuilder().setPut(Put.newBuilder().setKey(key));
+            return KvCommand.written(globals(), fence.write(globals(), client, put, value))
+                    .getRevision();
+        }
+        Txn.Builder txn = Txn.newBuilder();
+        txn.addThenBuilder().getPutBuilder().setKey(key).setValue(value).setTtlMs(ttl.toMillis());
+        return new KvRequests(globals(), client).write(fence, txn).getRevision();
     }
 }

@@ -76,7 +76,8 @@ final class CommandSummary implements Command.Handler<String> {
 
         private String operation(TransactionOp op) {
             if (op instanceof TransactionOp.Put put) {
-                return "put " + text(put.key()) + (put.value() == null ? "" : bytes(put.value()));
+                return "put " + text(put.key()) + (put.value() == null ? "" : bytes(put.value()))
+                        + expiry(put);
             }
             if (op instanceof TransactionOp.Delete delete) {
                 return "del " + range(delete.keys());
@@ -84,6 +85,14 @@ final class CommandSummary implements Command.Handler<String> {
             return op instanceof TransactionOp.Range read
                     ? "get " + range(read.keys())
                     : "a nested txn";
+        }
+
+        private static String expiry(TransactionOp.Put put) {
+            return switch (put.expiry()) {
+                case TTL -> " for " + Phrases.duration(put.operand());
+                case LEASE -> " with lease " + Long.toHexString(put.operand());
+                case NEVER, KEEP -> "";
+            };
         }
 
         private static String range(KeyRange keys) {
@@ -97,7 +106,7 @@ final class CommandSummary implements Command.Handler<String> {
 
         @Override
         public String grant(CoordinationCommand.Grant g) {
-            return "grant a lease for " + g.ttlMs() + " ms";
+            return "grant a lease for " + Phrases.duration(g.ttlMs());
         }
 
         @Override

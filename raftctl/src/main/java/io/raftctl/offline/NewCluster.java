@@ -1,6 +1,7 @@
 package io.raftctl.offline;
 
 import io.raftctl.offline.SnapshotFile.Contents;
+import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.StateCodec;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.ReplicaId;
@@ -24,6 +25,11 @@ import java.util.UUID;
  * @param disk the voter's disk id
  */
 public record NewCluster(String id, String disk) {
+    /** Returns the revision at which a cluster that is created from this snapshot starts. */
+    public static long startRevision(Contents snapshot) {
+        return snapshot.revision() + KeyValueStore.SKIPPED_REVISIONS;
+    }
+
     /**
      * Checks that a directory is absent or empty.
      *

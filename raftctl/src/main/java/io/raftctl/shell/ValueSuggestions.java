@@ -50,7 +50,7 @@ final class ValueSuggestions {
         }
         return switch (arg.paramLabel()) {
             case "ID", "OLD", "NEW" -> isKvVerb(verb) ? List.of() : members("", word);
-            case "KEY", "PREFIX" ->
+            case "KEY", "KEY VALUE", "PREFIX" ->
                 live.keys(word).stream()
                         .map(key -> new Suggestion(key, "", true))
                         .toList();

@@ -61,7 +61,7 @@ final class OfflineRestore {
     private static List<String> consequences(Arguments args, String address, Contents contents) {
         return List.of(
                 "Now    " + args.directory + " has no data",
-                "After  " + RestoreDocument.state(contents),
+                "After  " + RestoreDocument.state(contents.keys(), contents),
                 "       " + args.id + " (" + address + ") is the only voter of a new cluster");
     }
 
@@ -116,7 +116,8 @@ final class OfflineRestore {
                     .put("file", file.path().toString())
                     .put("keys", contents.keys())
                     .put("sessions", contents.sessions())
-                    .put("revision", contents.revision());
+                    .put("revision", contents.revision())
+                    .put("startRevision", NewCluster.startRevision(contents));
         }
     }
 }

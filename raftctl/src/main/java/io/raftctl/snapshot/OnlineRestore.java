@@ -12,7 +12,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Page;
 import io.raftd.protocol.wire.Scan;
 import io.raftd.text.Phrases;
-
 import java.util.List;
 import java.util.UUID;
 
@@ -53,7 +52,7 @@ final class OnlineRestore {
             globals.changed();
             return new RestoreDocument(
                     plan.file(),
-                    plan.contents(),
+                    source,
                     plan.clusterId(),
                     plan.keysBefore(),
                     plan.revisionBefore(),
@@ -72,12 +71,7 @@ final class OnlineRestore {
         Scan any = Scan.newBuilder().setLimit(1).build();
         Page now = Failure.check(probe.client().scan(any)).response().getPage();
         return new RestoreDocument(
-                file,
-                source.contents(),
-                cluster.toString(),
-                now.getKeys(),
-                now.getRevision(),
-                null);
+                file, source, cluster.toString(), now.getKeys(), now.getRevision(), null);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.raftctl.snapshot;
 
 import io.raftctl.offline.InputFile;
+import io.raftctl.offline.RestoreSource;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 record RestoreDocument(
         InputFile file,
-        Contents contents,
+        RestoreSource source,
         String clusterId,
         long keysBefore,
         long revisionBefore,
@@ -31,7 +32,8 @@ record RestoreDocument(
         if (revision == null) {
             consequences().forEach(page::line);
         } else {
-            page.line("Restored " + Phrases.count(contents.keys(), "key") + " from " + file.name());
+            page.line("Restored " + Phrases.count(source.keys(), "key") + " from " + file.name()
+                    + leftOut());
         }
     }
 
@@ -39,9 +41,10 @@ record RestoreDocument(
      * Returns lines that compare the cluster's current state with the state in the snapshot file.
      */
     List<String> consequences() {
+        Contents contents = source.contents();
         List<String> lines = new ArrayList<>();
         lines.add("Now    " + Phrases.count(keysBefore, "key"));
-        lines.add("After  " + state(contents));
+        lines.add("After  " + state(source.keys(), contents) + leftOut());
         if (!contents.clusterId().equals(clusterId)) {
             lines.add(file.name() + " is from another cluster: "
                     + contents.clusterId().substring(0, 8));
@@ -49,14 +52,25 @@ record RestoreDocument(
         return lines;
     }
 
+    private long expiringKeys() {
+        return source.contents().keys() - source.keys();
+    }
+
+    private String leftOut() {
+        return expiringKeys() == 0
+                ? ""
+                : ", without the file's " + Phrases.count(expiringKeys(), "expiring key");
+    }
+
     /** Describes a snapshot by its number of keys and the time of its last entry. */
-    static String state(Contents contents) {
-        return Phrases.count(contents.keys(), "key") + ", as of "
+    static String state(long keys, Contents contents) {
+        return Phrases.count(keys, "key") + ", as of "
                 + Text.clock(contents.timeMs(), System.currentTimeMillis());
     }
 
     @Override
     public void json(Json json) {
+        Contents contents = source.contents();
         json.put("file", file.path().toString())
                 .put("dryRun", revision == null)
                 .put("clusterId", clusterId)
@@ -65,7 +79,8 @@ record RestoreDocument(
                 .put("term", contents.term())
                 .time("createdAt", contents.timeMs())
                 .put("checksum", contents.checksum())
-                .put("keys", contents.keys())
+                .put("keys", source.keys())
+                .put("skippedKeys", expiringKeys())
                 .put("stateBytes", contents.stateBytes())
                 .put("keysBefore", keysBefore)
                 .put("revisionBefore", revisionBefore)

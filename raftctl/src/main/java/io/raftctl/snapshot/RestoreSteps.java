@@ -143,7 +143,8 @@ final class RestoreSteps {
                         cause.endpoints())
                 .withDetails(List.of(
                         String.valueOf(cause.getMessage()),
-                        "if it happened, every key has a CREATED revision above " + revision))
+                        "if it happened, every restored key has a CREATED revision above "
+                                + revision))
                 .withNext(
                         "check with: raftctl kv scan --limit 1 -o wide",
                         "or run this command again");

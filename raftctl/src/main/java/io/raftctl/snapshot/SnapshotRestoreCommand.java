@@ -34,10 +34,16 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                         + " reset to the file's revision. The restore does not change the"
                         + " members, the client sessions, or the clock that the cluster"
                         + " uses to decide when a session expires.",
+                "Keys that expire, such as locks, stay as they are in the cluster,"
+                        + " and those of the file are left out. The history of changes starts"
+                        + " again.",
                 "",
                 "With --data-dir, the command does not restore into a running cluster. It"
                         + " creates a new cluster in DIR and contacts no node.",
-                "That cluster has a new id, one voter, and the file's sessions and revisions.",
+                "That cluster has a new id, one voter, and the file's keys and sessions.",
+                "Its revision starts 1,000,000,000 higher, so that lock tokens keep"
+                        + " growing. Its history is empty, and expiring keys have their full"
+                        + " ttl.",
                 "Add more nodes with 'raftd --join' and 'raftctl member add'.",
                 "",
                 "Input from a pipe is first copied to TMPDIR (default /tmp).",

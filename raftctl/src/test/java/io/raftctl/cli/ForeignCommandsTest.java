@@ -32,6 +32,8 @@ class ForeignCommandsTest {
         del k                              | kv del k
         kv delete k                        | kv del k
         kv rm k                            | kv del k
+        kv del -recurse a                  | kv del --prefix a
+        compaction 5                       | kv compact 5
         cluster status --json              | status --output=json
         endpoint status --cluster -w table | status -w table
         --endpoint h:1 endpoint health     | --endpoints h:1 health
@@ -54,8 +56,7 @@ class ForeignCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"get nodes", "delete n3", "kv del -recurse a", "kv dle k", "kv get k -f"})
+    @ValueSource(strings = {"get nodes", "delete n3", "watch a", "kv dle k", "kv get k -f"})
     void doesNotTranslateAmbiguousLine(String typed) {
         assertThat(ForeignCommands.translate(new TypedLine(ROOT, List.of(typed.split(" ")))))
                 .isNull();

@@ -35,7 +35,7 @@ class UsageTranscriptTest {
             kv get
             kv put greeting hello world
             kv put flags -Xmx2g
-            del --prefix user/
+            watch --prefix user/
             kv cas owner alice
             kv cas owner --absent --expect bob alice
             kv cas owner --expect --absent alice

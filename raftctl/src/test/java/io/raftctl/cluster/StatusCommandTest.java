@@ -73,6 +73,7 @@ class StatusCommandTest {
                         "featureLevel",
                         "maxFeatureLevel",
                         "heldBackBy",
+                        "history",
                         "commitIndex",
                         "alarms",
                         "quorum",

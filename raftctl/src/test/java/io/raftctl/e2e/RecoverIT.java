@@ -102,7 +102,7 @@ class RecoverIT {
         assertThat(value("count")).isEqualTo("7");
         assertThat(Long.parseLong(
                         daemons.succeed("kv", "put", "last", "after").out().strip()))
-                .isEqualTo(Long.parseLong(revision) + 1);
+                .isEqualTo(Long.parseLong(revision) + 1_000_000_001);
 
         checkOldMemberIsRejected(n1, n3, stale);
         grow("n2", "n3");
@@ -224,7 +224,8 @@ class RecoverIT {
         daemons.awaitHealthy();
         keys.check();
         assertThat(daemons.ctl("kv", "get", "later").exit()).isEqualTo(7);
-        assertThat(daemons.succeed("kv", "put", "later", "y").out().strip()).isEqualTo(revision);
+        assertThat(daemons.succeed("kv", "put", "later", "y").out().strip())
+                .isEqualTo(String.valueOf(Long.parseLong(revision) + 1_000_000_000));
         grow("n2");
     }
 }

@@ -179,6 +179,7 @@ class LayeringTest {
             Map.entry(DOCTOR, Set.of(EVENTS, TIMELINE)),
             Map.entry(DRILL, Set.of(PLAYGROUND, OFFLINE)),
             Map.entry(EVENTS, Set.of(TIMELINE, OFFLINE)),
+            Map.entry(KV_VERBS, Set.of(OFFLINE)),
             Map.entry(LOG, Set.of(OFFLINE)),
             Map.entry(TRACE_VERBS, Set.of(KV_VERBS, TIMELINE)),
             Map.entry(PLAYGROUND, Set.of(TLS_VERBS)),

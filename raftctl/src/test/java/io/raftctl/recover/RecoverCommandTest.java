@@ -137,7 +137,7 @@ class RecoverCommandTest {
                             List.of(new Member(opened.recovered().self(), "127.0.0.1:7001"))));
             assertThat(opened.recovered().log().lastIndex()).isEqualTo(entries);
             assertThat(opened.restore(new KeyValueStore()).digest())
-                    .isEqualTo(cluster.state(entries).digest());
+                    .isEqualTo(cluster.state(entries).forNewCluster().digest());
         }
     }
 

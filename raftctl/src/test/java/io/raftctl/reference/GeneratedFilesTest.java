@@ -74,6 +74,7 @@ class GeneratedFilesTest {
                 .matcher(Files.readString(cli.resolve("Globals.java"))
                         + Files.readString(cli.resolve("ContextOption.java"))
                         + Files.readString(cli.resolve("TlsOptions.java"))
+                        + Files.readString(cli.resolveSibling("kv/WatchRunner.java"))
                         + Files.readString(cli.resolveSibling("lock/LockedJob.java"))
                         + Files.readString(cli.resolveSibling("process/ChildCommand.java")))
                 .results()

@@ -43,6 +43,10 @@ final class RaftctlPage {
             Map.entry(
                     "RAFTCTL_LOCK_FENCE", "Set for CMD: makes writes fail once the lock is lost."),
             Map.entry("RAFTCTL_JOB", "Set for CMD: marks the processes that raftctl stops."),
+            Map.entry("RAFTCTL_EVENT", "Set for the CMD of a watch: put, delete or resync."),
+            Map.entry("RAFTCTL_EVENTS", "Set for the CMD of a watch: the number of changes."),
+            Map.entry("RAFTCTL_KEY", "Set for the CMD of a watch: the key that changed."),
+            Map.entry("RAFTCTL_REVISION", "Set for the CMD of a watch: the change's revision."),
             Map.entry("RAFTCTL_OUTPUT", "The default for `--output`."),
             Map.entry("RAFTCTL_TIMEOUT", "The default for `--timeout`."),
             Map.entry("RAFTCTL_DIAL_TIMEOUT", "The default for `--dial-timeout`."),

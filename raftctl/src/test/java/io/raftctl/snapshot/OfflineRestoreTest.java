@@ -84,10 +84,11 @@ class OfflineRestoreTest {
             assertThat(point.index()).isEqualTo(400);
             assertThat(point.configuration().members())
                     .containsExactly(new Member(opened.recovered().self(), "127.0.0.1:7009"));
+            KeyValueStore saved =
+                    (KeyValueStore) new SnapshotReader(new ByteArrayInputStream(snapshot.bytes()))
+                            .load(new KeyValueStore());
             assertThat(opened.restore(new KeyValueStore()).digest())
-                    .isEqualTo(new SnapshotReader(new ByteArrayInputStream(snapshot.bytes()))
-                            .load(new KeyValueStore())
-                            .digest());
+                    .isEqualTo(saved.forNewCluster().digest());
         }
     }
 

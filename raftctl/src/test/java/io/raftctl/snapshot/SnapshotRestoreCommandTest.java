@@ -93,6 +93,7 @@ class SnapshotRestoreCommandTest {
                         "createdAt",
                         "checksum",
                         "keys",
+                        "skippedKeys",
                         "stateBytes",
                         "keysBefore",
                         "revisionBefore",

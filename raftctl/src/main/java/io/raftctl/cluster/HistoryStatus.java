@@ -1,0 +1,56 @@
+package io.raftctl.cluster;
+
+import io.raftctl.output.Json;
+import io.raftctl.output.TextPage;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.protocol.wire.CoordinationStatus;
+import io.raftd.protocol.wire.Status;
+import io.raftd.text.Phrases;
+import java.util.Comparator;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Prints how far back the history of changes reaches, for {@code raftctl status}.
+ *
+ * @param store the report of the most advanced member, or null if none keeps a history
+ */
+record HistoryStatus(@Nullable CoordinationStatus store) {
+    static HistoryStatus of(ClusterView view) {
+        return new HistoryStatus(view.members().stream()
+                .map(NodeView::status)
+                .filter(Objects::nonNull)
+                .max(Comparator.comparingLong(Status::getAppliedIndex))
+                .map(Status::getCoordination)
+                .filter(found -> found.getHistoryLimitBytes() > 0)
+                .orElse(null));
+    }
+
+    void text(TextPage page) {
+        if (store != null) {
+            page.line("revision " + store.getRevision() + "; history from revision " + oldest(store)
+                    + " (" + Phrases.sizeOf(store.getHistoryBytes(), store.getHistoryLimitBytes())
+                    + ")");
+        }
+    }
+
+    /** Writes the key {@code history}. */
+    void json(Json json) {
+        CoordinationStatus kept = store;
+        if (kept == null) {
+            json.nothing("history");
+        } else {
+            json.object(
+                    "history",
+                    () -> json.put("revision", kept.getRevision())
+                            .put("oldestRevision", oldest(kept))
+                            .put("sizeBytes", kept.getHistoryBytes())
+                            .put("maxBytes", kept.getHistoryLimitBytes()));
+        }
+    }
+
+    private static long oldest(CoordinationStatus store) {
+        return Math.max(1, store.getOldestRevision());
+    }
+}

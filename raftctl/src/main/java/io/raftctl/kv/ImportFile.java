@@ -1,0 +1,141 @@
+package io.raftctl.kv;
+
+import com.google.protobuf.ByteString;
+import io.raftctl.cli.Failure;
+import io.raftctl.offline.InputFile;
+import io.raftctl.output.JsonFields;
+import io.raftd.files.TextFile;
+import io.raftd.keys.LockKeys;
+import io.raftd.protocol.wire.Txn;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * The validated keys of a file of JSON lines. They wait in a temporary file, because the input may
+ * be a pipe and may be larger than the heap.
+ */
+final class ImportFile implements Closeable {
+    private static final int BATCH_KEYS = 100;
+
+    /** A request of this size fits whatever {@code --max-request} a node has. */
+    private static final int BATCH_BYTES = 48 << 10;
+
+    private final FileChannel spool;
+    private long keys;
+
+    ImportFile() throws IOException {
+        spool = FileChannel.open(
+                Files.createTempFile("raftctl-import", ""),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
+    }
+
+    /** Reads the whole input. Fails at the first invalid line. */
+    void load(InputFile input) {
+        OutputStream out = new BufferedOutputStream(Channels.newOutputStream(spool));
+        try (TextFile text = new TextFile(input.open(), input.name())) {
+            for (String line = text.readLine(); line != null; line = text.readLine()) {
+                if (!line.isBlank()) {
+                    parse(line, input.name() + ":" + text.lineNumber() + ": ")
+                            .writeDelimitedTo(out);
+                    keys++;
+                }
+            }
+            out.flush();
+        } catch (IOException e) {
+            throw input.unreadable("JSON lines", e);
+        }
+    }
+
+    private static Txn.Put parse(String line, String place) {
+        try {
+            JsonFields fields = JsonFields.of(line);
+            ByteString key = bytes(fields, "key", place);
+            if (key.isEmpty() || key.size() > KvCommand.MAX_KEY) {
+                throw Failure.usage(place + "the key has " + key.size() + " bytes")
+                        .withNext("use a key of 1 to " + KvCommand.MAX_KEY + " bytes");
+            }
+            if (LockKeys.name(key.toStringUtf8()) != null) {
+                throw Failure.usage(
+                                place + "'" + key.toStringUtf8() + "' would hold a lock for ever")
+                        .withNext("remove the line");
+            }
+            return Txn.Put.newBuilder()
+                    .setKey(key)
+                    .setValue(bytes(fields, "value", place))
+                    .build();
+        } catch (IllegalArgumentException e) {
+            throw Failure.usage(place + e.getMessage())
+                    .withNext("write one object on each line: {\"key\":\"port\",\"value\":\"80\"}");
+        }
+    }
+
+    /** Reads a field from its text, its Base64 form, or both. */
+    private static ByteString bytes(JsonFields fields, String name, String place) {
+        String twin = name + "Base64";
+        if (!fields.has(twin) || fields.stringOrNull(twin) == null) {
+            return ByteString.copyFromUtf8(fields.string(name));
+        }
+        ByteString decoded;
+        try {
+            decoded = ByteString.copyFrom(Base64.getDecoder().decode(fields.string(twin)));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("field '" + twin + "' is not Base64", e);
+        }
+        String text = fields.has(name) ? fields.stringOrNull(name) : null;
+        if (text != null && !decoded.equals(ByteString.copyFromUtf8(text))) {
+            throw Failure.usage(place + "the fields '" + name + "' and '" + twin + "' differ")
+                    .withNext("if you have edited one of them, remove the other");
+        }
+        return decoded;
+    }
+
+    long keys() {
+        return keys;
+    }
+
+    /**
+     * Passes on all keys in the file's order. A batch fits one transaction and has no key twice.
+     */
+    void forEachBatch(Consumer<List<Txn.Put>> consumer) throws IOException {
+        InputStream in = new BufferedInputStream(Channels.newInputStream(spool.position(0)));
+        Map<ByteString, Txn.Put> batch = new LinkedHashMap<>();
+        long bytes = 0;
+        for (long i = 0; i < keys; i++) {
+            Txn.Put put = Txn.Put.parseDelimitedFrom(in);
+            // The comparison with the stored key names the key three times.
+            long size = 3L * put.getKey().size() + put.getValue().size();
+            if (batch.size() == BATCH_KEYS
+                    || batch.containsKey(put.getKey())
+                    || bytes > 0 && bytes + size > BATCH_BYTES) {
+                consumer.accept(List.copyOf(batch.values()));
+                batch.clear();
+                bytes = 0;
+            }
+            batch.put(put.getKey(), put);
+            bytes += size;
+        }
+        if (!batch.isEmpty()) {
+            consumer.accept(List.copyOf(batch.values()));
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        spool.close();
+    }
+}

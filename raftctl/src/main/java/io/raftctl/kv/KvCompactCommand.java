@@ -1,0 +1,90 @@
+package io.raftctl.kv;
+
+import com.google.protobuf.ByteString;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.output.Json;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.Outcome;
+import io.raftd.protocol.wire.ChangePage;
+import io.raftd.protocol.wire.Rejection;
+import io.raftd.protocol.wire.Request;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@code raftctl kv compact}, which drops the older part of the history. */
+final class KvCompactCommand extends Verb implements Callable<Integer> {
+    private final LockFence fence = new LockFence();
+    private long revision;
+    private boolean dryRun;
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Drop the history before a revision",
+                "Asks first. No key changes, but reads and watches can no longer"
+                        + " start before REVISION. The history also limits its own size, so you"
+                        + " need not compact it regularly.");
+        syntax.parameter("REVISION")
+                .about("the oldest revision to keep")
+                .takes(Long.class, value -> revision = value);
+        syntax.option("--dry-run")
+                .about("show the plan and change nothing")
+                .flag(on -> dryRun = on);
+        fence.describe(syntax);
+        syntax.examples("raftctl kv compact 1200");
+    }
+
+    @Override
+    public Integer call() {
+        KvCommand.revision("REVISION", revision);
+        try (ClusterClient client = globals().client()) {
+            KvRequests requests = new KvRequests(globals(), client);
+            // The answer for any key has the bounds of the history.
+            ChangePage kept = requests.changes(KvCommand.key("\0"), 0);
+            if (revision > kept.getRevision()) {
+                throw KvFailures.future(revision, kept.getRevision());
+            }
+            long oldest = Math.max(1, kept.getOldest());
+            KvPlan plan = new KvPlan(
+                    "the history begins at revision " + oldest,
+                    "it begins at revision " + revision);
+            if (revision <= oldest) {
+                globals()
+                        .output()
+                        .print(
+                                "unchanged",
+                                members(false, requests.keepsHistory() ? oldest : null));
+            } else if (dryRun) {
+                plan.print(globals(), members(false, revision));
+            } else {
+                plan.confirm(globals(), "Drop the history before revision " + revision + "?");
+                compact(requests);
+            }
+            return 0;
+        }
+    }
+
+    private void compact(KvRequests requests) {
+        Request.Builder request = Request.newBuilder();
+        request.getHistoryBuilder().getCompactBuilder().setRevision(revision);
+        Outcome outcome = fence.write(globals(), requests.client(), request, ByteString.EMPTY);
+        Rejection rejection = outcome.response().getRejection();
+        if (rejection.getCause() == Rejection.Cause.COMPACTED) {
+            globals().output().print("unchanged", members(false, rejection.getRevision()));
+        } else {
+            Failure.check(outcome);
+            globals().changed();
+            globals()
+                    .output()
+                    .print("The history begins at revision " + revision, members(true, revision));
+        }
+    }
+
+    private Consumer<Json> members(boolean changed, @Nullable Long oldest) {
+        return json ->
+                json.put("changed", changed).put("dryRun", dryRun).put("oldestRevision", oldest);
+    }
+}

@@ -1,0 +1,115 @@
+package io.raftctl.kv;
+
+import com.google.protobuf.ByteString;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.output.Column;
+import io.raftctl.output.Listing;
+import io.raftd.client.ClusterClient;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.ChangePage;
+import io.raftd.protocol.wire.HistoryOp;
+import io.raftd.protocol.wire.Request;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@code raftctl kv history}, which lists the kept changes of one key. */
+final class KvHistoryCommand extends Verb implements Callable<Integer> {
+    private @Nullable String key;
+    private boolean enable;
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "List the recent changes of a key",
+                "Lists puts and deletes, oldest first. 'raftctl status' shows how far"
+                        + " back the history reaches. The exit code is 7 if it has no change of"
+                        + " the key.",
+                "A cluster begins to keep a history with its first watch, lock,"
+                        + " transaction or expiring key, or with --enable. That raises it to"
+                        + " feature level 2, which an older raftd cannot run.");
+        syntax.optionalParameter("KEY").about("the key").takes(String.class, value -> key = value);
+        syntax.option("--enable")
+                .about("begin to keep the changes of all keys")
+                .flag(on -> enable = on);
+        syntax.examples("raftctl kv history greeting", "raftctl kv history --enable");
+    }
+
+    @Override
+    public Integer call() {
+        if (enable == (key != null)) {
+            throw Failure.usage(enable ? "KEY cannot be used with --enable" : "KEY is missing")
+                    .withNext("raftctl kv history " + (enable ? "--enable" : "KEY"));
+        }
+        try (ClusterClient client = globals().client()) {
+            KvRequests requests = new KvRequests(globals(), client);
+            if (key == null) {
+                enable(requests);
+            } else {
+                list(requests, key);
+            }
+            return 0;
+        }
+    }
+
+    private void enable(KvRequests requests) {
+        boolean changed = !requests.keepsHistory();
+        if (changed) {
+            Request.Builder request = Request.newBuilder();
+            request.getHistoryBuilder().setEnable(HistoryOp.Enable.getDefaultInstance());
+            requests.written(requests.client().call(request.build(), ByteString.EMPTY));
+            globals().changed();
+        }
+        globals()
+                .output()
+                .print(
+                        changed ? "The cluster now keeps a history of changes" : "unchanged",
+                        json -> json.put("changed", changed));
+    }
+
+    private void list(KvRequests requests, String name) {
+        ByteString wanted = KvCommand.key(name);
+        Listing<KeyValue> listing = globals().output().listing(shape());
+        ChangePage first = requests.changes(wanted, 0);
+        boolean any = add(listing, first);
+        for (ChangePage page = first; page.getThrough() < first.getRevision(); ) {
+            page = requests.changes(wanted, page.getThrough() + 1);
+            any |= add(listing, page);
+        }
+        if (!any) {
+            requests.requireHistory();
+            throw new Failure(
+                            ErrorCode.NOT_FOUND,
+                            "no change of '" + name + "' is kept; the history begins at revision "
+                                    + Math.max(1, first.getOldest()))
+                    .withNext("raftctl kv get " + KvFailures.argument(name));
+        }
+        listing.end();
+    }
+
+    /** Prints the changes of a page, and returns whether it has any. */
+    private static boolean add(Listing<KeyValue> listing, ChangePage page) {
+        if (page.getChangesCount() == 0) {
+            return false;
+        }
+        listing.add(page.getChangesList().stream()
+                .map(change -> KeyValue.of(change.getItem(), page.getRevision()))
+                .toList());
+        return true;
+    }
+
+    /** A deletion has version 0. */
+    private static Listing.Shape<KeyValue> shape() {
+        return new Listing.Shape<>(
+                "changes",
+                List.of(
+                        Column.of("REVISION", KeyValue::modRevision),
+                        Column.of("TYPE", kv -> ChangeNotice.of(kv).word()),
+                        Column.of("VERSION", kv -> kv.version() == 0 ? null : kv.version()),
+                        Column.narrow("VALUE", kv -> kv.version() == 0 ? null : kv.valueStart()),
+                        Column.wide("VALUE", kv -> kv.version() == 0 ? null : kv.valueText())),
+                (json, kv) -> ChangeNotice.of(kv).json(json).put("version", kv.version()));
+    }
+}

@@ -1,0 +1,211 @@
+package io.raftctl.kv;
+
+import com.google.protobuf.ByteString;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Interrupts;
+import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.offline.InputFile;
+import io.raftctl.output.Json;
+import io.raftd.client.ClusterClient;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Txn;
+import io.raftd.protocol.wire.TxnResult;
+import io.raftd.text.Phrases;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements {@code raftctl kv import}. It checks a whole file, compares it with the stored keys,
+ * and then writes the differences in batches.
+ */
+final class KvImportCommand extends Verb implements Callable<Integer> {
+    /** A smaller import is over too soon to show its progress. */
+    private static final int KEYS_FOR_PROGRESS = 5000;
+
+    private final LockFence fence = new LockFence();
+    private Path path = Path.of("-");
+    private boolean dryRun;
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Write the keys of a file of JSON lines",
+                "Each line is an object with 'key' and 'value', or with 'keyBase64'"
+                        + " and 'valueBase64'. The whole file is checked before the first write."
+                        + " The command asks before it replaces a value, and deletes no key.",
+                "A large file takes several writes. If the import stops between them,"
+                        + " you can run it again.");
+        syntax.optionalParameter("FILE")
+                .about("the file (default -, which is standard input)")
+                .takes(Path.class, value -> path = value);
+        syntax.option("--dry-run")
+                .about("show the plan and change nothing")
+                .flag(on -> dryRun = on);
+        fence.describe(syntax);
+        syntax.examples(
+                "raftctl kv import config.jsonl",
+                "gunzip <keys.jsonl.gz | raftctl kv import - --yes");
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if (InputFile.isStream(path)
+                && (globals().console().isTerminal("STDIN") || globals().isScriptOnStdin())) {
+            throw Failure.usage("standard input is not a file of keys")
+                    .withNext("raftctl kv import FILE");
+        }
+        InputFile input = new InputFile(path, globals().console().in());
+        try (ImportFile file = new ImportFile();
+                ClusterClient client = globals().client()) {
+            file.load(input);
+            KvRequests requests = new KvRequests(globals(), client);
+            Pass planned = new Pass(requests);
+            planned.run(file, "Comparing", changes -> {});
+            KvPlan plan = new KvPlan(
+                    Phrases.count(planned.keys, "key") + " in " + input.name()
+                            + ", of which the cluster has " + (planned.keys - planned.created),
+                    planned.summary());
+            if (planned.created + planned.replaced == 0) {
+                globals().output().print("unchanged", planned::json);
+            } else if (dryRun) {
+                plan.print(globals(), planned::json);
+            } else {
+                if (planned.replaced > 0) {
+                    plan.confirm(
+                            globals(), "Replace " + Phrases.count(planned.replaced, "value") + "?");
+                }
+                Pass done = write(requests, file);
+                globals()
+                        .output()
+                        .print(
+                                "Imported " + Phrases.count(done.keys, "key") + ": "
+                                        + done.summary(),
+                                done::json);
+            }
+            return 0;
+        }
+    }
+
+    private Pass write(KvRequests requests, ImportFile file) {
+        Pass pass = new Pass(requests);
+        Interrupts interrupts = Interrupts.ofThisThread();
+        try (interrupts) {
+            pass.run(file, "Importing", changes -> {
+                pass.revision = requests.write(fence, changes).getRevision();
+                pass.changed = true;
+            });
+            return pass;
+        } catch (Failure | IOException e) {
+            Failure cause = Thread.currentThread().isInterrupted() && e instanceof IOException
+                    ? new Failure(ErrorCode.INTERRUPTED, "interrupted")
+                    : Failure.of(e);
+            if (!pass.changed) {
+                throw cause;
+            }
+            throw new Failure(
+                            ErrorCode.PARTLY_DONE,
+                            "the import stopped after " + pass.keys + " of "
+                                    + Phrases.count(file.keys(), "key"),
+                            cause.endpoints())
+                    .withDetails(List.of("the next write failed: " + cause.getMessage()))
+                    .withNext("remove the cause, and run this command again");
+        }
+    }
+
+    /** Compares the file with the stored keys once, and counts the differences. */
+    private final class Pass {
+        private final KvRequests requests;
+        private long keys;
+        private long created;
+        private long replaced;
+        private @Nullable Long revision;
+        private boolean changed;
+
+        Pass(KvRequests requests) {
+            this.requests = requests;
+        }
+
+        void run(ImportFile file, String activity, Consumer<Txn.Builder> changes)
+                throws IOException {
+            try (ProgressReporter progress = globals().progress()) {
+                file.forEachBatch(batch -> {
+                    try {
+                        Txn.Builder txn = differences(batch);
+                        if (txn.getThenCount() > 0) {
+                            changes.accept(txn);
+                        }
+                    } catch (Failure e) {
+                        throw e.code() == ErrorCode.TOO_LARGE ? tooLarge(e, batch) : e;
+                    }
+                    keys += batch.size();
+                    if (file.keys() >= KEYS_FOR_PROGRESS) {
+                        progress.show(
+                                keys,
+                                file.keys(),
+                                activity + " key " + keys + " of " + file.keys());
+                    }
+                });
+            }
+        }
+
+        private static Failure tooLarge(Failure cause, List<Txn.Put> batch) {
+            Txn.Put largest =
+                    Collections.max(batch, Comparator.comparingInt(Txn.Put::getSerializedSize));
+            return cause.withMessage(
+                            "'" + largest.getKey().toStringUtf8() + "': " + cause.getMessage())
+                    .withNext("remove that key from the file, or raise --max-request of raftd");
+        }
+
+        /** Returns the puts that would change something. */
+        private Txn.Builder differences(List<Txn.Put> batch) {
+            Txn.Builder checks = Txn.newBuilder();
+            for (Txn.Put put : batch) {
+                ByteString key = put.getKey();
+                checks.addThenBuilder()
+                        .getTxnBuilder()
+                        .addCompares(KvRequests.comparedWithZero(
+                                key, Txn.Compare.Target.VERSION, Txn.Compare.Relation.GREATER))
+                        .addCompares(KvRequests.comparedWithZero(
+                                key, Txn.Compare.Target.LEASE, Txn.Compare.Relation.EQUAL))
+                        .addCompares(KvRequests.hasValue(key, put.getValue()));
+            }
+            TxnResult found = requests.read(checks);
+            revision = found.getRevision();
+            Txn.Builder puts = Txn.newBuilder();
+            for (int i = 0; i < batch.size(); i++) {
+                TxnResult check = found.getResults(i).getTxn();
+                if (check.hasFailedCompare()) {
+                    puts.addThenBuilder().setPut(batch.get(i));
+                    if (check.getFailedCompare() == 0) {
+                        created++;
+                    } else {
+                        replaced++;
+                    }
+                }
+            }
+            return puts;
+        }
+
+        String summary() {
+            return created + " created, " + replaced + " replaced, " + (keys - created - replaced)
+                    + " already equal";
+        }
+
+        void json(Json json) {
+            json.put("changed", changed)
+                    .put("dryRun", dryRun)
+                    .put("keys", keys)
+                    .put("created", created)
+                    .put("replaced", replaced)
+                    .put("revision", revision);
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package io.raftctl.kv;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.ByteString;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.Outcome;
+import io.raftd.client.view.UpgradeAdvice;
+import io.raftd.keys.KeyRange;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Txns;
+import io.raftd.protocol.wire.ChangePage;
+import io.raftd.protocol.wire.KeySpan;
+import io.raftd.protocol.wire.Rejection;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
+import io.raftd.protocol.wire.StatusQuery;
+import io.raftd.protocol.wire.Txn;
+import io.raftd.protocol.wire.TxnResult;
+import java.util.List;
+
+/**
+ * Sends the transactions and history requests of a verb, and throws a failure for each error. Older
+ * nodes do not know these requests, and the failure then names those nodes.
+ */
+record KvRequests(Globals globals, ClusterClient client) {
+    static KeySpan key(ByteString key) {
+        return KeySpan.newBuilder().setKey(key).build();
+    }
+
+    static KeySpan prefix(String prefix) {
+        return Txns.span(KeyRange.prefix(prefix.getBytes(UTF_8)));
+    }
+
+    /** Returns the condition that a key has this value. */
+    static Txn.Compare hasValue(ByteString key, ByteString value) {
+        return Txn.Compare.newBuilder()
+                .setKeys(key(key))
+                .setTarget(Txn.Compare.Target.VALUE)
+                .setValue(value)
+                .build();
+    }
+
+    /** Returns a condition that compares one of a key's numbers with 0. */
+    static Txn.Compare comparedWithZero(
+            ByteString key, Txn.Compare.Target target, Txn.Compare.Relation relation) {
+        return Txn.Compare.newBuilder()
+                .setKeys(key(key))
+                .setTarget(target)
+                .setRelation(relation)
+                .build();
+    }
+
+    /** Runs a transaction that has puts or deletes. */
+    TxnResult write(LockFence fence, Txn.Builder txn) {
+        TxnResult result = written(fence.write(
+                        globals, client, Request.newBuilder().setTxn(txn), ByteString.EMPTY))
+                .getTxn();
+        if (!result.hasFailedCompare()) {
+            globals.changed();
+        }
+        return result;
+    }
+
+    /** Returns the response to a write. */
+    Response written(Outcome outcome) {
+        if (!outcome.ok()) {
+            throw KvFailures.ofWrite(UpgradeAdvice.explain(client, outcome));
+        }
+        return outcome.response();
+    }
+
+    /** Runs a transaction without puts and deletes. */
+    TxnResult read(Txn.Builder txn) {
+        return read(Request.newBuilder().setTxn(txn), 0).getTxn();
+    }
+
+    /** Reads one page of keys. */
+    TxnResult.OpResult range(Txn.Range.Builder range, boolean stale) {
+        Txn.Builder txn =
+                Txn.newBuilder().setStale(stale).addThen(Txn.Op.newBuilder().setRange(range));
+        return read(Request.newBuilder().setTxn(txn), range.getRevision())
+                .getTxn()
+                .getResults(0);
+    }
+
+    /** Reads a key as it was at a revision. */
+    KeyValue get(String key, long revision, boolean stale) {
+        TxnResult.OpResult found = range(
+                Txn.Range.newBuilder().setKeys(key(KvCommand.key(key))).setRevision(revision),
+                stale);
+        if (found.getItemsCount() == 0) {
+            throw new Failure(
+                            ErrorCode.NOT_FOUND,
+                            "key '" + key + "' did not exist at revision " + revision)
+                    .withNext("raftctl kv history " + KvFailures.argument(key));
+        }
+        return KeyValue.of(found.getItems(0), revision);
+    }
+
+    /** Reads one page of a key's changes. {@code from} is 0 for the oldest that is kept. */
+    ChangePage changes(ByteString key, long from) {
+        Request.Builder request = Request.newBuilder();
+        request.getHistoryBuilder().getReadBuilder().setKeys(key(key)).setFrom(from);
+        return read(request, from).getChanges();
+    }
+
+    private Response read(Request.Builder request, long revision) {
+        Outcome outcome = client.call(request.build(), ByteString.EMPTY);
+        Rejection rejection = outcome.response().getRejection();
+        if (rejection.getCause() == Rejection.Cause.FUTURE_REVISION) {
+            throw KvFailures.future(revision, rejection.getRevision());
+        }
+        if (rejection.getCause() == Rejection.Cause.COMPACTED) {
+            requireHistory();
+            throw KvFailures.compacted(revision, rejection.getRevision());
+        }
+        return Failure.check(UpgradeAdvice.explain(client, outcome)).response();
+    }
+
+    /**
+     * Returns whether the cluster has begun to keep a history. Fails if older nodes prevent that.
+     */
+    boolean keepsHistory() {
+        Request.Builder status = Request.newBuilder().setStatus(StatusQuery.getDefaultInstance());
+        if (read(status, 0).getStatus().getCoordination().getHistoryLimitBytes() > 0) {
+            return true;
+        }
+        Outcome unexplained = new Outcome(
+                ErrorCode.REFUSED, "", Response.getDefaultInstance(), ByteString.EMPTY, List.of());
+        Outcome explained = UpgradeAdvice.explain(client, unexplained);
+        if (!explained.equals(unexplained)) {
+            throw Failure.of(explained);
+        }
+        return false;
+    }
+
+    void requireHistory() {
+        if (!keepsHistory()) {
+            throw new Failure(ErrorCode.NOT_FOUND, "the cluster keeps no history yet")
+                    .withNext("to keep changes from now on: raftctl kv history --enable");
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.raftctl.kv;
+
+import com.google.protobuf.ByteString;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.output.Text;
+import io.raftd.client.ClusterClient;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Txn;
+import io.raftd.protocol.wire.TxnResult;
+import io.raftd.text.ShellWord;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+
+/** Implements {@code raftctl kv txn}, which checks and writes several keys in one atomic step. */
+final class KvTxnCommand extends Verb implements Callable<Integer> {
+    private final LockFence fence = new LockFence();
+
+    /** Keys and their values, alternating. */
+    private List<String> expected = List.of();
+
+    /** Keys and their values, alternating. */
+    private List<String> puts = List.of();
+
+    private List<String> absent = List.of();
+    private List<String> deletes = List.of();
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Check and write several keys at once",
+                "If all conditions hold, all writes happen in one revision, which is"
+                        + " printed. Otherwise nothing is written, the error names a condition"
+                        + " that failed, and the exit code is 7.",
+                "You can repeat each option, up to 128 conditions and 128 writes. A"
+                        + " key can be written only once.");
+        syntax.option("--expect")
+                .label("KEY VALUE")
+                .about("condition: the key has this value")
+                .takesPairs(words -> expected = words);
+        syntax.option("--absent")
+                .label("KEY")
+                .about("condition: the key does not exist")
+                .takesAll(String.class, keys -> absent = keys);
+        syntax.option("--put")
+                .label("KEY VALUE")
+                .about("set the key")
+                .takesPairs(words -> puts = words);
+        syntax.option("--del")
+                .label("KEY")
+                .about("delete the key")
+                .takesAll(String.class, keys -> deletes = keys);
+        fence.describe(syntax);
+        syntax.examples(
+                "raftctl kv txn --absent owner --put owner alice",
+                "raftctl kv txn --expect live v1 --put live v2 --put previous v1 --del next");
+    }
+
+    @Override
+    public Integer call() {
+        Txn.Builder txn = transaction();
+        if (txn.getComparesCount() + txn.getThenCount() == 0) {
+            throw Failure.usage("the transaction is empty")
+                    .withNext("add --put KEY VALUE or --del KEY");
+        }
+        try (ClusterClient client = globals().client()) {
+            KvRequests requests = new KvRequests(globals(), client);
+            TxnResult result =
+                    txn.getThenCount() == 0 ? requests.read(txn) : requests.write(fence, txn);
+            if (result.hasFailedCompare()) {
+                throw failed(txn.getCompares(result.getFailedCompare()));
+            }
+            boolean changed = !puts.isEmpty() || result.getDeleted() > 0;
+            globals()
+                    .output()
+                    .print(
+                            changed ? String.valueOf(result.getRevision()) : "unchanged",
+                            json -> json.put("changed", changed)
+                                    .put("revision", result.getRevision())
+                                    .put("deletedKeys", result.getDeleted()));
+            return 0;
+        }
+    }
+
+    private Txn.Builder transaction() {
+        Txn.Builder txn = Txn.newBuilder();
+        for (int i = 0; i < expected.size(); i += 2) {
+            txn.addCompares(KvRequests.hasValue(
+                    KvCommand.key(expected.get(i)), ByteString.copyFromUtf8(expected.get(i + 1))));
+        }
+        for (String key : absent) {
+            txn.addCompares(KvRequests.comparedWithZero(
+                    KvCommand.key(key), Txn.Compare.Target.VERSION, Txn.Compare.Relation.EQUAL));
+        }
+        Set<String> written = new HashSet<>(deletes);
+        for (int i = 0; i < puts.size(); i += 2) {
+            String key = puts.get(i);
+            if (!written.add(key)) {
+                throw Failure.usage("the transaction writes '" + key + "' twice")
+                        .withNext("give each key only one --put or --del");
+            }
+            txn.addThenBuilder()
+                    .getPutBuilder()
+                    .setKey(KvCommand.key(key))
+                    .setValue(ByteString.copyFromUtf8(puts.get(i + 1)));
+        }
+        for (String key : deletes) {
+            txn.addThenBuilder().getDeleteBuilder().setKeys(KvRequests.key(KvCommand.key(key)));
+        }
+        return txn;
+    }
+
+    private static Failure failed(Txn.Compare condition) {
+        String key = condition.getKeys().getKey().toStringUtf8();
+        String option = condition.getTarget() == Txn.Compare.Target.VALUE
+                ? "--expect " + ShellWord.of(key) + " "
+                        + ShellWord.of(Text.start(condition.getValue().toStringUtf8()))
+                : "--absent " + ShellWord.of(key);
+        return new Failure(
+                        ErrorCode.COMPARE_FAILED,
+                        "nothing written: the condition " + option + " failed")
+                .withNext("raftctl kv get " + KvFailures.argument(key));
+    }
+}

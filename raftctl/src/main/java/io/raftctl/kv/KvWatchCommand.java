@@ -1,0 +1,150 @@
+package io.raftctl.kv;
+
+import static java.util.Objects.requireNonNull;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.process.StopSignals;
+import io.raftd.client.api.RaftdClient;
+import io.raftd.client.api.RaftdException;
+import io.raftd.protocol.ErrorCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@code raftctl kv watch}, which prints each change or runs a command for it. */
+final class KvWatchCommand extends Verb implements Callable<Integer> {
+    private @Nullable String firstWord;
+    private List<String> otherWords = List.of();
+    private @Nullable Long from;
+    private boolean initial;
+    private @Nullable Path resume;
+    private Duration settle = Duration.ZERO;
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Print each change, or run a command for it",
+                "Prints 'REVISION put KEY VALUE' or 'REVISION delete KEY'. Changes"
+                        + " come in order, none lost and none twice, even if nodes fail. The"
+                        + " exit code is 7 if the cluster no longer keeps the next change. With"
+                        + " --resume, the watch reports 'resync' and the present keys instead.",
+                "",
+                "CMD runs for one change at a time. It gets RAFTCTL_EVENT (put,"
+                        + " delete or resync), RAFTCTL_KEY, RAFTCTL_REVISION, and the value on"
+                        + " standard input. If CMD fails, the watch ends with its exit code, and"
+                        + " the place in FILE stays before that change.",
+                "",
+                "With --settle, CMD gets the last change of a burst, and the number"
+                        + " of changes in RAFTCTL_EVENTS. A burst lasts at most "
+                        + WatchRunner.LONGEST_BURST + " times DURATION.");
+        syntax.optionalParameter("PREFIX")
+                .about("watch only keys that start with this text (default: all keys)")
+                .takes(String.class, word -> firstWord = word);
+        syntax.parameters("CMD", 0)
+                .about("the program and its arguments")
+                .takesAll(String.class, words -> otherWords = words);
+        syntax.option("--from")
+                .label("REVISION")
+                .about("begin with the changes of this revision")
+                .takes(Long.class, value -> from = value);
+        syntax.option("--initial")
+                .about("begin with the present keys, then print 'synced'")
+                .flag(on -> initial = on);
+        syntax.option("--resume")
+                .label("FILE")
+                .about("keep the place in FILE; a new FILE acts like --initial")
+                .takes(Path.class, value -> resume = value);
+        syntax.option("--settle")
+                .label("DURATION")
+                .about("run CMD once when nothing has changed for this long")
+                .takes(Duration.class, value -> settle = value);
+        syntax.examples(
+                "raftctl kv watch config/ --initial -o jsonl",
+                "raftctl kv watch jobs/ --resume jobs.place -- ./handle-job",
+                "raftctl kv watch nginx/ --settle 1s -- systemctl reload nginx");
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        List<String> command = command();
+        String prefix = prefix(command);
+        checkOptions(command);
+        // A watch without a command or a file has nothing to finish, so signals end it at once.
+        try (StopSignals signals = command.isEmpty() && resume == null ? null : new StopSignals();
+                ResumeFile file = resume == null ? null : new ResumeFile(resume, prefix)) {
+            WatchHandler handler = command.isEmpty()
+                    ? new WatchPrinter(globals().output(), file)
+                    : new WatchRunner(globals(), command, settle, file, requireNonNull(signals));
+            try {
+                watch(prefix, file, handler);
+            } catch (WatchRunner.Stopped e) {
+                return e.exit;
+            } catch (InterruptedException | Failure | RaftdException e) {
+                if (!(e instanceof InterruptedException) && !Thread.interrupted()) {
+                    throw Failure.of(e);
+                }
+            }
+            return signals == null ? ErrorCode.INTERRUPTED.exit() : signals.exit();
+        }
+    }
+
+    private void watch(String prefix, @Nullable ResumeFile file, WatchHandler handler)
+            throws IOException, InterruptedException {
+        WatchPlace saved = null;
+        if (file != null) {
+            file.lock();
+            new PlaceKeeper(globals(), file).awaitFormer();
+            saved = file.read();
+        }
+        try (RaftdClient client = globals().raftdClient()) {
+            WatchReader reader = new WatchReader(globals(), client, prefix, handler);
+            if (saved != null) {
+                reader.resume(saved);
+            } else if (from != null) {
+                reader.startAt(from);
+            } else if (!initial && file == null) {
+                reader.skipPresentKeys();
+            }
+            reader.run(file != null);
+        }
+    }
+
+    /** Returns the words after {@code --}. The parser does not tell them from a prefix. */
+    private List<String> command() {
+        List<String> words = globals().arguments();
+        int start = words.indexOf("--") + 1;
+        if (start == words.size()) {
+            throw Failure.usage("CMD is missing after --").withNext("name a command, or omit --");
+        }
+        return start == 0 ? List.of() : words.subList(start, words.size());
+    }
+
+    private String prefix(List<String> command) {
+        if (otherWords.size() > command.size()) {
+            throw Failure.usage("unexpected argument '" + otherWords.get(0) + "'")
+                    .withNext("give one prefix, and put -- before a command");
+        }
+        return firstWord == null || otherWords.size() < command.size() ? "" : firstWord;
+    }
+
+    private void checkOptions(List<String> command) {
+        if (Collections.frequency(List.of(from != null, initial, resume != null), true) > 1) {
+            throw Failure.usage("give only one of these options: --from, --initial, --resume");
+        }
+        if (from != null) {
+            KvCommand.revision("--from", from);
+        }
+        if (command.isEmpty()) {
+            KvCommand.checkStreamFormat(globals(), "kv watch");
+            if (!settle.isZero()) {
+                throw Failure.usage("--settle needs a command").withNext("add -- CMD");
+            }
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package io.raftctl.kv;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import io.raftctl.cli.AtomicFile;
+import io.raftctl.cli.Failure;
+import io.raftctl.output.Json;
+import io.raftctl.output.JsonFields;
+import io.raftd.files.FileProblem;
+import io.raftd.files.TextFile;
+import io.raftd.protocol.ErrorCode;
+import java.io.Closeable;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.channels.AsynchronousFileChannel;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The file in which {@code kv watch --resume} keeps its place. A new place is written to
+ * {@code FILE.next} and takes effect when that file is renamed. {@code FILE.lock} keeps a second
+ * watch out.
+ *
+ * <p>Saving uses no interruptible channel, so that a signal cannot lose the place of finished work.
+ */
+final class ResumeFile implements Closeable {
+    private final Path path;
+    private final String prefix;
+    private final FileChannel lock;
+    private @Nullable WatchPlace saved;
+    private boolean hasValue;
+
+    ResumeFile(Path name, String prefix) {
+        this.prefix = prefix;
+        Path target = AtomicFile.target(name, true).toAbsolutePath();
+        try {
+            path = requireNonNull(target.getParent()).toRealPath().resolve(target.getFileName());
+            lock = FileChannel.open(
+                    Path.of(path + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        } catch (IOException e) {
+            throw failed(name, e);
+        }
+    }
+
+    Path path() {
+        return path;
+    }
+
+    Path next() {
+        return Path.of(path + ".next");
+    }
+
+    Path value() {
+        return Path.of(path + ".value");
+    }
+
+    /**
+     * Stores a command's input in {@link #value}. A pipe would end early if raftctl were killed,
+     * and the command could succeed with a part of the value.
+     */
+    void storeValue(byte[] bytes) {
+        try {
+            Files.deleteIfExists(value());
+            Files.createFile(
+                    value(),
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rw-------")));
+            hasValue = true;
+            Files.write(value(), bytes);
+        } catch (IOException e) {
+            throw failed(path, e);
+        }
+    }
+
+    /** Fails if another watch uses the file. */
+    void lock() throws IOException {
+        if (lock.tryLock() == null) {
+            throw new Failure(ErrorCode.REFUSED, "another watch uses " + path)
+                    .withNext("stop that watch, or give each watch its own file");
+        }
+    }
+
+    /** Returns the saved place, or null if the file is absent or empty. */
+    @Nullable
+    WatchPlace read() throws IOException {
+        String text = Files.notExists(path) ? "" : TextFile.read(path);
+        if (text.isBlank()) {
+            return null;
+        }
+        try {
+            JsonFields fields = JsonFields.of(text);
+            if (!fields.string("prefix").equals(prefix)) {
+                throw Failure.usage(path + " belongs to a watch of '" + fields.string("prefix")
+                                + "', not of '" + prefix + "'")
+                        .withNext("give each watch its own file");
+            }
+            saved = new WatchPlace(
+                    fields.string("clusterId"),
+                    fields.number("revision"),
+                    fields.bool("listing"),
+                    fields.number("handled"));
+            if (saved.revision() < 1 || saved.handled() < 0) {
+                throw new IllegalArgumentException("a number is out of range");
+            }
+            return saved;
+        } catch (IllegalArgumentException e) {
+            throw Failure.usage(path + " is not the file of a watch: " + e.getMessage())
+                    .withNext("name a new file to start with the present keys");
+        }
+    }
+
+    /** Makes a place durable, unless it is the saved one. */
+    void save(WatchPlace place) {
+        if (place.equals(saved)) {
+            return;
+        }
+        prepare(place);
+        try {
+            Files.move(next(), path, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw failed(path, e);
+        }
+        renamed(place);
+    }
+
+    /** Writes a place to {@link #next}. */
+    void prepare(WatchPlace place) {
+        String text = Json.object(json -> json.put("clusterId", place.cluster())
+                .put("prefix", prefix)
+                .put("revision", place.revision())
+                .put("listing", place.listing())
+                .put("handled", place.handled()));
+        try (FileOutputStream out = new FileOutputStream(next().toFile())) {
+            out.write((text + "\n").getBytes(UTF_8));
+            out.getFD().sync();
+        } catch (IOException e) {
+            throw failed(path, e);
+        }
+    }
+
+    /** Makes the rename of a prepared place durable. */
+    void renamed(WatchPlace place) {
+        try (AsynchronousFileChannel directory =
+                AsynchronousFileChannel.open(requireNonNull(path.getParent()))) {
+            directory.force(true);
+        } catch (IOException e) {
+            throw failed(path, e);
+        }
+        saved = place;
+    }
+
+    private static Failure failed(Path file, IOException e) {
+        return new Failure(
+                        ErrorCode.FAILED,
+                        "cannot keep the place in " + file + ": " + FileProblem.reason(e))
+                .withNext("check the directory's permissions and free space");
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (lock) {
+            if (hasValue) {
+                Files.deleteIfExists(value());
+            }
+        }
+    }
+}

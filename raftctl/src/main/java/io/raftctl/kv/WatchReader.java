@@ -1,0 +1,163 @@
+package io.raftctl.kv;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftd.client.ChangeFeed;
+import io.raftd.client.api.CompactedException;
+import io.raftd.client.api.KeyEvent;
+import io.raftd.client.api.KeyItem;
+import io.raftd.client.api.KeyListing;
+import io.raftd.client.api.KeyWatch;
+import io.raftd.client.api.Keys;
+import io.raftd.client.api.RaftdClient;
+import io.raftd.client.api.RaftdException;
+import io.raftd.client.api.TxnOp;
+import io.raftd.client.api.WatchBatch;
+import io.raftd.client.api.WatchOptions;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Reads the present keys and the changes under a prefix, and passes them to a handler. Once it has
+ * reached the cluster, it waits out any outage.
+ */
+final class WatchReader {
+    private final Globals globals;
+    private final RaftdClient client;
+    private final Keys keys;
+    private final WatchHandler handler;
+    private WatchPlace place;
+
+    /** Contacts the cluster. The reader starts with the present keys, unless it is moved. */
+    WatchReader(Globals globals, RaftdClient client, String prefix, WatchHandler handler) {
+        this.globals = globals;
+        this.client = client;
+        this.handler = handler;
+        keys = Keys.prefix(prefix);
+        place = present();
+    }
+
+    private WatchPlace present() {
+        // Unlike a read, a watch makes the cluster keep the changes that follow.
+        try (KeyWatch watch = client.watch(keys)) {
+            return new WatchPlace(
+                    client.cluster().orElseThrow().toString(), watch.startRevision(), true, 0);
+        }
+    }
+
+    void skipPresentKeys() {
+        place = place.afterAllOf(place.revision());
+    }
+
+    void startAt(long revision) {
+        if (revision > place.revision() + 1) {
+            globals.say("Waiting for revision " + revision + "; the newest is " + place.revision());
+        }
+        place = place.afterAllOf(revision - 1);
+    }
+
+    void resume(WatchPlace saved) {
+        if (saved.cluster().equals(place.cluster()) && saved.revision() <= place.revision() + 1) {
+            place = saved;
+        } else {
+            resync("The saved place is from another cluster");
+        }
+    }
+
+    /**
+     * Runs until it fails or is interrupted. {@code mayResync} says whether to go on when changes
+     * are no longer kept.
+     */
+    void run(boolean mayResync) throws InterruptedException {
+        while (true) {
+            try {
+                handler.flush(place);
+                if (place.listing()) {
+                    list();
+                }
+                follow();
+            } catch (CompactedException e) {
+                if (!mayResync) {
+                    throw KvFailures.compacted(place.revision(), e.oldestRevision())
+                            .withNext("use --initial to start with the present keys, or --from "
+                                    + e.oldestRevision());
+                }
+                resync("Revision " + place.revision() + " is no longer kept");
+            }
+        }
+    }
+
+    private void resync(String reason) {
+        if (!globals.format().isJson()) {
+            globals.say(reason + "; starting again with the present keys");
+        }
+        place = persistently(this::present);
+        handler.accept(ChangeNotice.mark(ChangeNotice.Type.RESYNC, place.revision()), place);
+    }
+
+    private void list() {
+        long revision = place.revision();
+        long skip = place.handled();
+        Keys rest = keys;
+        KeyListing page;
+        do {
+            TxnOp.Read read = TxnOp.get(rest).at(revision);
+            page = persistently(() -> client.page(read));
+            for (KeyItem item : page.items()) {
+                if (skip-- <= 0) {
+                    pass(ChangeNotice.of(item), place.afterOneOf(revision));
+                }
+            }
+            if (page.more()) {
+                rest = keys.after(page.items().get(page.items().size() - 1).key());
+            } else {
+                pass(
+                        ChangeNotice.mark(ChangeNotice.Type.SYNCED, revision),
+                        place.afterAllOf(revision));
+            }
+            handler.flush(place);
+        } while (page.more());
+    }
+
+    private void follow() throws InterruptedException {
+        try (KeyWatch watch =
+                persistently(() -> client.watch(keys, WatchOptions.from(place.revision())))) {
+            while (true) {
+                Failure.checkInterrupted();
+                watch.poll(handler.patience()).ifPresent(this::pass);
+                handler.flush(place);
+            }
+        }
+    }
+
+    private void pass(WatchBatch batch) {
+        List<KeyEvent> events = batch.events();
+        // A batch holds whole revisions, so only the first batch can begin with handled changes.
+        for (int i = (int) Math.min(place.handled(), events.size()); i < events.size(); i++) {
+            long revision = events.get(i).revision();
+            boolean last = i + 1 == events.size() || events.get(i + 1).revision() != revision;
+            pass(
+                    ChangeNotice.of(events.get(i).item()),
+                    last ? place.afterAllOf(revision) : place.afterOneOf(revision));
+        }
+        place = place.afterAllOf(batch.revision());
+    }
+
+    private void pass(ChangeNotice notice, WatchPlace after) {
+        handler.accept(notice, after);
+        place = after;
+    }
+
+    private <T> T persistently(Supplier<T> request) {
+        while (true) {
+            try {
+                return request.get();
+            } catch (RaftdException e) {
+                if (!e.outcome().isTemporary()) {
+                    throw e;
+                }
+                globals.pause(ChangeFeed.RETRY_DELAY);
+            }
+        }
+    }
+}

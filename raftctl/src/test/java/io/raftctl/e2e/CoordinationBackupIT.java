@@ -1,0 +1,149 @@
+package io.raftctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.gson.JsonObject;
+import io.raftctl.e2e.Launchers.Ended;
+import io.raftd.client.api.HeldLock;
+import io.raftd.client.api.KeyItem;
+import io.raftd.client.api.Keys;
+import io.raftd.client.api.RaftdClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests what restores and a recovery do to revisions, the history, locks and expiring keys. */
+class CoordinationBackupIT {
+    private static final long SKIPPED = 1_000_000_000;
+    private static final Duration TTL = Duration.ofHours(1);
+
+    @RegisterExtension
+    final LaunchedDaemons daemons = new LaunchedDaemons();
+
+    @TempDir
+    Path temp;
+
+    private long token;
+
+    private RaftdClient connect() {
+        return RaftdClient.connect(daemons.reach(ProcessCluster.BOUND));
+    }
+
+    private String file(String name) {
+        return temp.resolve(name).toString();
+    }
+
+    private long revision() {
+        return daemons.status().getAsJsonObject("history").get("revision").getAsLong();
+    }
+
+    @Test
+    void tokensAndPlacesAreNeverRepeated() throws IOException, InterruptedException {
+        daemons.bootstrap(1);
+        daemons.awaitHealthy();
+        daemons.look("kv", "put", "plain", "saved");
+        daemons.look("kv", "put", "expiring", "saved", "--ttl", "1h");
+        long saved = revision();
+        assertFirstEvent("put");
+        ageLease();
+        daemons.look("snapshot", "save", file("backup"));
+        restoreIntoRunningCluster();
+
+        LaunchedDaemon node = daemons.get("n1");
+        String data = node.data().toString();
+        node.kill();
+        LaunchedDaemons.delete(node.data());
+        JsonObject restored = daemons.look(
+                "snapshot",
+                "restore",
+                file("backup"),
+                "--data-dir",
+                data,
+                "--id=n1",
+                "--listen",
+                node.address(),
+                "-y");
+        assertThat(restored.get("startRevision").getAsLong()).isEqualTo(saved + SKIPPED);
+        assertNewCluster(node, saved);
+
+        LaunchedDaemon lost = daemons.join("n2");
+        daemons.look("member", "add", "n2", lost.address(), "-y");
+        ageLease();
+        long last = revision();
+        lost.kill();
+        node.kill();
+        Files.writeString(
+                temp.resolve("survey"),
+                daemons.inside("recover", "survey", "--data-dir", data).out());
+        Ended plan = daemons.inside("recover", "plan", file("survey"), "-o", file("plan"));
+        assertThat(plan.exit()).as("%s", plan).isZero();
+        daemons.look("recover", "apply", file("plan"), "--data-dir", data, "-y");
+        assertNewCluster(node, last);
+    }
+
+    private static Duration leaseAge(RaftdClient client) {
+        return TTL.minus(
+                client.timeToLive(client.get("expiring").orElseThrow().lease()).orElseThrow());
+    }
+
+    /** Waits until the log records that the lease has used a part of its ttl. */
+    private void ageLease() {
+        try (RaftdClient client = connect()) {
+            await().atMost(ProcessCluster.BOUND).until(() -> leaseAge(client).toMillis() > 1500);
+            client.delete("missing");
+        }
+    }
+
+    private void restoreIntoRunningCluster() throws InterruptedException {
+        try (RaftdClient client = connect();
+                HeldLock lock = client.lock("job")) {
+            token = lock.token();
+            client.delete("expiring");
+            client.put("plain", "later");
+            long before = client.put("running", "later", TTL);
+            Optional<KeyItem> running = client.get("running");
+            assertThat(daemons.inside("snapshot", "restore", file("backup"), "-y")
+                            .out())
+                    .startsWith("Restored 1 key from")
+                    .endsWith("without the file's 1 expiring key\n");
+            assertThat(client.get("plain").orElseThrow().value()).hasToString("saved");
+            assertThat(client.get("expiring")).isEmpty();
+            assertThat(client.get("running")).isEqualTo(running);
+            assertThat(client.fenced(lock).put("plain", "fenced")).isEqualTo(before + 2);
+            assertThat(daemons.inside("kv", "watch", "--from", "" + (before + 1))
+                            .exit())
+                    .isEqualTo(7);
+            assertFirstEvent("resync");
+        }
+    }
+
+    private void assertNewCluster(LaunchedDaemon node, long before) throws InterruptedException {
+        long start = System.nanoTime();
+        node.start();
+        try (RaftdClient client = connect()) {
+            assertThat(leaseAge(client)).isLessThan(Duration.ofNanos(System.nanoTime() - start));
+            assertThat(revision()).isEqualTo(before + SKIPPED);
+            assertThat(client.history(Keys.prefix(""), 0)).isEmpty();
+            assertThat(daemons.inside("kv", "watch", "--from", "" + (before + 1))
+                            .exit())
+                    .isEqualTo(7);
+            assertFirstEvent("resync");
+            try (HeldLock lock = client.lock("job")) {
+                assertThat(lock.token()).isGreaterThan(token);
+                token = lock.token();
+            }
+        }
+    }
+
+    /** Resumes a watch whose command fails, so that its place stays where it is. */
+    private void assertFirstEvent(String event) {
+        Ended ended = daemons.inside("kv", "watch", "--resume", file("place"), "--", "false");
+        assertThat(ended.err()).contains("exited with 1 on the " + event);
+    }
+}
