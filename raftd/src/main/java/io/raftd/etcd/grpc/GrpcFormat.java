@@ -3,9 +3,7 @@ package io.raftd.etcd.grpc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
@@ -39,6 +37,12 @@ public final class GrpcFormat {
 
     private static final int MAX_TIMEOUT_DIGITS = 8;
 
+    /** Converts the bytes of one message. */
+    @FunctionalInterface
+    public interface BodyParser<M> {
+        M parse(byte[] body) throws IOException, GrpcException;
+    }
+
     private GrpcFormat() {}
 
     public static ByteBuf encode(Message message, ByteBufAllocator allocator) {
@@ -61,7 +65,7 @@ public final class GrpcFormat {
     }
 
     /** Reads the next message. Reads nothing and returns null if the message is incomplete. */
-    public static <M> @Nullable M decode(ByteBuf in, Parser<M> parser, int maxBytes)
+    public static <M> @Nullable M decode(ByteBuf in, BodyParser<M> parser, int maxBytes)
             throws GrpcException {
         if (in.readableBytes() < PREFIX_BYTES) {
             return null;
@@ -77,8 +81,8 @@ public final class GrpcFormat {
         byte[] body = new byte[(int) size];
         in.skipBytes(PREFIX_BYTES).readBytes(body);
         try {
-            return parser.parseFrom(body);
-        } catch (InvalidProtocolBufferException e) {
+            return parser.parse(body);
+        } catch (IOException e) {
             throw new GrpcException(RpcCode.INTERNAL, "grpc: invalid message: " + e.getMessage());
         }
     }

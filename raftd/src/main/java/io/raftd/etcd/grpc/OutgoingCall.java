@@ -47,7 +47,9 @@ abstract class OutgoingCall<R> implements LinkStream.Receiver {
     public void onData(ByteBuf data, boolean last) {
         ByteBuf in = input.with(data);
         try {
-            for (R next; (next = GrpcFormat.decode(in, parser, MAX_RESPONSE_BYTES)) != null; ) {
+            for (R next;
+                    (next = GrpcFormat.decode(in, parser::parseFrom, MAX_RESPONSE_BYTES))
+                            != null; ) {
                 onResponse(next);
             }
             input.keep(in);

@@ -94,7 +94,9 @@ final class GrpcCall extends IncomingCall implements LinkStream.Receiver {
     @Nullable
     Message decode(ByteBuf in) throws GrpcException {
         return GrpcFormat.decode(
-                in, method().request().getParserForType(), RpcApi.MAX_REQUEST_BYTES);
+                in,
+                body -> RequestFields.parse(body, method().request()),
+                RpcApi.MAX_REQUEST_BYTES);
     }
 
     @Override

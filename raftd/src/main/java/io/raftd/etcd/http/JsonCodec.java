@@ -27,24 +27,30 @@ import org.jspecify.annotations.Nullable;
  * which would need many times the memory of the text.
  */
 final class JsonCodec {
-    private static final int MAX_NESTING = 100;
+    private static final int MAX_PATH_LENGTH = 200;
     private static final int MAX_NUMBER_LENGTH = 32;
 
     private JsonCodec() {}
 
     static Message parse(ByteBuf json, Message prototype) throws GrpcException {
         JsonReader in = new JsonReader(new InputStreamReader(new ByteBufInputStream(json), UTF_8));
-        in.setNestingLimit(MAX_NESTING);
+        in.setNestingLimit(RequestFields.MAX_NESTING);
         try {
             return readMessage(in, prototype.newBuilderForType());
         } catch (IOException e) {
-            throw new GrpcException(RpcCode.INVALID_ARGUMENT, "invalid JSON at " + in.getPath());
+            throw new GrpcException(RpcCode.INVALID_ARGUMENT, "invalid JSON at " + path(in));
         } catch (IllegalStateException | IllegalArgumentException | ArithmeticException e) {
             throw new GrpcException(
                     RpcCode.INVALID_ARGUMENT,
-                    "invalid value at " + in.getPath()
+                    "invalid value at " + path(in)
                             + "; next: check the field's type, and give bytes in base64");
         }
+    }
+
+    /** Shortens the reader's path, because the name of a field can fill the whole request. */
+    private static String path(JsonReader in) {
+        String path = in.getPath();
+        return path.length() > MAX_PATH_LENGTH ? path.substring(0, MAX_PATH_LENGTH) + "..." : path;
     }
 
     private static Message readMessage(JsonReader in, Message.Builder message) throws IOException {

@@ -13,6 +13,7 @@ final class JsonSplitter {
     private static final int MAX_BYTES = 2 * RpcApi.MAX_REQUEST_BYTES;
 
     private int scanned;
+    private int fields;
     private int depth;
     private boolean inString;
     private boolean escaped;
@@ -37,9 +38,13 @@ final class JsonSplitter {
                 inString = true;
             } else if (next == '{') {
                 depth++;
+                RequestFields.checkCount(++fields);
+            } else if (next == ',') {
+                RequestFields.checkCount(++fields);
             } else if (next == '}' && --depth == 0) {
                 ByteBuf object = in.readSlice(scanned);
                 scanned = 0;
+                fields = 0;
                 return object;
             }
         }

@@ -73,6 +73,13 @@ class GrpcTransportTest {
     }
 
     @Test
+    void unknownFieldsAreNotKept() throws Exception {
+        PutRequest request =
+                message(1).toBuilder().mergeFrom(new byte[] {15 << 3, 1}).build();
+        assertThat(client.call("/Echo", request, PutRequest.parser())).isEqualTo(message(1));
+    }
+
+    @Test
     void errorsKeepTheirCodeAndText() {
         String text = "100% + gr\u00fcn\n";
         PutRequest request =

@@ -94,6 +94,21 @@ class JsonTransportTest {
     }
 
     @Test
+    void requestIsLimitedInFields() throws IOException {
+        String many = "{'x':[" + "{},".repeat(20_000) + "0]}";
+        assertThat(exchange(post("Chat", many + many) + LAST)).doesNotContain("error");
+        assertThat(exchange(post("Echo", many.replace("{}", "{},{}")) + LAST))
+                .contains("request is too large");
+    }
+
+    @Test
+    void errorDoesNotRepeatALongName() throws IOException {
+        assertThat(exchange(post("Echo", "{'" + "x".repeat(9999) + "':}") + LAST))
+                .startsWith("HTTP/1.1 400")
+                .hasSizeLessThan(1000);
+    }
+
+    @Test
     void otherRequestsGetAnHttpError() throws IOException {
         assertThat(exchange("GET / NONSENSE\r\n\r\n")).startsWith("HTTP/1.1 400");
         assertThat(exchange("GET /v3/Echo HTTP/1.0\r\n\r\n")).startsWith("HTTP/1.1 501");
