@@ -24,7 +24,7 @@ final class CallerEnvironment {
         ClusterContext context = globals.context();
         if (context != null && context.name() != null) {
             variables.put("RAFTCTL_CONTEXT", context.name());
-        } else if (globals.contexts().isExplicit()) {
+        } else if (!globals.contexts().typed().isEmpty()) {
             variables.put("RAFTCTL_CONTEXT", ContextFile.NONE);
         }
         if (globals.hasEndpoints() || globals.contexts().isExplicit()) {

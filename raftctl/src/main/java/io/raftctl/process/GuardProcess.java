@@ -90,9 +90,10 @@ final class GuardProcess implements Closeable {
         return reports.ready() ? reports.readLine() : null;
     }
 
-    /** Makes the guard stop whatever still runs, and exit. */
+    /** Waits until the guard has stopped whatever still runs, so that a lock can be released. */
     @Override
     public void close() {
         orders.close();
+        process.onExit().join();
     }
 }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +17,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CallerEnvironmentTest {
     @TempDir
     Path directory;
+
+    @Test
+    void contextNoneAlsoAppliesInsideTheCommand() {
+        Globals outer = new Cli().with("RAFTCTL_CONTEXT", "prod").globals();
+        outer.contexts().accept("none");
+        assertThat(CallerEnvironment.of(outer)).containsEntry("RAFTCTL_CONTEXT", "none");
+    }
 
     @ParameterizedTest
     @ValueSource(

@@ -2,6 +2,7 @@ package io.raftctl.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.raftctl.cli.Cli;
@@ -83,6 +84,17 @@ class ChildCommandTest {
             tree.awaitStart();
             left = new TimeLeft(Duration.ZERO, Duration.ofMillis(killMs));
             assertThat(run.get()).isEqualTo(new Result(137, false, true));
+            assertThat(tree.running()).isEmpty();
+        }
+    }
+
+    @Test
+    void failedSupervisionEndsOnlyAfterTheTreeIsGone() throws Exception {
+        try (ProcessTree tree = new ProcessTree(directory)) {
+            FutureTask<Result> run = start(Duration.ofMillis(300), tree.command("trap '' TERM"));
+            tree.awaitStart();
+            left = new TimeLeft(Duration.ofSeconds(Long.MAX_VALUE), LONG);
+            assertThatThrownBy(run::get).hasCauseInstanceOf(ArithmeticException.class);
             assertThat(tree.running()).isEmpty();
         }
     }
