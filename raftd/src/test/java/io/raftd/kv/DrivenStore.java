@@ -1,12 +1,9 @@
 package io.raftd.kv;
 
-import io.raftd.raft.Configuration;
-import io.raftd.raft.ConfigurationCodec;
 import io.raftd.raft.EntryType;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -19,10 +16,7 @@ public final class DrivenStore {
 
     public DrivenStore(KeyValueStore empty) {
         store = empty;
-        store.apply(log.entry(
-                EntryType.CONFIGURATION,
-                ConfigurationCodec.encode(
-                        Configuration.of(List.of()).atLevel(CoordinationCommand.LEVEL))));
+        store.apply(log.raise());
     }
 
     public QueryResult query(Query query) {

@@ -1,10 +1,15 @@
 package io.raftd.kv;
 
+import io.raftd.node.StateMachine;
+import io.raftd.raft.Configuration;
+import io.raftd.raft.ConfigurationCodec;
 import io.raftd.raft.Entry;
 import io.raftd.raft.EntryType;
-
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.UUID;
 
 /**
@@ -13,10 +18,19 @@ import java.util.UUID;
  */
 final class TestLog {
     long timeMs;
+    long term = 1;
     private long index;
 
     Entry noop() {
         return entry(EntryType.NOOP, new byte[0]);
+    }
+
+    /** Returns the entry that raises the feature level to 2. */
+    Entry raise() {
+        return entry(
+                EntryType.CONFIGURATION,
+                ConfigurationCodec.encode(
+                        Configuration.of(List.of()).atLevel(CoordinationCommand.LEVEL)));
     }
 
     Entry command(SessionStamp stamp, Command command) {
@@ -28,7 +42,7 @@ final class TestLog {
                 .putInt(0, Entry.HEADER + payload.length)
                 .put(13, type.code())
                 .putLong(16, ++index)
-                .putLong(24, 1)
+                .putLong(24, term)
                 .putLong(32, timeMs)
                 .put(Entry.HEADER, payload)
                 .array();
@@ -37,6 +51,12 @@ final class TestLog {
 
     static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    static byte[] snapshot(StateMachine.View view) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        view.writeTo(out);
+        return out.toByteArray();
     }
 
     static UUID session(long n) {

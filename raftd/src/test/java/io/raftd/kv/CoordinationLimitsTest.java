@@ -1,0 +1,145 @@
+package io.raftd.kv;
+
+import static io.raftd.kv.TestLog.bytes;
+import static io.raftd.kv.TestLog.snapshot;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import io.raftd.acceptance.Case;
+import io.raftd.keys.KeyRange;
+import io.raftd.kv.CommandResult.Executed;
+import io.raftd.kv.CoordinationCommand.Expire;
+import io.raftd.kv.CoordinationCommand.Grant;
+import io.raftd.kv.CoordinationCommand.LimitHistory;
+import io.raftd.kv.Declined.Cause;
+import io.raftd.kv.TransactionOp.Expiry;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests the limits of feature level 2 that the small states of {@link CoordinationModelTest} do not
+ * reach, and the store's upkeep.
+ */
+class CoordinationLimitsTest {
+    private static final KeyRange ALL = KeyRange.prefix(new byte[0]);
+
+    private final TestLog log = new TestLog();
+    private final KeyValueStore store = new KeyValueStore();
+
+    CoordinationLimitsTest() {
+        store.apply(log.raise());
+    }
+
+    private CommandResult apply(Command command) {
+        return store.apply(log.command(SessionStamp.NONE, command));
+    }
+
+    private static TransactionOp put(String key, int valueBytes) {
+        return new TransactionOp.Put(bytes(key), new byte[valueBytes], Expiry.NEVER, 0, false);
+    }
+
+    private long leases() {
+        return ((QueryResult.Totals) store.query(new Query.Totals())).leases();
+    }
+
+    private @Nullable Command upkeep(long nowMs, long maxState) {
+        byte[] due = store.upkeep(nowMs, maxState);
+        return due == null ? null : CommandCodec.decode(due, 0, due.length).command();
+    }
+
+    @Test
+    void levelOneHasNoUpkeepAndStopsAtANewCommand() {
+        KeyValueStore old = new KeyValueStore();
+        assertThat(old.upkeep(1_000_000, 8000)).isNull();
+        assertThatIllegalStateException()
+                .isThrownBy(() -> old.apply(new TestLog().command(SessionStamp.NONE, new Expire())))
+                .withMessageContaining("feature level 2");
+    }
+
+    @Test
+    void upkeepLimitsHistoryToAnEighthOfTheState() {
+        assertThat(upkeep(0, 8000)).isEqualTo(new LimitHistory(1000));
+        apply(new LimitHistory(1000));
+        assertThat(upkeep(1_000_000, 8000)).isNull();
+        assertThat(upkeep(0, Long.MAX_VALUE)).isEqualTo(new LimitHistory(64 << 20));
+    }
+
+    /** Timestamps are rounded down, so a difference of 500 ms may stand for 499.1 ms. */
+    @Case("S54")
+    @Test
+    void leaseEndsOnlyAfterItsLastMillisecond() {
+        apply(new Grant(1, 500));
+        log.timeMs = 500;
+        apply(new Expire());
+        assertThat(leases()).isOne();
+        assertThat(upkeep(500, Long.MAX_VALUE)).isNull();
+        log.timeMs = 501;
+        apply(requireNonNull(upkeep(501, Long.MAX_VALUE)));
+        assertThat(leases()).isZero();
+    }
+
+    @Test
+    void oneEntryExpiresAtMost256Leases() {
+        for (int i = 0; i < 300; i++) {
+            apply(new Grant(0, 1));
+        }
+        log.timeMs = 2;
+        apply(new Expire());
+        assertThat(leases()).isEqualTo(44);
+        assertThat(upkeep(2, Long.MAX_VALUE)).isEqualTo(new Expire());
+    }
+
+    @Test
+    void backupOmitsExpiringKeysFromARestore() throws IOException {
+        apply(Transaction.of(
+                put("a", 1), new TransactionOp.Put(bytes("b"), bytes(""), Expiry.TTL, 9, false)));
+        List<byte[]> keys = new ArrayList<>();
+        StateCodec.summarize(
+                new ByteArrayInputStream(snapshot(store.view())), (key, value) -> keys.add(key));
+        assertThat(keys).containsExactly(bytes("a"));
+    }
+
+    @Case("S55")
+    @Test
+    void pageOfChangesEndsBetweenRevisions() {
+        apply(Transaction.of(put("a", Query.Scan.PAGE_BYTES), put("b", 1)));
+        apply(Transaction.of(put("c", 1)));
+        QueryResult.Changes page =
+                (QueryResult.Changes) store.query(new Query.Changes(ALL, 2, false));
+        assertThat(page.changes()).extracting(Change::revision).containsExactly(2L, 2L);
+        assertThat(page.through()).isEqualTo(2);
+    }
+
+    @Test
+    void hugeDeleteIsCompleteButItsAnswersAreBounded() {
+        for (int i = 0; i < 17; i++) {
+            apply(Transaction.of(put("k" + i, 1 << 20)));
+        }
+        TransactionResult result =
+                (TransactionResult) apply(Transaction.of(new TransactionOp.Delete(ALL, true)));
+        assertThat(result.summary()).isEqualTo(new Executed(19, Executed.NONE_FAILED, 17));
+        assertThat(result.results().get(0).items()).hasSize(4);
+        assertThat(result.results().get(0).more()).isTrue();
+        assertThat(store.query(new Query.Changes(ALL, 19, true)))
+                .isEqualTo(new Declined(Cause.COMPACTED, 20));
+        assertThat(((QueryResult.Changes) store.query(new Query.Changes(ALL, 19, false))).changes())
+                .hasSize(17);
+    }
+
+    @Test
+    void keyIsDuplicateOnlyIfOneRunCanWriteItTwice() {
+        TransactionOp delete = new TransactionOp.Delete(ALL, false);
+        Transaction either =
+                new Transaction(List.of(), List.of(put("a", 1)), List.of(delete, delete));
+        assertThat(either.duplicateKey()).isNull();
+        assertThat(Transaction.of(either, put("b", 1)).duplicateKey()).isEqualTo(bytes("b"));
+        assertThat(Transaction.of(either, delete).duplicateKey()).isEqualTo(bytes("a"));
+        assertThat(Transaction.of(Transaction.of(put("a", 1), put("a", 2))).duplicateKey())
+                .isEqualTo(bytes("a"));
+    }
+}

@@ -1,0 +1,210 @@
+package io.raftd.kv;
+
+import static io.raftd.kv.RecordContents.assertSame;
+import static io.raftd.kv.TestLog.snapshot;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.acceptance.Case;
+import io.raftd.keys.KeyRange;
+import io.raftd.kv.CommandResult.Renewed;
+import io.raftd.kv.CommandResult.Written;
+import io.raftd.kv.Declined.Cause;
+import io.raftd.node.StateMachine;
+import io.raftd.raft.Entry;
+import io.raftd.raft.EntryType;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Runs random commands of feature level 2 on the store and on {@link NaiveCoordination}, and
+ * compares every result and state.
+ */
+class CoordinationModelTest {
+    private static final KeyRange ALL = KeyRange.prefix(new byte[0]);
+    private static final int RETRIED = 8;
+
+    private final TestLog log = new TestLog();
+    private final List<Change> reported = new ArrayList<>();
+    private final List<Answered> answered = new ArrayList<>();
+    private final Set<Cause> causes = EnumSet.noneOf(Cause.class);
+    private KeyValueStore store = new KeyValueStore().listen(reported::add);
+
+    /** A replica that never loads a snapshot. */
+    private KeyValueStore replica = new KeyValueStore();
+
+    private CommandResult last = new CommandResult.Nothing();
+    private final NaiveCoordination model = new NaiveCoordination(
+            () -> ((Written) last).value(),
+            key -> requireNonNull(store.items().item(key)).lease());
+    private StateMachine.View frozen = store.view();
+    private byte[] frozenBytes = {};
+
+    private record Answered(SessionStamp stamp, Command command, CommandResult result) {}
+
+    @Case("S53")
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    void storeAgreesWithModel(long seed) throws IOException {
+        SplittableRandom random = new SplittableRandom(seed);
+        RandomCoordination draw = new RandomCoordination(random, model);
+        frozenBytes = snapshot(frozen);
+        for (int i = 0; i < seed % 3; i++) {
+            execute(new Command.Put(draw.key(), draw.value()), true);
+        }
+        apply(log.raise());
+        model.raiseLevel();
+        for (int step = 0; step < Integer.getInteger("model.steps", 3000); step++) {
+            passTime(random);
+            switch (random.nextInt(200)) {
+                case 0, 1 -> restore(draw.backup());
+                case 2 -> startNewCluster();
+                case 3, 4 -> apply(log.raise());
+                case 5, 6, 7, 8, 9, 10 -> takeSnapshot(random.nextBoolean());
+                case 11, 12, 13, 14, 15, 16, 17, 18 -> retry();
+                default -> execute(draw.command(), random.nextBoolean());
+            }
+            compareStates();
+            compareReads(draw);
+        }
+        assertThat(causes).containsExactly(Cause.values());
+    }
+
+    /** Lets time pass, sometimes with an election at which the cluster time jumps. */
+    private void passTime(SplittableRandom random) {
+        if (random.nextInt(30) == 0) {
+            log.term++;
+            log.timeMs += random.nextInt(1000);
+        } else {
+            int ms = random.nextInt(3);
+            log.timeMs += ms;
+            model.pass(ms);
+        }
+        apply(log.noop());
+    }
+
+    private void apply(Entry entry) {
+        last = store.apply(entry);
+        assertSame(replica.apply(entry), last);
+        assertThat(replica.digest()).isEqualTo(store.digest());
+    }
+
+    private void applyInSession(Command command) {
+        long sequence = answered.size() + 1L;
+        SessionStamp stamp =
+                new SessionStamp(TestLog.session(1), sequence, Math.max(1, sequence - RETRIED), 0);
+        apply(log.command(stamp, command));
+        answered.add(new Answered(stamp, command, last));
+    }
+
+    private void execute(Command command, boolean inSession) {
+        byte[] encoded = CommandCodec.encode(new Proposal(SessionStamp.NONE, command));
+        long growth = store.growth(encoded);
+        long before = model.heapBytes();
+        if (inSession || !(command instanceof CoordinationCommand)) {
+            applyInSession(command);
+        } else {
+            apply(log.entry(EntryType.COMMAND, encoded));
+        }
+        assertSame(List.of(command, last), List.of(command, model.apply(command)));
+        assertThat(model.heapBytes() - before)
+                .as(() -> "growth by " + RecordContents.of(command))
+                .isLessThanOrEqualTo(Math.max(0, growth))
+                .isLessThanOrEqualTo(
+                        encoded.length + store.overhead(encoded) + LeaseTable.LEASE_BYTES);
+        if (last instanceof Declined declined) {
+            causes.add(declined.cause());
+        }
+    }
+
+    /** Repeats the latest writes. The model sees none of them, so they must change nothing. */
+    private void retry() {
+        for (Answered first :
+                answered.subList(Math.max(0, answered.size() - RETRIED), answered.size())) {
+            apply(log.command(first.stamp, first.command));
+            if (first.result instanceof Renewed renewed) {
+                assertThat(last).isEqualTo(new Written(renewed.revision(), false, 0));
+            } else {
+                assertThat(last)
+                        .isEqualTo(
+                                first.result instanceof TransactionResult full
+                                        ? full.summary()
+                                        : first.result);
+            }
+        }
+    }
+
+    private void restore(List<RestoreStep.Pair> backup) throws IOException {
+        UUID id = new UUID(1, answered.size());
+        RestoreTotals totals = new RestoreTotals();
+        backup.forEach(pair -> totals.add(pair.key(), pair.value()));
+        applyInSession(totals.begin(id));
+        if (!backup.isEmpty()) {
+            applyInSession(new RestoreStep.Batch(id, 0, backup));
+        }
+        takeSnapshot(true);
+        assertThat(streamedNewCluster())
+                .isEqualTo(snapshot(store.forNewCluster().view()));
+        applyInSession(new RestoreStep.Commit(id));
+        model.restore(backup);
+    }
+
+    private byte[] streamedNewCluster() throws IOException {
+        byte[] backup = snapshot(store.view());
+        return snapshot(
+                out -> StateCodec.copyForNewCluster(() -> new ByteArrayInputStream(backup), out));
+    }
+
+    private void startNewCluster() throws IOException {
+        store = (KeyValueStore) store.read(new ByteArrayInputStream(streamedNewCluster()));
+        replica = replica.forNewCluster();
+        model.startNewCluster();
+    }
+
+    private void takeSnapshot(boolean install) throws IOException {
+        assertThat(snapshot(frozen)).as("the previous view").isEqualTo(frozenBytes);
+        frozen = replica.view();
+        frozenBytes = snapshot(store.view());
+        if (install) {
+            store = (KeyValueStore) store.read(new ByteArrayInputStream(frozenBytes));
+        }
+    }
+
+    private void compareStates() {
+        assertSame(reported, model.takeChanges());
+        reported.clear();
+        assertSame(
+                store.query(new Query.Scan(new byte[0], new byte[0], 0, Query.Scan.PAGE_BYTES)),
+                new QueryResult.Page(
+                        model.items(), false, model.revision(), model.items().size()));
+        assertSame(
+                store.query(new Query.Leases(0, ALL, log.timeMs)),
+                new QueryResult.Leases(model.leases(), false, model.revision()));
+        assertThat(store.heapBytes() - store.sessionBytes()).isEqualTo(model.heapBytes());
+        assertThat(store.items().history().bytes()).isEqualTo(model.historyBytes());
+    }
+
+    private void compareReads(RandomCoordination draw) {
+        Transaction read = Transaction.of(draw.read());
+        assertSame(store.query(new Query.ReadOnly(read)), model.apply(read));
+        KeyRange keys = draw.keys();
+        long from = draw.revision();
+        List<Change> changes = model.history().stream()
+                .filter(c -> c.revision() >= from && NaiveCoordination.covers(keys, c.key()))
+                .toList();
+        assertSame(
+                store.query(new Query.Changes(keys, from, true)),
+                from > 0 && from < model.oldest()
+                        ? new Declined(Cause.COMPACTED, model.oldest())
+                        : new QueryResult.Changes(
+                                changes, model.revision(), model.revision(), model.oldest()));
+    }
+}
