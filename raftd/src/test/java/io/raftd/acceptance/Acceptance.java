@@ -23,7 +23,7 @@ record Acceptance(
         Map<String, String> rules,
         Map<String, String> pending,
         Map<String, SortedSet<String>> proofs) {
-    private static final int LAST = 52;
+    private static final int LAST = 56;
 
     /** Parses lines of the form "name text". Blank lines and lines starting with # are skipped. */
     static Acceptance of(List<String> rules, List<String> pending, List<Proof> proofs) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that every case in {@code acceptance/cases.txt} has a test or is listed as pending. */
 class AcceptanceTest {
     private static final List<String> RULES = Stream.concat(
-                    IntStream.rangeClosed(1, 52).mapToObj(n -> "S" + n + " must hold."),
+                    IntStream.rangeClosed(1, 56).mapToObj(n -> "S" + n + " must hold."),
                     Stream.of("", "# of a later feature", "S4/later must hold, too."))
             .toList();
 
@@ -48,18 +48,18 @@ class AcceptanceTest {
 
     @Test
     void reportsMissingConflictingAndUnknownCases() {
-        List<Proof> proofs = IntStream.rangeClosed(3, 53)
+        List<Proof> proofs = IntStream.rangeClosed(3, 57)
                 .mapToObj(n -> new Proof("S" + n, "T.t"))
                 .toList();
         List<String> pending = List.of("S1 a feature", "S4 another", "S99 none");
-        assertThat(Acceptance.of(RULES.subList(1, 55), pending, proofs).problems())
+        assertThat(Acceptance.of(RULES.subList(1, 59), pending, proofs).problems())
                 .containsExactlyInAnyOrder(
                         "S1 has no rule",
                         "S1 is pending and no case",
                         "S2 is neither proven nor pending",
                         "S4 is proven, strike it from the pending: [T.t]",
                         "S4/later is neither proven nor pending",
-                        "S53 is no case, but named by [T.t]",
+                        "S57 is no case, but named by [T.t]",
                         "S99 is pending and no case");
     }
 

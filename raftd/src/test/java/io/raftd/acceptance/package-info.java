@@ -1,6 +1,6 @@
 /**
  * Tracks which tests prove the acceptance cases. These cases are the requirements for a Raft node,
- * numbered S1 to S52.
+ * numbered S1 to S56.
  *
  * <p>{@code acceptance/cases.txt} states each case in one line. A test declares its cases with
  * {@link io.raftd.acceptance.Case}, and {@code acceptance/pending.txt} lists the cases that have no

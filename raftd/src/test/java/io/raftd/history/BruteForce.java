@@ -7,7 +7,6 @@ import io.raftd.history.CallResult.Pair;
 import io.raftd.history.CallResult.Restored;
 import io.raftd.history.CallResult.Sum;
 import io.raftd.history.CallResult.Written;
-
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +66,7 @@ final class BruteForce {
                 if (!Objects.equals(value, call.expected())) {
                     yield new Failed();
                 }
-                store.put(key, Objects.requireNonNull(call.argument()));
+                call.keys().forEach(each -> store.compute(each, (same, old) -> call.argument()));
                 yield new Written(existed);
             }
             case INCREMENT -> increment(call, store);

@@ -1,5 +1,7 @@
 package io.raftd.history;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,12 +12,18 @@ import org.jspecify.annotations.Nullable;
  * @param argument the value to write, the amount of an increment, or the limit of a scan (0 means
  *     no limit)
  * @param expected the value that a compare-and-set expects, or null if the key must be absent
+ * @param others more keys that a successful compare-and-set writes in the same step
  */
 public record Call(
         Kind kind,
         String key,
         @Nullable String argument,
-        @Nullable String expected) {
+        @Nullable String expected,
+        List<String> others) {
+    private Call(Kind kind, String key, @Nullable String argument, @Nullable String expected) {
+        this(kind, key, argument, expected, List.of());
+    }
+
     /** The type of request. */
     public enum Kind {
         GET,
@@ -49,6 +57,20 @@ public record Call(
         return new Call(Kind.COMPARE_AND_SET, key, value, expected);
     }
 
+    /**
+     * Returns a compare-and-set that atomically writes other keys too. A null value deletes all of
+     * the keys.
+     */
+    public static Call transaction(
+            String key, @Nullable String expected, @Nullable String value, List<String> others) {
+        return new Call(Kind.COMPARE_AND_SET, key, value, expected, others);
+    }
+
+    /** Returns the key, followed by the other keys of a transaction. */
+    public Stream<String> keys() {
+        return Stream.concat(Stream.of(key), others.stream());
+    }
+
     public static Call increment(String key, long by) {
         return new Call(Kind.INCREMENT, key, Long.toString(by), null);
     }
@@ -71,7 +93,9 @@ public record Call(
             case GET -> "get " + key;
             case PUT -> "put " + key + " " + argument;
             case DELETE -> "delete " + key;
-            case COMPARE_AND_SET -> "cas " + key + " " + expected + " -> " + argument;
+            case COMPARE_AND_SET ->
+                "cas " + key + " " + expected + " -> " + argument
+                        + (others.isEmpty() ? "" : " with " + others);
             case INCREMENT -> "increment " + key + " " + argument;
             case RESTORE -> "restore " + key + " " + argument;
             case SCAN -> "scan " + key + "* " + argument;

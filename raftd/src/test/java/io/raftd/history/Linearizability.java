@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * linearizable if a sequential store could have produced every result. That store must run each
  * operation at some moment between the operation's invocation and its return.
  *
- * <p>Each key is normally checked separately. Keys covered by the same scan are checked together.
+ * <p>Each key is normally checked separately. Keys covered by the same scan or transaction are
+ * checked together.
  */
 public final class Linearizability {
     /** The maximum number of states that one search may visit. Each takes a few hundred bytes. */
@@ -45,21 +46,27 @@ public final class Linearizability {
         return SequentialModel.of(part.stream()
                 .map(Operation::call)
                 .filter(call -> call.kind() != Call.Kind.SCAN)
-                .map(Call::key)
+                .flatMap(Call::keys)
                 .toList());
     }
 
-    /** Groups the operations by key. All keys covered by one scan go into the same group. */
+    /**
+     * Groups the operations by key. All keys covered by one scan or transaction go into the same
+     * group.
+     */
     private static Iterable<List<Operation>> independent(List<Operation> history) {
         TreeMap<String, String> parents = new TreeMap<>();
         for (Operation o : history) {
             if (o.call().kind() != Call.Kind.SCAN) {
-                parents.put(o.call().key(), o.call().key());
+                o.call().keys().forEach(key -> parents.put(key, key));
             }
         }
         for (Operation o : history) {
             if (o.call().kind() == Call.Kind.SCAN) {
                 join(parents, o.call().key());
+            }
+            for (String other : o.call().others()) {
+                parents.put(root(parents, other), root(parents, o.call().key()));
             }
         }
         Map<String, List<Operation>> parts = new LinkedHashMap<>();

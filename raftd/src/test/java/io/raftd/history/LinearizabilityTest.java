@@ -205,6 +205,15 @@ class LinearizabilityTest {
     }
 
     @Test
+    void rejectsReadOfHalfATransaction() {
+        unknown(Call.transaction("a", null, "x", List.of("b")), 1)
+                .completed(get("b"), found(null), 2, 3)
+                .completed(get("a"), found("x"), 4, 5)
+                .holds();
+        completed(get("b"), found(null), 6, 7).fails();
+    }
+
+    @Test
     void scanIsAtomic() {
         completed(put("a1", "x"), NEW, 1, 9)
                 .completed(put("a2", "y"), NEW, 1, 9)
@@ -273,7 +282,7 @@ class LinearizabilityTest {
         int good = 0;
         for (int i = 0; i < cases; i++) {
             List<Operation> some = generator.of(2 + random.nextInt(6));
-            for (int n = i % 2 * 2; n > 0; n--) {
+            for (int n = i % 2 * 3; n > 0; n--) {
                 some = generator.perturbed(some);
             }
             boolean expected = BruteForce.holds(some);

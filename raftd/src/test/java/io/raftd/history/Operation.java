@@ -24,7 +24,7 @@ public record Operation(
     }
 
     Operation withArgument(String argument) {
-        Call other = new Call(call.kind(), call.key(), argument, call.expected());
+        Call other = new Call(call.kind(), call.key(), argument, call.expected(), call.others());
         return new Operation(client, other, outcome, invoked, returned);
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Generates random linearizable histories for testing the linearizability checker. The generator
@@ -76,11 +77,21 @@ final class RandomHistory {
             case PUT -> Call.put(key, value());
             case DELETE -> Call.delete(key);
             case COMPARE_AND_SET ->
-                Call.compareAndSet(key, random.nextInt(3) == 0 ? null : value(), value());
+                random.nextBoolean()
+                        ? Call.compareAndSet(key, valueOrNone(), value())
+                        : Call.transaction(
+                                key,
+                                valueOrNone(),
+                                valueOrNone(),
+                                List.of(prefix + (number + 1) % 2));
             case INCREMENT -> Call.increment(key, 1 + random.nextInt(2));
-            case RESTORE -> Call.restore(key, random.nextInt(3) == 0 ? null : value());
+            case RESTORE -> Call.restore(key, valueOrNone());
             case SCAN -> Call.scan(random.nextBoolean() ? prefix : key, random.nextInt(2));
         };
+    }
+
+    private @Nullable String valueOrNone() {
+        return random.nextInt(3) == 0 ? null : value();
     }
 
     private String value() {

@@ -54,7 +54,8 @@ final class SequentialModel {
             case DELETE -> new Effect(with(at, null), new Written(existed));
             case COMPARE_AND_SET ->
                 Objects.equals(value, call.expected())
-                        ? new Effect(with(at, call.argument()), new Written(existed))
+                        ? new Effect(
+                                with(at, call.argument()).withOthers(call), new Written(existed))
                         : new Effect(this, new Failed());
             case INCREMENT -> increment(at, Long.parseLong(argument(call)));
             case RESTORE -> new Effect(with(at, call.argument()), new Restored());
@@ -100,6 +101,14 @@ final class SequentialModel {
             }
         }
         return new Page(pairs, false);
+    }
+
+    private SequentialModel withOthers(Call call) {
+        SequentialModel next = this;
+        for (String other : call.others()) {
+            next = next.with(Collections.binarySearch(keys, other), call.argument());
+        }
+        return next;
     }
 
     private SequentialModel with(int at, @Nullable String value) {

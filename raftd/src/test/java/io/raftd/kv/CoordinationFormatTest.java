@@ -79,7 +79,7 @@ class CoordinationFormatTest {
      * The id that the store derives for the lease. Every release must derive the same id from this
      * log.
      */
-    private static final String LEASE = "1111111111111111";
+    private static final String LEASE = "5c192b1dea7e20a3";
 
     private static final String FIRST_CELL = "0000000176" + n(2) + n(2) + n(1) + n(0);
     private static final String SECOND_CELL = "000000016b" + n(2) + n(3) + n(2) + LEASE;
@@ -100,7 +100,7 @@ class CoordinationFormatTest {
             n(2) + "0a" + n(3) + n(-1) + n(0),
             n(3) + "0c" + n(3),
             // staging, digest and index
-            "00 DDDDDDDDDDDDDDDD" + n(4));
+            "00 4a13bd096b1228a5" + n(4));
 
     private static Pinned operation(TransactionOp op, String hex) {
         return new Pinned(Transaction.of(op), "01 00000000 00000001" + hex + "00000000");

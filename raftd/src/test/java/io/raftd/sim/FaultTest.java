@@ -30,7 +30,8 @@ class FaultTest {
                 calm.clocks(),
                 EnumSet.noneOf(Fault.class),
                 2 * SECOND,
-                20 * SECOND);
+                20 * SECOND,
+                false);
     }
 
     @ParameterizedTest
@@ -54,6 +55,18 @@ class FaultTest {
         EnumSet<Fault> faults = EnumSet.of(Fault.LATE_CONFIRMATIONS, Fault.KILL, Fault.TRANSFER);
         RunStatistics run = new Simulator(plan(seed).withFaults(faults)).runPlan();
         assertThat(run.faultCounts()).containsKeys(Fault.LATE_CONFIRMATIONS, Fault.KILL);
+    }
+
+    @Case("S55")
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void transactionsLocksAndWatchesSurviveFaults(long seed) {
+        EnumSet<Fault> faults =
+                EnumSet.of(Fault.ISOLATE, Fault.TRANSFER, Fault.ANSWERS_LOST, Fault.RESTORE);
+        Simulator world =
+                new Simulator(plan(seed).withClients(1).withFaults(faults).withCoordination(true));
+        world.runPlan();
+        assertThat(world.coordination().watchedChanges()).isGreaterThan(50);
     }
 
     /** Each kind of fault has its own random number generator. */

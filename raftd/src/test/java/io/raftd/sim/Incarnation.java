@@ -1,6 +1,8 @@
 package io.raftd.sim;
 
 import io.raftd.kv.KeyValueStore;
+import io.raftd.kv.Query;
+import io.raftd.kv.QueryResult;
 import io.raftd.node.Input;
 import io.raftd.node.Node;
 import io.raftd.node.NodeOptions;
@@ -16,6 +18,7 @@ import io.raftd.raft.LogSummary;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReplicaId;
 import io.raftd.storage.DataDirectory;
+import io.raftd.watch.Watches;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +45,7 @@ final class Incarnation {
     private final Invariants.Watched watched;
     private final RecoveredState recovered;
     private final Node node;
+    private final Watches watches = new Watches(this::query, this::scheduleTurn, 1 << 20);
     private final List<Runnable> answers = new ArrayList<>();
 
     /**
@@ -80,14 +84,15 @@ final class Incarnation {
         }
         world.releases().stored(machine, log);
         watched.durableState().recovered(recovered, log);
-        KeyValueStore store = (KeyValueStore) opened.restore(new KeyValueStore());
+        KeyValueStore store =
+                (KeyValueStore) opened.restore(new KeyValueStore().listen(watches::changed));
         watched.restarted(recovered.snapshot(), store.digest());
         Ports ports = new Ports(
                 new WatchedStorage(opened.storage(), watched.durableState(), world.timeline()),
                 new WatchedSnapshots(
                         opened.storage().snapshots(), watched.durableState(), world.timeline()),
                 wire,
-                new WatchedStore(store, watched),
+                new WatchedStore(store, watched, world.coordination()),
                 disk,
                 background,
                 this::completed,
@@ -112,6 +117,14 @@ final class Incarnation {
             next = log.get(log.size() - 1).index() + 1;
         }
         return log;
+    }
+
+    private QueryResult query(Query query) {
+        return (QueryResult) node.query(query);
+    }
+
+    Watches watches() {
+        return watches;
     }
 
     private long localNow() {
@@ -310,6 +323,7 @@ final class Incarnation {
         List<Runnable> replies = List.copyOf(answers);
         answers.clear();
         replies.forEach(Runnable::run);
+        watches.deliver();
         planWake();
     }
 

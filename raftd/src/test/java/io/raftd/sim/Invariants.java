@@ -70,6 +70,9 @@ import org.jspecify.annotations.Nullable;
  *   I30 a seed always produces the same run                 EventTrace.hash
  *   -   a replica that lost its log neither votes nor       MessageInvariants, turned,
  *       leads until it has its committed entries back       DurableState.rebuilt
+ *   -   a lease lasts for its ttl; a lock has one holder    LockInvariants
+ *   -   a lease ends if nobody renews it                    CoordinationWorkload.awaitEnd
+ *   -   a watch neither loses nor repeats a change          CommittedChanges.checkPage
  * </pre>
  */
 final class Invariants {

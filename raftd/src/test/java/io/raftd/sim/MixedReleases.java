@@ -7,7 +7,6 @@ import io.raftd.raft.Entry;
 import io.raftd.raft.EntryType;
 import io.raftd.raft.Message;
 import io.raftd.raft.SnapshotPoint;
-
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
@@ -35,10 +34,6 @@ final class MixedReleases {
     MixedReleases(boolean mixed, List<SimNode> nodes) {
         this.mixed = mixed;
         this.nodes = nodes;
-    }
-
-    boolean areMixed() {
-        return mixed;
     }
 
     static PeerCapabilities capabilities(int release) {

@@ -93,6 +93,9 @@ final class RestoreClient {
                     batches.add(new Batch(id, batches.size(), List.of(pair)));
                 }
             }
+            if (world.plan().coordination()) {
+                CoordinationWorkload.KEYS.forEach(key -> parts.add(Call.restore(key, null)));
+            }
             Begin begin = totals.begin(id);
             steps.add(begin);
             steps.addAll(batches);

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.kv.Command;
 import io.raftd.kv.CommandCodec;
+import io.raftd.kv.CoordinationCommand;
 import io.raftd.kv.Proposal;
 import io.raftd.kv.Query;
 import io.raftd.kv.SessionStamp;
@@ -73,6 +74,16 @@ final class Scenario {
     static Scenario withEagerSnapshots(int nodes, long maxState) {
         return new Scenario(
                 SimPlan.calm(nodes, nodes).withEagerSnapshots(),
+                new StateBudget(maxState, false, maxState));
+    }
+
+    /**
+     * Returns a cluster that can raise its feature level. It takes frequent snapshots, and limits
+     * its state to {@code maxState} bytes.
+     */
+    static Scenario forCoordination(long maxState) {
+        return new Scenario(
+                SimPlan.calm(3, 3).withEagerSnapshots().withFaults(EnumSet.of(Fault.DOWNGRADE)),
                 new StateBudget(maxState, false, maxState));
     }
 
@@ -154,7 +165,8 @@ final class Scenario {
     CapturedReply<Result> propose(SimNode node, SessionStamp stamp, Command command) {
         CapturedReply<Result> reply = new CapturedReply<>();
         byte[] encoded = CommandCodec.encode(new Proposal(stamp, command));
-        assertThat(node.offer(new Input.Propose(encoded, reply))).isTrue();
+        int level = command instanceof CoordinationCommand ? MixedReleases.NEW : MixedReleases.OLD;
+        assertThat(node.offer(new Input.Propose(encoded, level, reply))).isTrue();
         return reply;
     }
 

@@ -8,10 +8,12 @@ import io.raftd.history.Operation;
 import io.raftd.kv.Command;
 import io.raftd.kv.CommandCodec;
 import io.raftd.kv.CommandResult;
+import io.raftd.kv.CoordinationCommand;
 import io.raftd.kv.Proposal;
 import io.raftd.kv.Query;
 import io.raftd.kv.QueryResult;
 import io.raftd.kv.SessionStamp;
+import io.raftd.kv.TransactionResult;
 import io.raftd.node.Input;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.Refusal;
@@ -20,6 +22,7 @@ import io.raftd.node.Reply;
 import io.raftd.node.StateMachine;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,17 +38,22 @@ final class SimClient {
     private final int endpoint;
     private final SeededRandom random;
     private final Workload workload;
+    private final Supplier<Call> calls;
+    private final long think;
     private UUID session;
     private long sessionTimeMs;
     private long sequence;
     private SimNode target;
     private @Nullable Task task;
 
-    SimClient(Simulator world, int endpoint, SeededRandom random, Workload workload) {
+    SimClient(
+            Simulator world, int endpoint, SeededRandom random, Supplier<Call> calls, long think) {
         this.world = world;
         this.endpoint = endpoint;
         this.random = random;
-        this.workload = workload;
+        this.workload = world.workload();
+        this.calls = calls;
+        this.think = think;
         this.target = world.anyNode(random);
         this.session = random.uuid();
     }
@@ -59,7 +67,7 @@ final class SimClient {
      * Schedules the next operation. The client continues until the simulator stops the workload.
      */
     void start() {
-        world.events().after(random.exponential(world.plan().think()), this::next);
+        world.events().after(random.exponential(think), this::next);
     }
 
     private void next() {
@@ -69,7 +77,7 @@ final class SimClient {
         if (sequence == 0 || random.withProbability(0.01)) {
             openSession();
         }
-        task = new Task(workload.next());
+        task = new Task(calls.get());
         task.attempt();
     }
 
@@ -89,7 +97,7 @@ final class SimClient {
     private final class Task {
         private final Call call;
         private final byte @Nullable [] command;
-        private final int featureLevel = world.releases().draw(random);
+        private final int featureLevel;
         private final long invoked = world.events().now();
         private final long floor = world.invariants().acknowledgedIndex();
         private int attempts;
@@ -99,7 +107,10 @@ final class SimClient {
 
         Task(Call call) {
             this.call = call;
-            this.command = call.kind() == Call.Kind.GET ? null : command();
+            this.featureLevel = call.others().isEmpty()
+                    ? world.releases().draw(random)
+                    : CoordinationCommand.LEVEL;
+            this.command = call.kind().reads() ? null : command();
             if (command != null) {
                 world.releases().needs(command, featureLevel);
             }
@@ -112,6 +123,9 @@ final class SimClient {
         }
 
         private Command toCommand() {
+            if (!call.others().isEmpty()) {
+                return SimTransactions.write(call);
+            }
             byte[] name = call.key().getBytes(UTF_8);
             String argument = Objects.requireNonNullElse(call.argument(), "");
             String expected = call.expected();
@@ -155,8 +169,10 @@ final class SimClient {
 
         private void ask(SimNode node, int attempt) {
             if (command == null) {
-                Query get = new Query.Get(call.key().getBytes(UTF_8));
-                node.offer(new Input.Read(get, false, node.atEndOfTurn(got(node, attempt))));
+                Query query = call.kind() == Call.Kind.GET
+                        ? new Query.Get(call.key().getBytes(UTF_8))
+                        : SimTransactions.scan(call.key());
+                node.offer(new Input.Read(query, false, node.atEndOfTurn(got(node, attempt))));
             } else if (!node.offer(new Input.Propose(
                     command, featureLevel, node.atEndOfTurn(written(node, attempt))))) {
                 answer(node, () -> refused(attempt, Reason.BUSY, null));
@@ -180,6 +196,10 @@ final class SimClient {
                             node.id(),
                             status.log().appliedIndex(),
                             floor);
+                    if (value instanceof TransactionResult scanned) {
+                        answer(node, () -> settle(SimTransactions.page(scanned)));
+                        return;
+                    }
                     var item = ((QueryResult.Got) value).item();
                     String found = item == null ? null : new String(item.value(), UTF_8);
                     answer(node, () -> settle(new CallResult.Found(found)));
@@ -196,7 +216,7 @@ final class SimClient {
             return new Reply<>() {
                 @Override
                 public void done(StateMachine.Result value) {
-                    CommandResult result = (CommandResult) value;
+                    CommandResult result = ((CommandResult) value).cached();
                     CallResult outcome = outcome(result);
                     if (outcome == null) {
                         answer(node, () -> {
@@ -230,6 +250,10 @@ final class SimClient {
          * remembers the write's outcome.
          */
         private @Nullable CallResult outcome(CommandResult result) {
+            if (result instanceof CommandResult.Executed e
+                    && e.failed() == CommandResult.Executed.NONE_FAILED) {
+                return new CallResult.Written(call.expected() != null);
+            }
             if (result instanceof CommandResult.Written w) {
                 return call.kind() == Call.Kind.INCREMENT
                         ? new CallResult.Sum(w.value(), w.existed())

@@ -161,6 +161,11 @@ final class SimNode {
         }
     }
 
+    @Nullable
+    Incarnation process() {
+        return process;
+    }
+
     boolean isUp() {
         return process != null;
     }

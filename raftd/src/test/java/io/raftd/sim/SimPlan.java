@@ -3,7 +3,6 @@ package io.raftd.sim;
 import io.raftd.node.SnapshotPolicy;
 import io.raftd.raft.ReadLease;
 import io.raftd.raft.Settings;
-
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +23,7 @@ import java.util.Set;
  * @param faults the kinds of faults to inject
  * @param faultEvery the mean time between two faults of the same kind
  * @param duration the length of the period in which faults are injected
+ * @param coordination whether more clients use transactions, locks and watches
  */
 public record SimPlan(
         long seed,
@@ -37,7 +37,8 @@ public record SimPlan(
         Clocks clocks,
         Set<Fault> faults,
         long faultEvery,
-        long duration) {
+        long duration,
+        boolean coordination) {
     static final long MILLISECOND = 1_000_000;
     static final long SECOND = 1000 * MILLISECOND;
     private static final long SMALLEST_SEGMENT = 64 << 10;
@@ -83,7 +84,30 @@ public record SimPlan(
                 Clocks.GOOD,
                 EnumSet.noneOf(Fault.class),
                 SECOND,
-                0);
+                0,
+                false);
+    }
+
+    SimPlan withCoordination(boolean enabled) {
+        return new SimPlan(
+                seed,
+                nodes,
+                clients,
+                think,
+                settings,
+                segmentSize,
+                snapshots,
+                network,
+                clocks,
+                faults,
+                faultEvery,
+                duration,
+                enabled);
+    }
+
+    /** Returns whether nodes announce their feature levels, without which the level cannot rise. */
+    boolean hasHandshakes() {
+        return coordination || faults.contains(Fault.DOWNGRADE);
     }
 
     SimPlan withClients(int number) {
@@ -99,7 +123,8 @@ public record SimPlan(
                 clocks,
                 faults,
                 faultEvery,
-                duration);
+                duration,
+                coordination);
     }
 
     /**
@@ -128,7 +153,8 @@ public record SimPlan(
                 clocks,
                 faults,
                 faultEvery,
-                duration);
+                duration,
+                coordination);
     }
 
     /** Returns a copy with exactly the given faults. */
@@ -145,7 +171,8 @@ public record SimPlan(
                 clocks,
                 some,
                 faultEvery,
-                duration);
+                duration,
+                coordination);
     }
 
     /**
@@ -174,7 +201,8 @@ public record SimPlan(
                 clocks,
                 faults,
                 faultEvery,
-                duration);
+                duration,
+                coordination);
     }
 
     /** Returns a random read lease that tolerates the drift of every clock in the run. */
@@ -212,7 +240,8 @@ public record SimPlan(
                         random.pick(List.of(1000L, 20_000L, 2 * MILLISECOND))),
                 faults,
                 random.pick(List.of(SECOND / 4, SECOND, 4 * SECOND)) * Math.max(1, faults.size()),
-                duration(random, clients, think));
+                duration(random, clients, think),
+                random.withProbability(0.3));
     }
 
     /**

@@ -7,7 +7,6 @@ import io.raftd.raft.Member;
 import io.raftd.raft.Message;
 import io.raftd.raft.ReplicaId;
 import io.raftd.transport.Packet;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,12 +50,12 @@ final class SimWire implements Transport {
 
     /**
      * Returns whether the peer is connected, and starts a handshake if not. Handshakes are
-     * simulated only if nodes may run different versions of raftd. A connection closes when either
-     * process exits. Without a connection, messages are lost.
+     * simulated only if feature levels matter in the run. A connection closes when either process
+     * exits. Without a connection, messages are lost.
      */
     private boolean isConnected(SimNode to) {
         int process = to.starts();
-        if (!world.releases().areMixed() || Objects.equals(connected.get(to), process)) {
+        if (!world.plan().hasHandshakes() || Objects.equals(connected.get(to), process)) {
             return true;
         }
         world.network().send(from.endpoint(), to.endpoint(), () -> {
@@ -77,7 +76,7 @@ final class SimWire implements Transport {
      * time of connecting.
      */
     private boolean isOpen(SimNode to, int process) {
-        return !world.releases().areMixed() || to.starts() == process;
+        return !world.plan().hasHandshakes() || to.starts() == process;
     }
 
     @Override

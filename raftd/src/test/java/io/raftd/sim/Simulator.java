@@ -2,9 +2,7 @@ package io.raftd.sim;
 
 import io.raftd.node.NodeOptions.Listed;
 import io.raftd.node.NodeStatus;
-import io.raftd.node.NodeStatus.PendingWork;
 import io.raftd.node.StateBudget;
-import io.raftd.raft.Backlog;
 import io.raftd.raft.Event.RoleName;
 import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Settings;
@@ -35,9 +33,6 @@ public final class Simulator {
     /** The size of a node's inbox, small enough for a burst of writes to fill. */
     private static final long INBOX_BYTES = 4 << 10;
 
-    /** The interval between the bootstrap greetings of a node without a cluster, in nanoseconds. */
-    private static final long GREETING_INTERVAL = 100 * SimPlan.MILLISECOND;
-
     private final SimPlan plan;
     private final SeededRandom random;
     private final EventQueue events = new EventQueue();
@@ -48,6 +43,7 @@ public final class Simulator {
     private final List<SimNode> nodes = new ArrayList<>();
     private final List<SimClient> clients = new ArrayList<>();
     private final Workload workload;
+    private final CoordinationWorkload coordination;
     private final MixedReleases releases;
     private final Map<Fault, Long> faultCounts = new EnumMap<>(Fault.class);
     private final SimOperator operator;
@@ -69,7 +65,12 @@ public final class Simulator {
         timeline = new EventTrace(events, lines);
         invariants = new Invariants(new MemoryBounds(plan.settings(), inboxBytes(), this::state));
         random = new SeededRandom(plan.seed());
-        network = new SimNetwork(events, random.fork("network"), plan.nodes() + plan.clients());
+        network = new SimNetwork(
+                events,
+                random.fork("network"),
+                plan.nodes()
+                        + plan.clients()
+                        + (plan.coordination() ? CoordinationWorkload.CLIENTS : 0));
         workload = new Workload(random.fork("workload"));
         releases = new MixedReleases(plan.faults().contains(Fault.DOWNGRADE), nodes);
         operator = new SimOperator(this, random.fork("operator"));
@@ -85,8 +86,9 @@ public final class Simulator {
         }
         for (int i = 0; i < plan.clients(); i++) {
             SeededRandom own = random.fork("client " + i);
-            clients.add(new SimClient(this, plan.nodes() + i, own, workload));
+            clients.add(new SimClient(this, plan.nodes() + i, own, workload::next, plan.think()));
         }
+        coordination = new CoordinationWorkload(this, random.fork("coordination"));
         resetNetwork();
     }
 
@@ -129,6 +131,10 @@ public final class Simulator {
 
     Workload workload() {
         return workload;
+    }
+
+    CoordinationWorkload coordination() {
+        return coordination;
     }
 
     MixedReleases releases() {
@@ -298,6 +304,7 @@ public final class Simulator {
         nodes.forEach(SimNode::startIfDown);
         working = true;
         clients.forEach(SimClient::start);
+        coordination.start();
     }
 
     /** Runs for {@code duration} nanoseconds of virtual time. */
@@ -321,7 +328,7 @@ public final class Simulator {
     }
 
     /** Runs the action, and adds the seed, plan, recent events and node states to any failure. */
-    private void guarded(Runnable action) {
+    void guarded(Runnable action) {
         try {
             action.run();
         } catch (Violation | RuntimeException e) {
@@ -370,13 +377,15 @@ public final class Simulator {
             long bound = 20 * (longestTimeout() + plan.think());
             await("writes succeed after the last fault", bound, () -> workload.done() > done + 10);
         }
+        coordination.awaitProgress();
         working = false;
         await(
                 "the clients have their answers",
                 20 * SimPlan.SECOND,
                 () -> clients.stream().allMatch(SimClient::isIdle));
+        coordination.awaitEnd();
         agree();
-        checkIdle();
+        new IdleCheck(this).run();
         guarded(() -> workload.check(invariants));
         return new RunStatistics(
                 1,
@@ -435,7 +444,7 @@ public final class Simulator {
         });
     }
 
-    private Stream<SimNode> members() {
+    Stream<SimNode> members() {
         return nodes.stream().filter(node -> !node.isOutside());
     }
 
@@ -508,63 +517,6 @@ public final class Simulator {
                                     && applied(node) == invariants.committedIndex()
                                     && !node.isWithoutLog());
         });
-    }
-
-    /** Checks that an idle cluster sends only heartbeats and keeps its term. */
-    private void checkIdle() {
-        run(settings().heartbeat());
-        long term = invariants.elections().highestTerm();
-        long[][] before = network.sentByLink();
-        int heartbeats = 20;
-        run(heartbeats * settings().heartbeat());
-        long[][] after = network.sentByLink();
-        guarded(() -> {
-            members().forEach(this::checkNothingPending);
-            Violation.unless(
-                    invariants.elections().highestTerm() == term,
-                    "the term rose from %d to %d although the leader was healthy",
-                    term,
-                    invariants.elections().highestTerm());
-            forLinks((from, to) -> Violation.unless(
-                    after[from][to] - before[from][to] <= maxIdleMessages(from, to, heartbeats),
-                    "an idle cluster sent %d messages in %d heartbeats from %s to %s",
-                    after[from][to] - before[from][to],
-                    heartbeats,
-                    nodes.get(from).id(),
-                    nodes.get(to).id()));
-        });
-    }
-
-    /**
-     * Checks that an idle node has no pending work, except unacknowledged appends to wiped peers.
-     */
-    private void checkNothingPending(SimNode node) {
-        NodeStatus status = node.status();
-        if (status == null) {
-            return;
-        }
-        Backlog nothing = new Backlog(0, status.pending().backlog().tailBytes(), 0, 0);
-        Violation.unless(
-                status.pending().equals(new PendingWork(0, 0, nothing))
-                        && status.membership().peers().stream()
-                                .allMatch(p -> p.windowBytes() == 0
-                                        || node(p.replica().node()).isLost()),
-                "Bounds: idle node %s has pending work %s and peers %s",
-                node.id(),
-                status.pending(),
-                status.membership().peers());
-    }
-
-    /**
-     * Returns the most messages that an idle link may carry: one per heartbeat of the fastest
-     * clock, plus bootstrap greetings. The sum is doubled to allow for messages still in flight.
-     */
-    private long maxIdleMessages(int from, int to, int heartbeats) {
-        double fastest = 1 + plan.clocks().drift();
-        boolean greeting = nodes.get(from).isLost() || nodes.get(to).isLost();
-        long time = heartbeats * settings().heartbeat();
-        double greetings = greeting ? 2.0 * time / GREETING_INTERVAL : 0;
-        return 2 * (long) (fastest * (heartbeats + greetings)) + 3;
     }
 
     /** Returns the leader with the highest term, or null if no node is a leader. */

@@ -102,6 +102,6 @@ class SimulatorTest {
      */
     @Test
     void leaderMaySendEntryWithUnseenPredecessor() {
-        new Simulator(SimPlan.random(1042788638874047716L)).runPlan();
+        new Simulator(SimPlan.random(1042788638874047716L).withCoordination(false)).runPlan();
     }
 }

@@ -14,17 +14,24 @@ import org.jspecify.annotations.Nullable;
 final class WatchedStore implements StateMachine {
     private final KeyValueStore store;
     private final Invariants.Watched watched;
+    private final CoordinationWorkload coordination;
 
     /** Whether the store was loaded from a snapshot and has not applied an entry since. */
     private boolean fresh;
 
-    WatchedStore(KeyValueStore store, Invariants.Watched watched) {
-        this(store, watched, false);
+    WatchedStore(
+            KeyValueStore store, Invariants.Watched watched, CoordinationWorkload coordination) {
+        this(store, watched, coordination, false);
     }
 
-    private WatchedStore(KeyValueStore store, Invariants.Watched watched, boolean fresh) {
+    private WatchedStore(
+            KeyValueStore store,
+            Invariants.Watched watched,
+            CoordinationWorkload coordination,
+            boolean fresh) {
         this.store = store;
         this.watched = watched;
+        this.coordination = coordination;
         this.fresh = fresh;
     }
 
@@ -36,6 +43,7 @@ final class WatchedStore implements StateMachine {
         }
         io.raftd.kv.CommandResult result = store.apply(entry);
         watched.applied(entry, result, store.digest());
+        coordination.applied(entry);
         return result;
     }
 
@@ -51,7 +59,7 @@ final class WatchedStore implements StateMachine {
 
     @Override
     public StateMachine read(InputStream in) throws IOException {
-        return new WatchedStore((KeyValueStore) store.read(in), watched, true);
+        return new WatchedStore((KeyValueStore) store.read(in), watched, coordination, true);
     }
 
     @Override
@@ -76,7 +84,7 @@ final class WatchedStore implements StateMachine {
 
     @Override
     public byte @Nullable [] upkeep(long nowMs, long maxStateBytes) {
-        return store.upkeep(nowMs, maxStateBytes);
+        return store.upkeep(nowMs, Math.min(maxStateBytes, 8 * coordination.historyBytes()));
     }
 
     @Override

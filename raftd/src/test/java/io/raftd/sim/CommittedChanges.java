@@ -1,0 +1,92 @@
+package io.raftd.sim;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.raftd.keys.KeyRange;
+import io.raftd.kv.Change;
+import io.raftd.kv.Item;
+import io.raftd.kv.KeyValueStore;
+import io.raftd.kv.Query;
+import io.raftd.kv.QueryResult;
+import io.raftd.kv.RecordContents;
+import io.raftd.raft.Entry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies each committed entry to a store that never crashes, and records all changes. Watches are
+ * checked against this record.
+ */
+final class CommittedChanges {
+    private final KeyValueStore store = new KeyValueStore();
+    private final TreeMap<Long, List<Change>> byRevision = new TreeMap<>();
+
+    /** The revisions of restores, which change keys without reporting it. */
+    private final TreeSet<Long> restores = new TreeSet<>();
+
+    private long applied;
+
+    CommittedChanges(Consumer<Change> listener) {
+        store.listen(listener.andThen(change -> byRevision
+                .computeIfAbsent(change.revision(), r -> new ArrayList<>())
+                .add(change)));
+    }
+
+    QueryResult.Totals totals() {
+        return (QueryResult.Totals) store.query(new Query.Totals());
+    }
+
+    @Nullable
+    String value(String key) {
+        Item item = ((QueryResult.Got) store.query(new Query.Get(key.getBytes(UTF_8)))).item();
+        return item == null ? null : new String(item.value(), UTF_8);
+    }
+
+    /** Applies the entry, unless another node has reported it before. */
+    void applied(Entry entry) {
+        if (entry.index() <= applied) {
+            return;
+        }
+        applied = entry.index();
+        QueryResult.Totals before = totals();
+        store.apply(entry);
+        long revision = totals().revision();
+        if (before.keepsHistory()
+                && revision > before.revision()
+                && !byRevision.containsKey(revision)) {
+            restores.add(revision);
+        }
+    }
+
+    /**
+     * Checks that a page has exactly the changes of the revisions {@code from} to {@code through}.
+     */
+    void checkPage(KeyRange keys, long from, long through, List<Change> page) {
+        Violation.unless(
+                from - 1 <= through && through <= totals().revision(),
+                "Watch: a page that starts at revision %d ends at %d",
+                from,
+                through);
+        Violation.unless(
+                restores.subSet(from, through + 1).isEmpty(),
+                "Watch: the page of revisions %d to %d passes over a restore",
+                from,
+                through);
+        Object expected = RecordContents.of(byRevision.subMap(from, through + 1).values().stream()
+                .flatMap(List::stream)
+                .filter(change -> keys.contains(change.key()))
+                .toList());
+        Object actual = RecordContents.of(page);
+        Violation.unless(
+                actual.equals(expected),
+                "Watch: revisions %d to %d arrive as %s instead of %s",
+                from,
+                through,
+                actual,
+                expected);
+    }
+}

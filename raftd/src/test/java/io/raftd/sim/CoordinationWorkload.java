@@ -1,0 +1,124 @@
+package io.raftd.sim;
+
+import static io.raftd.sim.SimPlan.SECOND;
+
+import io.raftd.history.Call;
+import io.raftd.raft.Entry;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Runs the clients of feature level 2 if the plan asks for them: two each with transactions, a lock
+ * and watches. They start at a random time, so the level rises among faults and older data.
+ */
+final class CoordinationWorkload {
+    static final int CLIENTS = 6;
+
+    /** The keys that transactions write. */
+    static final List<String> KEYS = List.of("t0", "t1", "t2");
+
+    private final Simulator world;
+    private final SeededRandom random;
+    private final boolean enabled;
+    private final long historyBytes;
+    private final LockInvariants locks;
+    private final CommittedChanges committed;
+    private final List<SimClient> clients = new ArrayList<>();
+    private final List<SimWatcher> watchers = new ArrayList<>();
+    private int nextValue;
+
+    CoordinationWorkload(Simulator world, SeededRandom random) {
+        this.world = world;
+        this.random = random;
+        enabled = world.plan().coordination();
+        boolean scripted = world.plan().duration() == 0;
+        historyBytes = scripted ? Integer.MAX_VALUE : random.pick(List.of(2000, 20_000, 20_000));
+        locks = new LockInvariants(world.events());
+        committed = new CommittedChanges(locks::changed);
+    }
+
+    /** Returns a limit for the store's history that a random run can reach. */
+    long historyBytes() {
+        return historyBytes;
+    }
+
+    long watchedChanges() {
+        return watchers.stream().mapToLong(SimWatcher::changes).sum();
+    }
+
+    void applied(Entry entry) {
+        if (enabled) {
+            committed.applied(entry);
+        }
+    }
+
+    void start() {
+        if (enabled) {
+            world.events()
+                    .after(random.between(0, world.plan().duration() / 2), this::startClients);
+        }
+    }
+
+    private void startClients() {
+        int endpoint = world.network().endpoints() - CLIENTS;
+        long think = Math.max(world.plan().think(), world.plan().duration() / 200);
+        for (String watched : List.of("", "t")) {
+            SeededRandom own = random.fork("clients from " + endpoint);
+            clients.add(new SimClient(
+                    world, endpoint++, own.fork("transactions"), this::nextCall, think));
+            watchers.add(new SimWatcher(world, endpoint++, own.fork("watch"), watched, committed));
+            new SimLockHolder(world, endpoint++, own.fork("lock"), locks).start();
+        }
+        clients.forEach(SimClient::start);
+        watchers.forEach(SimWatcher::step);
+    }
+
+    private Call nextCall() {
+        List<String> others = new ArrayList<>(KEYS);
+        String key = others.remove(random.below(KEYS.size()));
+        return switch (random.below(6)) {
+            case 0 -> Call.get(key);
+            case 1, 2 -> Call.scan("t", 0);
+            default ->
+                Call.transaction(
+                        key,
+                        committed.value(random.pick(KEYS)),
+                        random.withProbability(0.2) ? null : "w" + nextValue++,
+                        others.subList(random.below(2), 2));
+        };
+    }
+
+    /** Checks that the lock gets a new holder after the last fault. */
+    void awaitProgress() {
+        long token = locks.holderToken();
+        if (enabled) {
+            world.await(
+                    "the lock has a new holder",
+                    100 * world.longestTimeout(),
+                    () -> locks.holderToken() > token);
+        }
+    }
+
+    /**
+     * Checks that the leases expire on time once the clients have stopped, and that the watchers
+     * catch up.
+     */
+    void awaitEnd() {
+        if (!enabled) {
+            return;
+        }
+        world.await(
+                "the transactions have their answers",
+                20 * SECOND,
+                () -> clients.stream().allMatch(SimClient::isIdle));
+        world.run(world.settings().electionTimeout());
+        world.await(
+                "all leases have expired",
+                SimLockHolder.LONGEST_TTL * world.longestTimeout(),
+                () -> committed.totals().leases() == 0);
+        world.await(
+                "the watchers are up to date",
+                100 * world.longestTimeout(),
+                () -> watchers.stream().allMatch(SimWatcher::isUpToDate));
+    }
+}

@@ -1,0 +1,192 @@
+package io.raftd.sim;
+
+import static io.raftd.sim.SimPlan.MILLISECOND;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.raftd.keys.LockKeys;
+import io.raftd.kv.Command;
+import io.raftd.kv.CommandCodec;
+import io.raftd.kv.CommandResult;
+import io.raftd.kv.CommandResult.Executed;
+import io.raftd.kv.CommandResult.Renewed;
+import io.raftd.kv.CommandResult.Written;
+import io.raftd.kv.CoordinationCommand;
+import io.raftd.kv.CoordinationCommand.Fenced;
+import io.raftd.kv.CoordinationCommand.Grant;
+import io.raftd.kv.CoordinationCommand.Renew;
+import io.raftd.kv.CoordinationCommand.Revoke;
+import io.raftd.kv.Item;
+import io.raftd.kv.Proposal;
+import io.raftd.kv.Query;
+import io.raftd.kv.SessionStamp;
+import io.raftd.kv.Transaction;
+import io.raftd.kv.TransactionOp.Expiry;
+import io.raftd.kv.TransactionResult;
+import io.raftd.node.Input;
+import io.raftd.node.Refusal;
+import io.raftd.node.Reply;
+import io.raftd.node.StateMachine;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * A simulated client that takes a lock again and again. It releases some locks. At other times it
+ * stalls for longer than the ttl, and then writes as if it still held the lock.
+ */
+record SimLockHolder(Simulator world, int endpoint, SeededRandom random, LockInvariants locks) {
+    /** The longest ttl, in election timeouts. */
+    static final int LONGEST_TTL = 5;
+
+    void start() {
+        new Claim().step();
+    }
+
+    /** Sends a request once. The next step repeats a request that was lost or refused. */
+    private <T> void send(SimNode node, Function<Reply<T>, Input> request, Consumer<T> answered) {
+        Reply<T> reply = new Reply<>() {
+            @Override
+            public void done(T value) {
+                world.network().send(node.endpoint(), endpoint, () -> answered.accept(value));
+            }
+
+            @Override
+            public void refused(Refusal refusal) {}
+        };
+        world.network()
+                .send(
+                        endpoint,
+                        node.endpoint(),
+                        () -> node.offer(request.apply(node.atEndOfTurn(reply))));
+    }
+
+    private void propose(SessionStamp stamp, Command command, Consumer<CommandResult> answered) {
+        byte[] encoded = CommandCodec.encode(new Proposal(stamp, command));
+        world.releases().needs(encoded, CoordinationCommand.LEVEL);
+        SimNode leader = random.withProbability(0.9) ? world.leader() : null;
+        this.<StateMachine.Result>send(
+                leader == null ? world.anyNode(random) : leader,
+                reply -> new Input.Propose(encoded, CoordinationCommand.LEVEL, reply),
+                result -> answered.accept((CommandResult) result));
+    }
+
+    /** One attempt to hold the lock, with its own lease and session. */
+    private final class Claim {
+        private final UUID session = random.uuid();
+        private final long ttl =
+                random.between(1, LONGEST_TTL) * world.settings().electionTimeout();
+        private final long begun = world.events().now();
+        private long lease;
+        private long token;
+        private boolean holding;
+        private boolean lost;
+
+        void step() {
+            if (!world.wantsWork()) {
+                return;
+            }
+            if (lost) {
+                start();
+            } else if (holding && random.withProbability(0.3)) {
+                leave();
+            } else {
+                advance();
+                world.events().after(random.between(ttl / 8, ttl / 2), this::step);
+            }
+        }
+
+        private void advance() {
+            if (lease == 0) {
+                grant();
+                return;
+            }
+            renew();
+            if (token == 0) {
+                enqueue();
+            } else if (holding) {
+                writeFenced();
+            } else {
+                readQueue();
+            }
+        }
+
+        private void grant() {
+            propose(new SessionStamp(session, 1, 1, 0), new Grant(0, ttl / MILLISECOND), result -> {
+                lease = ((Written) result).value();
+                trustFrom(begun);
+            });
+        }
+
+        private void renew() {
+            long sent = world.events().now();
+            propose(SessionStamp.NONE, new Renew(List.of(lease)), result -> {
+                if (((Renewed) result).leases().isEmpty()) {
+                    lost = true;
+                } else {
+                    trustFrom(sent);
+                }
+            });
+        }
+
+        /**
+         * Counts the ttl as the fastest possible clock of a leader would, with no further margin.
+         */
+        private void trustFrom(long sent) {
+            SimPlan plan = world.plan();
+            double error = plan.faults().contains(Fault.CLOCK_RATE) ? SimPlan.MAX_RATE_ERROR : 0;
+            locks.trusted(lease, sent + (long) (ttl / (1 + plan.clocks().drift() + error)));
+        }
+
+        private String key() {
+            return LockKeys.key(LockInvariants.LOCK, lease);
+        }
+
+        private void enqueue() {
+            propose(
+                    new SessionStamp(session, 2, 1, 0),
+                    Transaction.of(SimTransactions.put(key(), "", Expiry.LEASE, lease)),
+                    result -> {
+                        if (result.cached() instanceof Executed executed) {
+                            token = executed.revision();
+                        }
+                    });
+        }
+
+        private void readQueue() {
+            Query queue = SimTransactions.scan(LockKeys.queue(LockInvariants.LOCK));
+            send(
+                    world.anyNode(random),
+                    reply -> new Input.Read(queue, false, reply),
+                    this::sawQueue);
+        }
+
+        private void sawQueue(StateMachine.Answer answer) {
+            List<Item> queue = ((TransactionResult) answer).results().get(0).items();
+            if (!holding && queue.stream().noneMatch(item -> item.createRevision() < token)) {
+                holding = locks.acquire(lease, token);
+            }
+        }
+
+        private void writeFenced() {
+            Command put = new Command.Put(
+                    LockInvariants.GUARDED.getBytes(UTF_8), Long.toString(token).getBytes(UTF_8));
+            if (world.wantsWork()) {
+                propose(
+                        SessionStamp.NONE,
+                        new Fenced(key().getBytes(UTF_8), token, put),
+                        result -> {});
+            }
+        }
+
+        private void leave() {
+            if (random.withProbability(0.5)) {
+                locks.released(lease);
+                propose(SessionStamp.NONE, new Revoke(lease, new byte[0]), result -> {});
+            } else {
+                world.events().after(random.between(ttl, 2 * ttl), this::writeFenced);
+            }
+            start();
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package io.raftd.sim;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import io.raftd.keys.KeyRange;
+import io.raftd.kv.Change;
+import io.raftd.kv.QueryResult;
+import io.raftd.watch.Watch;
+import io.raftd.watch.Watcher;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A simulated client that follows the changes of some keys. It moves between nodes, and sometimes
+ * stops reading.
+ */
+final class SimWatcher {
+    private final Simulator world;
+    private final int endpoint;
+    private final SeededRandom random;
+    private final KeyRange keys;
+    private final CommittedChanges committed;
+    private @Nullable Subscription current;
+    private long next = 1;
+    private long changes;
+
+    SimWatcher(
+            Simulator world,
+            int endpoint,
+            SeededRandom random,
+            String prefix,
+            CommittedChanges committed) {
+        this.world = world;
+        this.endpoint = endpoint;
+        this.random = random;
+        this.keys = KeyRange.prefix(prefix.getBytes(UTF_8));
+        this.committed = committed;
+    }
+
+    long changes() {
+        return changes;
+    }
+
+    boolean isUpToDate() {
+        return next > committed.totals().revision();
+    }
+
+    /** Acts once, and schedules the next step. */
+    void step() {
+        if (current == null
+                || current.node.process() != current.process
+                || random.withProbability(0.1)) {
+            move();
+        } else {
+            current.poll();
+        }
+        world.events()
+                .after(random.exponential(world.settings().electionTimeout() / 2), this::step);
+    }
+
+    private void move() {
+        disconnect();
+        SimNode node = world.anyNode(random);
+        Incarnation process = node.process();
+        if (process != null && process.watches().totals().keepsHistory()) {
+            current = new Subscription(node, process);
+        }
+    }
+
+    private void disconnect() {
+        if (current != null) {
+            current.process.watches().close(current.watch);
+            current = null;
+        }
+    }
+
+    /** A watch on one process. Like a TCP connection, it breaks instead of skipping a message. */
+    private final class Subscription implements Watcher {
+        private final SimNode node;
+        private final Incarnation process;
+        private final Watch watch;
+        private boolean reading = true;
+        private long sent;
+        private long received;
+
+        Subscription(SimNode node, Incarnation process) {
+            this.node = node;
+            this.process = process;
+            watch = requireNonNull(process.watches().open(keys, next, true, this));
+        }
+
+        /** Asks for a progress report, and stops or resumes reading. */
+        void poll() {
+            send(List.of(), process.watches().through(watch));
+            reading = random.withProbability(0.8);
+            process.watches().resume();
+        }
+
+        private void send(List<Change> page, long through) {
+            send(() -> {
+                committed.checkPage(keys, next, through, page);
+                changes += page.size();
+                next = through + 1;
+            });
+        }
+
+        private void send(Runnable arrive) {
+            long number = sent++;
+            world.network().send(node.endpoint(), endpoint, () -> {
+                if (current == this && number == received++) {
+                    arrive.run();
+                } else if (current == this) {
+                    disconnect();
+                }
+            });
+        }
+
+        @Override
+        public boolean hasRoom(long bytes) {
+            return reading;
+        }
+
+        @Override
+        public void changes(QueryResult.Changes page) {
+            send(page.changes(), page.through());
+        }
+
+        @Override
+        public void compacted(long oldest) {
+            send(() -> {
+                Violation.unless(
+                        next < oldest && oldest <= committed.totals().oldest(),
+                        "Watch: %s skips from revision %d to %d without need",
+                        node.id(),
+                        next,
+                        oldest);
+                next = oldest;
+                move();
+            });
+        }
+
+        @Override
+        public void tooSlow() {
+            throw new Violation("Watch: " + node.id() + " cancels a watch with a small backlog");
+        }
+    }
+}
