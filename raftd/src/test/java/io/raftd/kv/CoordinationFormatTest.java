@@ -46,6 +46,7 @@ class CoordinationFormatTest {
         }
     }
 
+    @SuppressWarnings("NullAway") // it does not see @Nullable on an array in a class file
     private static final List<Pinned> COMMANDS = List.of(
             new Pinned(
                     new Transaction(

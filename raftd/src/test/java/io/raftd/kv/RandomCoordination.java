@@ -87,6 +87,7 @@ record RandomCoordination(SplittableRandom random, NaiveCoordination model) {
                 random.nextBoolean());
     }
 
+    @SuppressWarnings("NullAway") // it does not see @Nullable on an array in a class file
     private TransactionOp put() {
         Expiry expiry = pick(List.of(Expiry.values()));
         return new TransactionOp.Put(

@@ -202,7 +202,7 @@ public record SimPlan(
                 faults,
                 faultEvery,
                 duration,
-                coordination);
+                false);
     }
 
     /** Returns a random read lease that tolerates the drift of every clock in the run. */
