@@ -16,7 +16,7 @@ job=$1 grace=$2
 never=999999999999 poll=5 second=100
 root='' session='' group='' tree=''
 term_at=$never kill_at=$never grace_end=$never cleanup_at=$never warn_at=$never alarm_at=$never
-stopping='' terminated='' killed='' orphaned='' spare_daemons=''
+stopping='' terminated='' killed='' orphaned='' spare_daemons='' incomplete=''
 
 # A service manager sends its signals to every process of a service.
 trap '' INT TERM HUP PIPE
@@ -30,12 +30,27 @@ read_clock() {
     now=$((${now%.*} * 100 + 1${now#*.} - 100))
 }
 
-# matching FILE PATTERN PID...: sets $found to the processes whose /proc/PID/FILE matches.
+to_seconds() { seconds=$(($1 / 100)).$(($1 / 10 % 10))$(($1 % 10)); }
+
+# matching PATTERN PID...: sets $found to the processes whose /proc/PID/stat matches.
 matching() {
-    file=$1 pattern=$2 files='' found=''
-    shift 2
-    for pid; do files="$files $pid/$file"; done
+    pattern=$1 files='' found=''
+    shift
+    for pid; do files="$files $pid/stat"; done
     for file in $(grep -lsE "$pattern" /dev/null $files); do found="$found ${file%/*}"; done
+}
+
+# Sets $found to the processes with JOB in their environment, and $incomplete if some may be missing.
+# Reading the environment of a process that is stuck in the kernel can block. So until KILL is sent,
+# the search gets half of the time that is left, and at most a second.
+find_marked() {
+    read_clock
+    limit=$((((kill_at < grace_end ? kill_at : grace_end) - now) / 2))
+    to_seconds $((limit > second ? second : limit < poll ? poll : limit))
+    found='' incomplete='' timeout="timeout -s KILL $seconds"
+    [ -z "$killed" ] || timeout=''
+    files=$($timeout grep -lsF "$job" [0-9]*/environ) || [ $? -le 2 ] || incomplete=1
+    for file in $files; do found="$found ${file%/*}"; done
 }
 
 # Sets $any to a pattern that matches each of the arguments.
@@ -46,16 +61,16 @@ any_of() { IFS='|' && any="(${*:-none})" && unset IFS; }
 # name in parentheses, the state, the parent, the group and the session.
 find_tree() {
     alive='\) [^ZX]'
-    matching environ "$job" [0-9]*
+    find_marked
     found="$found $tree" tree=unknown rounds=0
     if [ -n "$spare_daemons" ]; then
         # A daemon leaves the session, perhaps only after the command has exited.
-        matching stat "$alive [0-9]+ [0-9]+ $session [^)]*\$" $found
+        matching "$alive [0-9]+ [0-9]+ $session [^)]*\$" $found
     fi
     until [ "$found" = "$tree" ] || [ $((rounds += 1)) -gt 32 ]; do
         tree=$found
         any_of $tree
-        matching stat "(^$any .*$alive|$alive ($any|[0-9]+ [0-9]+ ${root:-none})) [^)]*\$" [0-9]*
+        matching "(^$any .*$alive|$alive ($any|[0-9]+ [0-9]+ ${root:-none})) [^)]*\$" [0-9]*
     done
     tree=$found
 }
@@ -63,7 +78,7 @@ find_tree() {
 # send SIGNAL [GROUP]: signals each process once, and starts the grace period.
 send() {
     find_tree
-    matching stat "\) . [0-9]+ ${2:-${group#-}} [^)]*\$" $tree
+    matching "\) . [0-9]+ ${2:-${group#-}} [^)]*\$" $tree
     kill -s "$1" -- $group
     for pid in $tree; do
         case "$found " in *" $pid "*) ;; *) kill -s "$1" "$pid" ;; esac
@@ -119,7 +134,7 @@ set_alarm() {
     { pause $(($1 - now)) && echo alarm $1 >self/fd/3; } >/dev/null &
 }
 
-pause() { [ $1 -le 0 ] || sleep $(($1 / 100)).$(($1 / 10 % 10))$(($1 % 10)); }
+pause() { [ $1 -le 0 ] || { to_seconds $1 && sleep $seconds; }; }
 
 echo ready
 while :; do
@@ -139,7 +154,7 @@ while :; do
     enforce_deadlines
     if [ -n "$stopping" ]; then
         find_tree
-        [ -n "$tree" ] || [ -z "$root$orphaned" ] || break
+        [ -n "$tree$incomplete" ] || [ -z "$root$orphaned" ] || break
         read_clock
         next=$((kill_at > now && kill_at < now + poll ? kill_at : now + poll))
     else

@@ -1,0 +1,62 @@
+package io.raftctl.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs the guard's script while the environment of some process cannot be read. */
+class GuardScriptTest {
+    private static final String BLOCKING_GREP = """
+            #!/bin/sh
+            case "$*" in
+            *environ*) while [ -e "$0" ] && ! [ -e "$0.free" ]; do sleep 0.1; done ;;
+            esac
+            exec /bin/grep "$@"
+            """;
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @CsvSource({"signal TERM, 143", "deadline 0 0, 137"})
+    void blockedSearchHoldsBackNoSignal(String order, int status) throws Exception {
+        Process guard = startGuard();
+        Process command = new ProcessBuilder("setsid", "sleep", "300").start();
+        try (PrintStream orders = new PrintStream(guard.getOutputStream(), true, UTF_8)) {
+            orders.println("started " + command.pid() + " " + command.pid());
+            orders.println(order);
+
+            assertThat(command.onExit()).succeedsWithin(ProcessTree.BOUND);
+            assertThat(command.exitValue()).isEqualTo(status);
+            assertThat(guard.isAlive()).as("waits for a complete search").isTrue();
+        } finally {
+            command.destroyForcibly();
+            Files.createFile(directory.resolve("grep.free"));
+        }
+        assertThat(guard.onExit()).succeedsWithin(ProcessTree.BOUND);
+        assertThat(guard.exitValue()).isZero();
+    }
+
+    private Process startGuard() throws IOException {
+        Path grep = Files.writeString(directory.resolve("grep"), BLOCKING_GREP);
+        assertThat(grep.toFile().setExecutable(true)).isTrue();
+        Path script = directory.resolve("guard.sh");
+        try (InputStream text = GuardProcess.class.getResourceAsStream("guard.sh")) {
+            Files.copy(requireNonNull(text), script);
+        }
+        ProcessBuilder builder = new ProcessBuilder(
+                "setsid", "sh", script.toString(), UUID.randomUUID().toString(), "60000");
+        builder.environment().put("PATH", directory + ":/usr/bin:/bin");
+        return builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+    }
+}
