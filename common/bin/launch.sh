@@ -249,7 +249,11 @@ archives_fit() {
     stamped "$1/java" "$java_home/bin/java" && stamped "$1/jars" "$run/lib/raftd.jars"
 }
 
+# An archive holds code, so root must not use the home of the user who ran sudo. That user could
+# make the cache a link to a directory that root owns, such as /tmp.
 user_cache=${XDG_CACHE_HOME:-${HOME-}/.cache}/raftd
+# shellcheck disable=SC3067
+[ -n "${XDG_CACHE_HOME-}" ] || [ -O "${HOME-}" ] || user_cache=
 
 # Sets $archives to the directory with the archives for the selected Java: the build's own, the
 # system's or the user's. Fails if there is none. A build without a digest uses only its own.
@@ -263,9 +267,9 @@ find_archives() {
     for archives in /var/cache/raftd/"$digest"-*; do
         archives_fit "$archives" && [ -r "$archives/$program.jsa" ] && return
     done
-    # An archive holds code, so root must not load one from the home of the user who ran sudo.
+    [ -O "$user_cache" ] || return
     for archives in "$user_cache/$digest"-*; do
-        [ -O "$user_cache" ] && archives_fit "$archives" && return
+        [ -O "$archives" ] && archives_fit "$archives" && return
     done
     return 1
 }
@@ -291,7 +295,7 @@ find_archive() {
 # shares no stream, terminal or setting with this command, so nothing waits for it.
 # shellcheck disable=SC3067
 train_in_background() (
-    case $user_cache in /.cache/* | [!/]*) return ;; esac
+    case $user_cache in '' | [!/]*) return ;; esac
     existing=$user_cache
     until [ -e "$existing/" ]; do existing=${existing%/*}; done
     [ -O "$existing/" ] && [ -w "$existing/" ] || return

@@ -2,6 +2,7 @@ package io.raftctl.house;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,6 +75,17 @@ class ArchivesIT {
         assertThat(createForAllUsers()).exists().isNotEqualTo(kept);
         assertThat(kept).exists();
         assertThat(outdated).doesNotExist();
+    }
+
+    @Test
+    void rootLoadsNoArchiveFromAnotherUsersHome() throws Exception {
+        assumeTrue(Files.getAttribute(machine, "unix:uid").equals(0), "only root can chown");
+        checkout.java("jvm/other", "21", JAVA);
+        assertFirstUseCreatesArchives();
+
+        Files.setAttribute(machine, "unix:uid", 65534);
+
+        assertThat(checkout.run(CTL).out()).isNotEmpty().doesNotContain(FLAG);
     }
 
     private Path createForAllUsers() throws Exception {
