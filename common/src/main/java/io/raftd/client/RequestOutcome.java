@@ -1,7 +1,6 @@
 package io.raftd.client;
 
 import io.raftd.protocol.ErrorCode;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,6 +76,7 @@ final class RequestOutcome {
             case NOT_LEADER -> again(ErrorCode.NO_LEADER, "cannot reach the leader: " + text);
             case NO_LEADER, NO_QUORUM, BUSY, NO_SPACE -> again(known, text);
             case STATE_FULL -> unanswered > 0 ? again(known, text) : end(known, text);
+            case DENIED -> isWrite() && unanswered > 0 ? again(known, text) : end(known, text);
             case UNKNOWN_OUTCOME -> {
                 doubt = text;
                 yield policy == RetryPolicy.ONCE ? Verdict.FINAL : again(ErrorCode.NO_QUORUM, text);
