@@ -35,6 +35,19 @@ record HistoryStatus(@Nullable CoordinationStatus store) {
         }
     }
 
+    /** Prints a line for each node that has watches or has cancelled any. */
+    static void watches(ClusterView view, TextPage page) {
+        for (NodeView node : view.members()) {
+            CoordinationStatus counts = Objects.requireNonNullElse(
+                            node.status(), Status.getDefaultInstance())
+                    .getCoordination();
+            if (counts.getWatches() + counts.getCancelledWatches() > 0) {
+                page.line("watches on " + node.name() + ": " + counts.getWatches() + " open, "
+                        + counts.getCancelledWatches() + " cancelled for not reading");
+            }
+        }
+    }
+
     /** Writes the key {@code history}. */
     void json(Json json) {
         CoordinationStatus kept = store;

@@ -78,6 +78,9 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
         }
         level.details(page);
         HistoryStatus.of(view).text(page);
+        if (page.style().wide()) {
+            HistoryStatus.watches(view, page);
+        }
         Lease lease = view.lease();
         if (lease != null) {
             page.line("read lease " + Text.exactly(lease.durationMs()) + " ("

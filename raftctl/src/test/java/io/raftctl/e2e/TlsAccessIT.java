@@ -7,6 +7,11 @@ import com.google.protobuf.ByteString;
 import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.tls.ExternalTool;
 import io.raftd.client.ClusterClient;
+import io.raftd.client.api.HeldLock;
+import io.raftd.client.api.KeyEvent;
+import io.raftd.client.api.KeyWatch;
+import io.raftd.client.api.Keys;
+import io.raftd.client.api.RaftdClient;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -190,7 +195,7 @@ class TlsAccessIT {
     }
 
     @Test
-    void rolesAreEnforcedWithAndWithoutALeader() throws IOException {
+    void rolesAreEnforcedWithAndWithoutALeader() throws Exception {
         SecuredCluster cluster = SecuredCluster.start(daemons, directory);
         for (String role : List.of("monitor", "reader", "writer")) {
             cluster.tls("client", role, "--role", role);
@@ -214,6 +219,7 @@ class TlsAccessIT {
         assertThat(cluster.as("monitor").inside("doctor").out()).doesNotContain("certificate");
         assertThat(cluster.as("monitor").inside("dashboard", "--once").out()).contains("HEALTHY");
         checkPrefix(cluster.as("web"), backup);
+        checkLocksAndWatches(cluster, large);
         cluster.look("read-lease", "on", "-y");
         for (String command : List.of(
                 "member demote n2",
@@ -262,6 +268,31 @@ class TlsAccessIT {
                     .extracting(item -> item.getKey().toStringUtf8())
                     .containsExactly("web/a");
         }
+    }
+
+    private static void checkLocksAndWatches(SecuredCluster cluster, String large)
+            throws InterruptedException {
+        SecuredCluster writer = cluster.as("writer");
+        try (RaftdClient web = RaftdClient.connect(cluster.as("web").reach(ProcessCluster.BOUND));
+                RaftdClient holder = RaftdClient.connect(writer.reach(ProcessCluster.BOUND));
+                KeyWatch watch = web.watch(Keys.prefix("web/"));
+                HeldLock lock = holder.lock("job")) {
+            assertThat(writer.inside("lock", "job", "--wait", "0", "--", "/bin/true")
+                            .exit())
+                    .isEqualTo(124);
+            holder.fenced(lock).put("web/large", large);
+            List<KeyEvent> events = await().atMost(ProcessCluster.BOUND)
+                    .until(() -> watch.next().events(), found -> !found.isEmpty());
+            assertThat(events).extracting(event -> event.value().toString()).containsExactly(large);
+            assertThat(cluster.inside("status", "-o", "wide").out())
+                    .containsPattern("watches on n.: [1-9] open, 0 cancelled");
+        }
+        assertThat(writer.inside("lock", "job", "--", "/bin/sh", "-c", "exit 7").exit())
+                .isEqualTo(7);
+        Ended denied = cluster.as("reader").inside("lock", "job", "--", "/bin/true");
+        assertThat(denied.exit()).isEqualTo(125);
+        assertThat(denied.err()).contains("needs writer");
+        assertDenied(cluster.as("web"), "kv watch secret", "only keys that start with 'web/'");
     }
 
     private static void checkLimits(SecuredCluster cluster) {
