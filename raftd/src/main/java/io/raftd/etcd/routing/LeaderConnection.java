@@ -8,15 +8,14 @@ import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
-import io.raftd.raft.Member;
 import io.raftd.raft.ReplicaId;
 import io.raftd.server.LocalRequests;
-import io.raftd.transport.PeerLinks;
 import io.raftd.transport.forward.ForwardingLink;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,25 +41,33 @@ final class LeaderConnection implements ForwardingLink.Receiver {
     /** The leader's limits, or null while the link is down. */
     private @Nullable FrameLimits limits;
 
+    private long downSince = System.nanoTime();
     private long lastId;
     private long bytes;
     private boolean flushDue;
 
     private record Sent(LocalRequests.Receiver receiver, int bytes, long time) {}
 
-    LeaderConnection(Member leader, PeerLinks links, EventLoop loop) {
-        this.leader = leader.replica();
+    LeaderConnection(
+            ReplicaId leader,
+            Function<ForwardingLink.Receiver, ForwardingLink> dial,
+            EventLoop loop) {
+        this.leader = leader;
         this.loop = loop;
-        link = links.forwardTo(leader, this);
+        link = dial.apply(this);
     }
 
     ReplicaId leader() {
         return leader;
     }
 
-    boolean isStalled() {
+    /** A link that stays down counts too, because the leader may have a new address. */
+    boolean isStalled(long now) {
+        if (limits == null) {
+            return now - downSince > MAX_WAIT_NS;
+        }
         return !unanswered.isEmpty()
-                && System.nanoTime() - unanswered.values().iterator().next().time > MAX_WAIT_NS;
+                && now - unanswered.values().iterator().next().time > MAX_WAIT_NS;
     }
 
     void send(Request request, LocalRequests.Receiver receiver) {
@@ -105,6 +112,7 @@ final class LeaderConnection implements ForwardingLink.Receiver {
     @Override
     public void disconnected() {
         List<Sent> lost = List.copyOf(unanswered.values());
+        downSince = limits == null ? downSince : System.nanoTime();
         limits = null;
         unanswered.clear();
         bytes = 0;

@@ -70,7 +70,8 @@ public final class RequestRouter {
      */
     public void checkConnection() {
         LeaderConnection old = connection;
-        if (old != null && (!old.leader().equals(node.leader()) || old.isStalled())) {
+        if (old != null
+                && (!old.leader().equals(node.leader()) || old.isStalled(System.nanoTime()))) {
             connection = null;
             loop.schedule(old::close, HANDOVER_MS, TimeUnit.MILLISECONDS);
         }
@@ -85,7 +86,8 @@ public final class RequestRouter {
                 LeaderConnection.fail(receiver, ErrorCode.NO_LEADER);
                 return;
             }
-            connection = new LeaderConnection(member, links, loop);
+            connection =
+                    new LeaderConnection(leader, owner -> links.forwardTo(member, owner), loop);
         }
         connection.send(request, receiver);
     }
