@@ -30,7 +30,7 @@ _raftctl_takes() {
     'events:--data-dir') values='@directories' ;;
     'events:--since') values='' ;;
     'events:--until') values='' ;;
-    'events:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed storage_fault storage_recovered fault_injected access access_dropped' ;;
+    'events:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed storage_fault storage_recovered slow_write fault_injected access access_dropped' ;;
     'elections history:--data-dir') values='@directories' ;;
     'elections history:--since') values='' ;;
     'elections history:--until') values='' ;;
@@ -49,6 +49,8 @@ _raftctl_takes() {
     'log verify:--data-dir') values='@directories' ;;
     'log repair:--data-dir') values='@directories' ;;
     'log rebuild:--data-dir') values='@directories' ;;
+    'trace put:--file') values='@files' ;;
+    'trace put:--wait') values='' ;;
     'member add:--stall-timeout') values='' ;;
     'member add:--if-config') values='' ;;
     'member promote:--if-config') values='' ;;
@@ -65,11 +67,21 @@ _raftctl_takes() {
     'read-lease off:--if-config') values='' ;;
     'wait:--node') values='@members' ;;
     'kv put:--file') values='@files' ;;
+    'kv put:--ttl') values='' ;;
+    'kv get:--at') values='' ;;
     'kv cas:--expect') values='' ;;
     'kv cas:--expect-revision') values='' ;;
     'kv cas:--file') values='@files' ;;
     'kv scan:--limit') values='' ;;
     'kv incr:--by') values='' ;;
+    'kv txn:--expect') values='' ;;
+    'kv txn:--absent') values='' ;;
+    'kv txn:--put') values='' ;;
+    'kv txn:--del') values='' ;;
+    'kv watch:--from') values='' ;;
+    'kv watch:--resume') values='@files' ;;
+    'kv watch:--settle') values='' ;;
+    'kv export:--at') values='' ;;
     'tls init:--days') values='' ;;
     'tls node:--days') values='' ;;
     'tls client:--days') values='' ;;
@@ -77,10 +89,20 @@ _raftctl_takes() {
     'tls client:--prefix') values='' ;;
     'tls renew:--days') values='' ;;
     'tls rotate-ca:--days') values='' ;;
+    'lock:--wait') values='' ;;
+    'lock:--ttl') values='' ;;
+    'lock:--grace') values='' ;;
+    'elect:--ttl') values='' ;;
+    'elect:--grace') values='' ;;
+    'once:--per') values='' ;;
+    'once:--ttl') values='' ;;
+    'once:--grace') values='' ;;
     'snapshot take:--node') values='@members' ;;
     'snapshot take:--stall-timeout') values='' ;;
     'snapshot list:--node') values='@members' ;;
     'snapshot list:--data-dir') values='@directories' ;;
+    'snapshot save:--keep') values='' ;;
+    'snapshot save:--config') values='@files' ;;
     'snapshot save:--node') values='@members' ;;
     'snapshot save:--stall-timeout') values='' ;;
     'snapshot restore:--data-dir') values='@directories' ;;
@@ -181,6 +203,7 @@ _raftctl_takes() {
     'bench W10:--trials') values='' ;;
     'shell:-f' | 'shell:--file') values='@files' ;;
     *:-e | *:--endpoints) values='' ;;
+    *:--context) values='' ;;
     *:-o | *:--output) values='table wide json jsonl' ;;
     *:-w | *:--write-out) values='table wide json jsonl' ;;
     *:--timeout) values='' ;;
@@ -197,10 +220,10 @@ _raftctl_takes() {
 
 # Sets $verbs, $options and $arguments for verb $1. $rest holds the values of any further arguments.
 _raftctl_place() {
-    verbs='' options='-e --endpoints -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key -h --help' arguments=() rest=''
+    verbs='' options='-e --endpoints --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key -h --help' arguments=() rest=''
     case $1 in
     '')
-        verbs='status health doctor dashboard events elections log member leader read-lease wait kv tls snapshot recover playground drill bench shell completion version help'
+        verbs='status health doctor dashboard events elections log trace debug member leader read-lease wait kv tls lock elect once locks snapshot recover playground drill bench context shell completion version help'
         ;;
     'status')
         options+=' --watch --interval'
@@ -250,6 +273,19 @@ _raftctl_place() {
         ;;
     'log rebuild')
         options+=' --data-dir --dry-run'
+        ;;
+    'trace')
+        verbs='put show'
+        ;;
+    'trace put')
+        options+=' --file --wait --no-fence'
+        ;;
+    'debug')
+        verbs='bundle'
+        ;;
+    'debug bundle')
+        options+=' --overwrite'
+        arguments=('@files')
         ;;
     'member')
         verbs='list add promote demote remove replace update reconfigure can-stop'
@@ -307,22 +343,45 @@ _raftctl_place() {
         rest='@conditions'
         ;;
     'kv')
-        verbs='put get del cas scan incr'
+        verbs='put get del cas scan incr txn watch history compact export import'
         ;;
     'kv put')
-        options+=' --file'
+        options+=' --file --ttl --no-fence'
         ;;
     'kv get')
-        options+=' --stale --raw'
+        options+=' --stale --at --raw'
+        ;;
+    'kv del')
+        options+=' --prefix --force --dry-run --no-fence'
         ;;
     'kv cas')
-        options+=' --expect --expect-revision --absent --file'
+        options+=' --expect --expect-revision --absent --file --no-fence'
         ;;
     'kv scan')
         options+=' --limit --stale'
         ;;
     'kv incr')
-        options+=' --by'
+        options+=' --by --no-fence'
+        ;;
+    'kv txn')
+        options+=' --expect --absent --put --del --no-fence'
+        ;;
+    'kv watch')
+        options+=' --from --initial --resume --settle'
+        rest='@files'
+        ;;
+    'kv history')
+        options+=' --enable'
+        ;;
+    'kv compact')
+        options+=' --dry-run --no-fence'
+        ;;
+    'kv export')
+        options+=' --at'
+        ;;
+    'kv import')
+        options+=' --dry-run --no-fence'
+        arguments=('@files')
         ;;
     'tls')
         verbs='init node client renew rotate-ca show'
@@ -352,6 +411,24 @@ _raftctl_place() {
     'tls show')
         arguments=('@files')
         ;;
+    'lock')
+        options+=' --wait --ttl --grace --no-fence'
+        rest='@files'
+        ;;
+    'elect')
+        options+=' --ttl --grace --no-fence'
+        rest='@files'
+        ;;
+    'once')
+        options+=' --per --takeover --ttl --grace --no-fence'
+        rest='@files'
+        ;;
+    'locks')
+        verbs='break'
+        ;;
+    'locks break')
+        options+=' --force --dry-run'
+        ;;
     'snapshot')
         verbs='take list save inspect verify restore install'
         ;;
@@ -364,7 +441,7 @@ _raftctl_place() {
         arguments=('@members')
         ;;
     'snapshot save')
-        options+=' --node --overwrite --stall-timeout'
+        options+=' --keep --config --node --overwrite --stall-timeout'
         arguments=('@files')
         ;;
     'snapshot inspect')
@@ -388,7 +465,7 @@ _raftctl_place() {
         options+=' --data-dir'
         ;;
     'recover plan')
-        options='--plan --overwrite -e --endpoints -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key -h --help --output -o'
+        options='--plan --overwrite -e --endpoints --context -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key -h --help --output -o'
         rest='@files'
         ;;
     'recover apply')
@@ -397,10 +474,10 @@ _raftctl_place() {
         ;;
     'playground')
         verbs='up down status env kill start pause resume partition slow heal destroy'
-        options='--dir --nodes --base-port --detach -e --endpoints -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --cacert --cert --key -h --help --tls'
+        options='--dir --nodes --base-port --detach -e --endpoints --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --cacert --cert --key -h --help --tls'
         ;;
     'playground up')
-        options='--nodes --base-port --detach --dir -e --endpoints -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --cacert --cert --key -h --help --tls'
+        options='--nodes --base-port --detach --dir -e --endpoints --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --cacert --cert --key -h --help --tls'
         ;;
     'playground down')
         options+=' --dir'
@@ -505,6 +582,9 @@ _raftctl_place() {
     'bench W10')
         options+=' --trials --keep'
         ;;
+    'context')
+        verbs='list use show'
+        ;;
     'shell')
         options+=' -f --file --no-history'
         arguments=('@files')
@@ -513,13 +593,19 @@ _raftctl_place() {
         arguments=('bash zsh fish')
         ;;
     'help')
-        verbs='status health doctor dashboard events elections log member leader read-lease wait kv tls snapshot recover playground drill bench shell completion version help exit-codes recovery'
+        verbs='status health doctor dashboard events elections log trace debug member leader read-lease wait kv tls lock elect once locks snapshot recover playground drill bench context shell completion version help exit-codes recovery'
         ;;
     'help elections')
         verbs='history watch'
         ;;
     'help log')
         verbs='show stats compare verify repair rebuild'
+        ;;
+    'help trace')
+        verbs='put show'
+        ;;
+    'help debug')
+        verbs='bundle'
         ;;
     'help member')
         verbs='list add promote demote remove replace update reconfigure can-stop'
@@ -531,10 +617,13 @@ _raftctl_place() {
         verbs='show on off'
         ;;
     'help kv')
-        verbs='put get del cas scan incr'
+        verbs='put get del cas scan incr txn watch history compact export import'
         ;;
     'help tls')
         verbs='init node client renew rotate-ca show'
+        ;;
+    'help locks')
+        verbs='break'
         ;;
     'help snapshot')
         verbs='take list save inspect verify restore install'
@@ -550,6 +639,9 @@ _raftctl_place() {
         ;;
     'help bench')
         verbs='put get mixed W1 W2 W3 W4 W5 W6 W7 W8 W9 W10'
+        ;;
+    'help context')
+        verbs='list use show'
         ;;
     esac
 }

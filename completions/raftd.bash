@@ -33,13 +33,17 @@ _raftd_takes() {
     *:--key) values='@files' ;;
     *:--election-timeout) values='' ;;
     *:--heartbeat) values='' ;;
+    *:--slow-write) values='' ;;
     *:--segment-size) values='' ;;
     *:--snapshot-log-size) values='' ;;
     *:--snapshot-entries) values='' ;;
     *:--max-request) values='' ;;
     *:--max-state) values='' ;;
+    *:--etcd) values='true false' ;;
+    *:--metrics-listen) values='' ;;
     *:--log-level) values='error warn info debug trace' ;;
     *:--log-format) values='text json' ;;
+    *:--endpoints-file) values='@files' ;;
     *:--pid-file) values='@files' ;;
     *:--ready-file) values='@files' ;;
     *) return 1 ;;
@@ -48,7 +52,7 @@ _raftd_takes() {
 
 # Sets $verbs, $options and $arguments for verb $1. $rest holds the values of any further arguments.
 _raftd_place() {
-    verbs='' options='-h --help -V --version --config --id --listen --advertise --data --bootstrap --join --tls --cacert --cert --key --accept-plain --insecure --election-timeout --heartbeat --segment-size --snapshot-log-size --snapshot-entries --max-request --max-state --log-level --log-format --pid-file --ready-file --enable-fault-injection' arguments=() rest=''
+    verbs='' options='-h --help -V --version --config --id --listen --advertise --data --bootstrap --join --tls --cacert --cert --key --accept-plain --insecure --election-timeout --heartbeat --slow-write --segment-size --snapshot-log-size --snapshot-entries --max-request --max-state --etcd --metrics-listen --log-level --log-format --endpoints-file --pid-file --ready-file --enable-fault-injection' arguments=() rest=''
     case $1 in
     '')
         verbs='check'
