@@ -247,11 +247,14 @@ public final class EtcdApi implements RpcApi {
     }
 
     private RpcListener start(EtcdCall call) {
-        if (!backend.hasLeader() && call.requiresLeader()) {
+        RpcMethod method = call.rpc().method();
+        // A client never retries a refused watch. But it resumes its watches just after a leader
+        // has died or this node has restarted, when no leader is known yet.
+        boolean mayWait = method.kind() != Kind.UNARY && leaderlessTicks < MAX_LEADERLESS_TICKS;
+        if (!backend.hasLeader() && call.requiresLeader() && !mayWait) {
             call.fail(EtcdErrors.NO_LEADER);
             return request -> {};
         }
-        RpcMethod method = call.rpc().method();
         RpcListener listener = requireNonNull(services.get(method)).apply(call);
         if (method.kind() != Kind.UNARY && call.requiresLeader()) {
             requiringLeader.put(call.rpc(), listener);

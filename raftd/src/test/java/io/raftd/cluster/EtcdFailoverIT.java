@@ -14,6 +14,7 @@ import io.raftd.etcd.wire.PutResponse;
 import io.raftd.etcd.wire.WatchCreateRequest;
 import io.raftd.etcd.wire.WatchEvent;
 import io.raftd.etcd.wire.WatchResponse;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,6 +78,24 @@ class EtcdFailoverIT {
                                 .getCount())
                         .isOne();
             }
+            assertWatchWaitsForALeaderAfterRestart(cluster, followers.get(0));
+        }
+    }
+
+    private static void assertWatchWaitsForALeaderAfterRestart(LiveCluster cluster, String node)
+            throws Exception {
+        cluster.kill(node);
+        cluster.start(node);
+        try (EtcdTestClient client = await().atMost(BOUND)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> EtcdTestClient.connect(cluster.port(node)), connected -> true)) {
+            client.grpc().setMetadata("hasleader", "true");
+            var stream = client.watches();
+            assertThatThrownBy(client::status).hasMessage("etcdserver: no leader");
+            // A refusal of the stream would have arrived before that of the later call.
+            assertThatThrownBy(() -> stream.next(Duration.ZERO))
+                    .hasMessageStartingWith("no answer");
+            assertThatThrownBy(() -> next(stream)).hasMessage("etcdserver: no leader");
         }
     }
 
