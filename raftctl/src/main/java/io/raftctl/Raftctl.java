@@ -13,6 +13,7 @@ import io.raftctl.dashboard.DashboardCommand;
 import io.raftctl.debug.DebugCommand;
 import io.raftctl.doctor.DoctorCommand;
 import io.raftctl.drill.DrillCommand;
+import io.raftctl.etcd.ImportCommand;
 import io.raftctl.events.ElectionsCommand;
 import io.raftctl.events.EventsCommand;
 import io.raftctl.kv.KvCommand;
@@ -71,6 +72,7 @@ public final class Raftctl extends VerbGroup {
         name.heading("Back up and recover");
         if (name.is("snapshot")) return new SnapshotCommand();
         if (name.is("recover")) return new RecoverCommand();
+        if (name.is("import")) return new ImportCommand();
 
         name.heading("Try and measure");
         if (name.is("playground")) return new PlaygroundCommand();

@@ -7,10 +7,12 @@ import com.google.gson.JsonParser;
 import io.raftctl.Raftctl;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Runs raftctl command lines inside the test's JVM and captures their output. */
 public final class Cli {
@@ -18,7 +20,7 @@ public final class Cli {
 
     private final Map<String, String> environment =
             new HashMap<>(Map.of("RAFTCTL_NODE_FILES", "/dev/null"));
-    private byte[] in = {};
+    private Supplier<InputStream> in = InputStream::nullInputStream;
 
     /** The exit code and output of a command. {@code bytes} is the undecoded standard output. */
     public record Result(int exit, String out, String err, byte[] bytes) {
@@ -43,7 +45,12 @@ public final class Cli {
     }
 
     public Cli stdin(byte[] bytes) {
-        in = bytes;
+        in = () -> new ByteArrayInputStream(bytes);
+        return this;
+    }
+
+    public Cli stdin(InputStream stream) {
+        in = () -> stream;
         return this;
     }
 
@@ -80,8 +87,7 @@ public final class Cli {
     }
 
     private Console console(OutputStream out, OutputStream err) {
-        return new Console(
-                new ByteArrayInputStream(in), out, new PrintStream(err, true, UTF_8), environment);
+        return new Console(in.get(), out, new PrintStream(err, true, UTF_8), environment);
     }
 
     /** Sets a subcommand's global options, so that a test can call the subcommand directly. */

@@ -153,7 +153,7 @@ public final class LaunchedDaemons
     }
 
     /** Deletes a directory recursively. */
-    static void delete(Path directory) throws IOException {
+    public static void delete(Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);

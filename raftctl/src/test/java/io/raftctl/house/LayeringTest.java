@@ -79,6 +79,7 @@ class LayeringTest {
     private static final String UNITS = "io.raftd.units";
     private static final String KEYS = "io.raftd.keys";
     private static final String ETCD = "io.raftd.etcd";
+    private static final String IMPORT = "io.raftctl.etcd";
     private static final String WATCH = "io.raftd.watch";
     private static final String TEXT = "io.raftd.text";
     private static final String TLS = "io.raftd.tls";
@@ -180,6 +181,7 @@ class LayeringTest {
             Map.entry(DRILL, Set.of(PLAYGROUND, OFFLINE)),
             Map.entry(EVENTS, Set.of(TIMELINE, OFFLINE)),
             Map.entry(KV_VERBS, Set.of(OFFLINE)),
+            Map.entry(IMPORT, Set.of(ETCD)),
             Map.entry(LOG, Set.of(OFFLINE)),
             Map.entry(TRACE_VERBS, Set.of(KV_VERBS, TIMELINE)),
             Map.entry(PLAYGROUND, Set.of(TLS_VERBS)),
@@ -200,7 +202,8 @@ class LayeringTest {
             "com.google.protobuf",
                     in(ETCD, SECURITY, PROTOCOL, CLIENT, TRANSPORT, TRACE, SERVER, MONITORING)
                             .or(VERBS),
-            "picocli", in(PLAYGROUND, DAEMON, RAFTCTL, CLI, SHELL, BENCH, KV_VERBS, RECOVER),
+            "picocli",
+                    in(PLAYGROUND, DAEMON, RAFTCTL, CLI, SHELL, BENCH, KV_VERBS, RECOVER, IMPORT),
             "com.google.gson", in(ETCD, OUTPUT),
             "org.jline", in(SHELL, DASHBOARD_UI).or(belongToAnyOf(SystemTerminal.class)),
             "com.googlecode.lanterna", in(DASHBOARD_UI),

@@ -1,0 +1,90 @@
+package io.raftctl.etcd;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import io.raftctl.cli.Failure;
+import io.raftd.client.ClientOptions;
+import io.raftd.etcd.grpc.GrpcClient;
+import io.raftd.etcd.grpc.GrpcException;
+import io.raftd.etcd.wire.AuthenticateRequest;
+import io.raftd.etcd.wire.AuthenticateResponse;
+import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Advice;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Sends read-only calls to etcd. If a member fails, the call goes to the next one. */
+final class EtcdConnection implements AutoCloseable {
+    private final ClientOptions options;
+    private final @Nullable AuthenticateRequest login;
+    private @Nullable GrpcClient client;
+    private int current;
+
+    EtcdConnection(ClientOptions options, @Nullable AuthenticateRequest login) {
+        this.options = options;
+        this.login = login;
+    }
+
+    /**
+     * Returns etcd's answer. Throws a {@link Failure} if no member answers.
+     *
+     * @throws GrpcException if etcd refuses the call
+     */
+    <R> R call(String method, Message request, Parser<R> parser) throws GrpcException {
+        List<Failure.Endpoint> causes = new ArrayList<>();
+        while (causes.size() < options.endpoints().size()) {
+            Endpoint endpoint = options.endpoints().get(current);
+            boolean reused = client != null;
+            try {
+                return connect(endpoint).call("/etcdserverpb." + method, request, parser);
+            } catch (IOException e) {
+                if (e instanceof GrpcException refusal && !isTemporary(refusal)) {
+                    throw refusal;
+                }
+                close();
+                // An old connection or its token may have expired, so that member gets another try.
+                if (!reused) {
+                    causes.add(new Failure.Endpoint(
+                            endpoint.toString(),
+                            Advice.split(String.valueOf(e.getMessage())).problem()));
+                }
+                current = (current + 1) % options.endpoints().size();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new Failure(ErrorCode.INTERRUPTED, "interrupted");
+            }
+        }
+        throw new Failure(ErrorCode.UNREACHABLE, "cannot reach etcd", causes)
+                .withNext("check --endpoints; if etcd uses TLS, check --cacert, --cert and --key");
+    }
+
+    private static boolean isTemporary(GrpcException e) {
+        return switch (e.status().code()) {
+            case UNAVAILABLE, DEADLINE_EXCEEDED, UNAUTHENTICATED -> true;
+            default -> false;
+        };
+    }
+
+    private GrpcClient connect(Endpoint endpoint) throws IOException, InterruptedException {
+        if (client == null) {
+            client = GrpcClient.connect(endpoint, options.tls(), options.timeout());
+            if (login != null) {
+                AuthenticateResponse granted = client.call(
+                        "/etcdserverpb.Auth/Authenticate", login, AuthenticateResponse.parser());
+                client.setMetadata("token", granted.getToken());
+            }
+        }
+        return client;
+    }
+
+    @Override
+    public void close() {
+        if (client != null) {
+            client.close();
+            client = null;
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.raftctl.etcd;
+
+import com.google.protobuf.ByteString;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.ProgressReporter;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.KeyValue;
+import io.raftd.text.Phrases;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Imports etcd's keys in three passes: it checks what would change, copies, and compares both
+ * sides.
+ */
+record EtcdImport(Globals globals, EtcdSource source, ImportTarget target) {
+    private static final int MAX_KEY_BYTES = 4096;
+    private static final int KEYS_PER_PROGRESS = 1000;
+
+    ImportReport run(boolean dryRun) {
+        try {
+            long checked = target.revision();
+            KeyComparison comparison = compare("Checking", EtcdImport::checkKey);
+            if (!dryRun && !comparison.isComplete()) {
+                if (comparison.different.count() > 0) {
+                    globals.confirm(
+                            "Overwrite " + comparison.different + " in raftd?",
+                            comparison.lines().toArray(String[]::new));
+                }
+                comparison.leases.forEach(id -> target.keepLease(id, source.ttlMs(id)));
+                copy(checked);
+                globals.changed();
+                comparison = verify();
+            }
+            return new ImportReport(
+                    dryRun,
+                    target.written(),
+                    source.revision(),
+                    source.latestRevision(),
+                    comparison);
+        } catch (Failure failure) {
+            throw explain(failure);
+        }
+    }
+
+    private static void checkKey(KeyValue item) {
+        if (item.getKey().size() > MAX_KEY_BYTES) {
+            throw new Failure(
+                            ErrorCode.TOO_LARGE,
+                            "the key " + KeyTally.quote(item.getKey()) + " has "
+                                    + item.getKey().size() + " bytes; the limit is "
+                                    + MAX_KEY_BYTES)
+                    .withNext("delete the key in etcd, or leave it out with --prefix");
+        }
+    }
+
+    private void copy(long checked) {
+        List<KeyValue> queued = new ArrayList<>();
+        compare("Copying", item -> {
+            if (isInQueue(item)) {
+                queued.add(item);
+            } else {
+                target.put(item, checked);
+            }
+        });
+        target.flush();
+        // The oldest key holds a lock, so each key needs its own revision, in the original order.
+        queued.sort(Comparator.comparingLong(KeyValue::getCreateRevision));
+        for (KeyValue item : queued) {
+            target.put(item, checked);
+            target.flush();
+        }
+    }
+
+    /** Returns whether a key stands in the queue of a lock or an election. */
+    private static boolean isInQueue(KeyValue item) {
+        return item.getLease() != 0
+                && item.getKey()
+                        .endsWith(ByteString.copyFromUtf8(Long.toHexString(item.getLease())));
+    }
+
+    private KeyComparison verify() {
+        KeyComparison comparison = compare("Comparing", item -> {});
+        if (!comparison.isComplete()) {
+            throw new Failure(ErrorCode.COMPARE_FAILED, "raftd differs from etcd after the copy")
+                    .withDetails(comparison.lines())
+                    .withNext("stop the clients that write these keys to raftd");
+        }
+        return comparison;
+    }
+
+    private KeyComparison compare(String activity, Consumer<KeyValue> unequal) {
+        try (ProgressReporter progress = globals.progress()) {
+            return KeyComparison.of(source, target, unequal, done -> {
+                if (done % KEYS_PER_PROGRESS == 0) {
+                    progress.show(
+                            done,
+                            source.count(),
+                            activity + " key " + done + " of " + source.count());
+                }
+            });
+        }
+    }
+
+    private Failure explain(Failure failure) {
+        List<String> next = new ArrayList<>(failure.next());
+        Collections.replaceAll(
+                next,
+                Failure.CHECK_ENDPOINTS,
+                "check the network, and name raftd's nodes with --to");
+        if (target.written() == 0) {
+            return failure.withNext(next.toArray(String[]::new));
+        }
+        globals.changed();
+        next.add("run this command again to continue");
+        return new Failure(
+                        ErrorCode.PARTLY_DONE,
+                        "the import stopped after " + Phrases.count(target.written(), "key") + ": "
+                                + failure.getMessage(),
+                        failure.endpoints())
+                .withDetails(failure.details())
+                .withNext(next.toArray(String[]::new));
+    }
+}

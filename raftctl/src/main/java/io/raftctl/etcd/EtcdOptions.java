@@ -1,0 +1,94 @@
+package io.raftctl.etcd;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.TlsOptions;
+import io.raftd.client.ClientOptions;
+import io.raftd.etcd.wire.AuthenticateRequest;
+import io.raftd.protocol.Endpoint;
+import io.raftd.tls.TlsFiles;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ScopeType;
+
+/** The options that say how to reach etcd. They have the same names as in etcdctl. */
+final class EtcdOptions {
+    private @Nullable String endpoints;
+    private @Nullable Path ca;
+    private @Nullable Path certificate;
+    private @Nullable Path key;
+    private @Nullable String user;
+
+    void describe(Syntax syntax) {
+        syntax.option("--user")
+                .label("NAME")
+                .about("etcd's user; the password is in ETCDCTL_PASSWORD")
+                .takes(String.class, name -> user = name);
+    }
+
+    /** Makes the global connection options refer to etcd, and adds {@code --to} for raftd. */
+    void adapt(CommandSpec spec) {
+        spec.addOption(spec.findOption("--endpoints").toBuilder()
+                .names("--to")
+                .inherited(false)
+                .scopeType(ScopeType.LOCAL)
+                .description("raftd's nodes (default: RAFTCTL_ENDPOINTS or the context)")
+                .build());
+        Syntax.redefine(spec, "--endpoints")
+                .label("HOST:PORT,...")
+                .about("etcd's client addresses or URLs")
+                .takes(String.class, list -> endpoints = list);
+        Syntax.redefine(spec, "--cacert")
+                .label("FILE")
+                .about("etcd's CA; turns on TLS for etcd")
+                .takes(Path.class, file -> ca = file);
+        Syntax.redefine(spec, "--cert")
+                .label("FILE")
+                .about("your certificate for etcd")
+                .takes(Path.class, file -> certificate = file);
+        Syntax.redefine(spec, "--key")
+                .label("FILE")
+                .about("your private key for etcd")
+                .takes(Path.class, file -> key = file);
+    }
+
+    ClientOptions reach(Duration timeout, Duration dialTimeout) {
+        if (endpoints == null) {
+            throw Failure.usage("etcd's address is missing")
+                    .withNext("raftctl import etcd --endpoints HOST:2379");
+        }
+        if (ca == null
+                && (key != null || endpoints.toLowerCase(Locale.ROOT).contains("https://"))) {
+            throw Failure.usage("a TLS connection to etcd needs etcd's CA")
+                    .withNext("add --cacert FILE");
+        }
+        TlsFiles files = TlsFiles.of(null, ca, certificate, key);
+        return new ClientOptions(
+                Endpoint.parseList(endpoints),
+                timeout,
+                dialTimeout,
+                files == null ? null : TlsOptions.load(files));
+    }
+
+    /** Returns the request that logs the user in, or null if no user was given. */
+    @Nullable
+    AuthenticateRequest login(Map<String, String> environment) {
+        if (user == null) {
+            return null;
+        }
+        String[] parts = user.split(":", 2);
+        String password = parts.length == 2 ? parts[1] : environment.get("ETCDCTL_PASSWORD");
+        if (password == null) {
+            throw Failure.usage("the password of etcd's user '" + user + "' is missing")
+                    .withNext("export ETCDCTL_PASSWORD=PASSWORD");
+        }
+        return AuthenticateRequest.newBuilder()
+                .setName(parts[0])
+                .setPassword(password)
+                .build();
+    }
+}

@@ -1,0 +1,146 @@
+package io.raftctl.etcd;
+
+import com.google.protobuf.ByteString;
+import io.raftctl.cli.Failure;
+import io.raftd.etcd.grpc.GrpcException;
+import io.raftd.etcd.rpc.RpcCode;
+import io.raftd.etcd.wire.KeyValuePair;
+import io.raftd.etcd.wire.LeaseTimeToLiveRequest;
+import io.raftd.etcd.wire.LeaseTimeToLiveResponse;
+import io.raftd.etcd.wire.RangeRequest;
+import io.raftd.etcd.wire.RangeResponse;
+import io.raftd.etcd.wire.ResponseHeader;
+import io.raftd.keys.KeyRange;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Txns;
+import io.raftd.protocol.wire.KeySpan;
+import io.raftd.protocol.wire.KeyValue;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Reads etcd's keys as they were when this object was created. */
+final class EtcdSource {
+    private static final long PAGE_BYTES = 4 << 20;
+    private static final long MAX_PAGE_KEYS = 4096;
+
+    private final EtcdConnection etcd;
+    private final KeyRange range;
+    private final RangeResponse start;
+    private final Map<Long, Long> ttls = new HashMap<>();
+    private long pageKeys = 16;
+
+    EtcdSource(EtcdConnection etcd, KeyRange range) {
+        this.etcd = etcd;
+        this.range = range;
+        start = countKeys(etcd, range);
+    }
+
+    long revision() {
+        return start.getHeader().getRevision();
+    }
+
+    long count() {
+        return start.getCount();
+    }
+
+    /** Asks etcd for the revision that it has reached by now. */
+    long latestRevision() {
+        return countKeys(etcd, range).getHeader().getRevision();
+    }
+
+    KeyCursor keys() {
+        return new KeyCursor(range, this::page);
+    }
+
+    /**
+     * Returns the time that a lease was granted for, or 0 if the lease has ended. The first answer
+     * for a lease is final.
+     */
+    long ttlMs(long lease) {
+        return ttls.computeIfAbsent(lease, id -> {
+            try {
+                LeaseTimeToLiveResponse response = etcd.call(
+                        "Lease/LeaseTimeToLive",
+                        LeaseTimeToLiveRequest.newBuilder().setID(id).build(),
+                        LeaseTimeToLiveResponse.parser());
+                checkCluster(response.getHeader());
+                return response.getGrantedTTL() * 1000;
+            } catch (GrpcException e) {
+                throw refused(e);
+            }
+        });
+    }
+
+    private static RangeResponse countKeys(EtcdConnection etcd, KeyRange range) {
+        try {
+            return etcd.call(
+                    "KV/Range",
+                    request(Txns.span(range)).setCountOnly(true).build(),
+                    RangeResponse.parser());
+        } catch (GrpcException e) {
+            throw refused(e);
+        }
+    }
+
+    /**
+     * etcd limits a page only by its number of keys, so that number follows the size of the values.
+     */
+    private KeyCursor.Page page(KeySpan span) {
+        try {
+            RangeResponse page = etcd.call(
+                    "KV/Range",
+                    request(span).setRevision(revision()).setLimit(pageKeys).build(),
+                    RangeResponse.parser());
+            checkCluster(page.getHeader());
+            long fitting = 1 + page.getKvsCount() * PAGE_BYTES / page.getSerializedSize();
+            pageKeys = Math.min(fitting, Math.min(2 * pageKeys, MAX_PAGE_KEYS));
+            return new KeyCursor.Page(
+                    page.getKvsList().stream().map(EtcdSource::item).toList(), page.getMore());
+        } catch (GrpcException e) {
+            if (e.status().code() != RpcCode.RESOURCE_EXHAUSTED || pageKeys == 1) {
+                throw refused(e);
+            }
+            pageKeys = 1;
+            return page(span);
+        }
+    }
+
+    private static RangeRequest.Builder request(KeySpan span) {
+        return RangeRequest.newBuilder()
+                .setKey(span.getKey().isEmpty() ? ByteString.copyFrom(new byte[1]) : span.getKey())
+                .setRangeEnd(span.getEnd());
+    }
+
+    private static KeyValue item(KeyValuePair pair) {
+        return KeyValue.newBuilder()
+                .setKey(pair.getKey())
+                .setValue(pair.getValue())
+                .setLease(pair.getLease())
+                .setCreateRevision(pair.getCreateRevision())
+                .build();
+    }
+
+    private void checkCluster(ResponseHeader header) {
+        if (header.getClusterId() != start.getHeader().getClusterId()) {
+            throw new Failure(ErrorCode.MISMATCH, "the endpoints belong to different etcd clusters")
+                    .withNext("list the members of only one cluster in --endpoints");
+        }
+    }
+
+    private static Failure refused(GrpcException e) {
+        String message = "etcd answered: " + e.getMessage();
+        return switch (e.status().code()) {
+            // etcd reports a missing user or a wrong password as an invalid argument.
+            case PERMISSION_DENIED, INVALID_ARGUMENT ->
+                new Failure(ErrorCode.DENIED, message)
+                        .withNext(
+                                "give a --user or --cert that may read all keys, or add --prefix");
+            case OUT_OF_RANGE ->
+                new Failure(ErrorCode.FAILED, message)
+                        .withNext("stop etcd's clients and its automatic compaction");
+            default ->
+                new Failure(ErrorCode.FAILED, message)
+                        .withNext("try the same options with: etcdctl endpoint health");
+        };
+    }
+}

@@ -1,0 +1,21 @@
+package io.raftctl.etcd;
+
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.cli.VerbGroup;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@code raftctl import}, which has a subcommand for each system that it can read. */
+public final class ImportCommand extends VerbGroup {
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Copy the keys of a running etcd", "To import a file, use 'raftctl kv import'.");
+        syntax.examples("raftctl import etcd --endpoints 127.0.0.1:2379");
+    }
+
+    @Override
+    protected @Nullable Verb find(NameMatcher name) {
+        return name.is("etcd") ? new ImportEtcdCommand() : null;
+    }
+}

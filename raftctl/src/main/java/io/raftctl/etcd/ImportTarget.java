@@ -1,0 +1,175 @@
+package io.raftctl.etcd;
+
+import com.google.protobuf.ByteString;
+import io.raftctl.cli.Failure;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.Outcome;
+import io.raftd.keys.KeyRange;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Txns;
+import io.raftd.protocol.wire.KeySpan;
+import io.raftd.protocol.wire.KeyValue;
+import io.raftd.protocol.wire.LeaseOp;
+import io.raftd.protocol.wire.Rejection;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Txn;
+import io.raftd.protocol.wire.TxnResult;
+import io.raftd.text.Phrases;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Reads and writes the raftd side of an import. It keeps the imported leases alive until it is
+ * closed.
+ */
+final class ImportTarget implements AutoCloseable {
+    private static final int BATCH_KEYS = 128;
+    private static final int BATCH_BYTES = 256 << 10;
+    private static final int RENEWAL_IDS = 8192;
+    private static final long RENEWAL_MS = 400;
+
+    private final ClusterClient client;
+    private final KeyRange range;
+    private final Set<Long> leases = ConcurrentHashMap.newKeySet();
+    private final ScheduledExecutorService renewer = Executors.newSingleThreadScheduledExecutor();
+    private final Txn.Builder batch = Txn.newBuilder();
+    private long batchBytes;
+    private long written;
+
+    ImportTarget(ClusterClient client, KeyRange range) {
+        this.client = client;
+        this.range = range;
+    }
+
+    long revision() {
+        return read(Txn.Range.newBuilder().setKeys(Txns.span(range)).setLimit(1))
+                .getRevision();
+    }
+
+    KeyCursor keys() {
+        return new KeyCursor(range, span -> {
+            TxnResult.OpResult page = read(Txn.Range.newBuilder().setKeys(span)).getResults(0);
+            return new KeyCursor.Page(page.getItemsList(), page.getMore());
+        });
+    }
+
+    private TxnResult read(Txn.Range.Builder read) {
+        return Failure.check(call(Txn.newBuilder().addThen(Txn.Op.newBuilder().setRange(read))))
+                .response()
+                .getTxn();
+    }
+
+    /** Creates a lease, or renews the one that an earlier import has created. */
+    void keepLease(long id, long ttlMs) {
+        if (leases.contains(id)) {
+            return;
+        }
+        Outcome outcome = call(LeaseOp.newBuilder()
+                .setGrant(LeaseOp.Grant.newBuilder().setId(id).setTtlMs(ttlMs)));
+        if (outcome.response().getRejection().getCause() == Rejection.Cause.LEASE_EXISTS) {
+            outcome = renew(List.of(id));
+        }
+        if (Failure.check(outcome).response().getLeases().getLeasesList().stream()
+                .anyMatch(existing -> existing.getTtlMs() != ttlMs)) {
+            String name = Long.toHexString(id);
+            throw new Failure(ErrorCode.REFUSED, "raftd has a different lease with the id " + name)
+                    .withNext("end the lease on one side: etcdctl lease revoke " + name);
+        }
+        if (leases.isEmpty()) {
+            renewer.scheduleWithFixedDelay(
+                    this::renewAll, RENEWAL_MS, RENEWAL_MS, TimeUnit.MILLISECONDS);
+        }
+        leases.add(id);
+    }
+
+    /**
+     * The next round repeats a failed renewal. If a lease ends meanwhile, the final comparison
+     * misses its keys.
+     */
+    private void renewAll() {
+        List<Long> ids = List.copyOf(leases);
+        for (int i = 0; i < ids.size(); i += RENEWAL_IDS) {
+            renew(ids.subList(i, Math.min(ids.size(), i + RENEWAL_IDS)));
+        }
+    }
+
+    private Outcome renew(List<Long> ids) {
+        return call(LeaseOp.newBuilder().setRenew(LeaseOp.Renew.newBuilder().addAllIds(ids)));
+    }
+
+    /**
+     * Adds a key to the next transaction, which fails if raftd's key was written after the revision
+     * {@code checked}.
+     */
+    void put(KeyValue item, long checked) {
+        int bytes = item.getSerializedSize() + item.getKey().size();
+        if (batch.getThenCount() == BATCH_KEYS || batchBytes + bytes > BATCH_BYTES) {
+            flush();
+        }
+        Txn.Put.Builder put = Txn.Put.newBuilder().setKey(item.getKey()).setValue(item.getValue());
+        if (item.getLease() != 0) {
+            put.setLease(item.getLease());
+        }
+        batch.addThen(Txn.Op.newBuilder().setPut(put));
+        batch.addCompares(Txn.Compare.newBuilder()
+                .setKeys(KeySpan.newBuilder().setKey(item.getKey()))
+                .setTarget(Txn.Compare.Target.MOD_REVISION)
+                .setRelation(Txn.Compare.Relation.LESS)
+                .setNumber(checked + 1));
+        batchBytes += bytes;
+    }
+
+    void flush() {
+        if (batch.getThenCount() == 0) {
+            return;
+        }
+        Outcome outcome = call(batch);
+        if (outcome.code() == ErrorCode.TOO_LARGE) {
+            throw Failure.of(outcome)
+                    .withMessage("raftd refuses a write of " + Phrases.size(batchBytes)
+                            + " at the key " + keyAt(0))
+                    .withNext("restart the nodes with a larger --max-request");
+        }
+        if (outcome.code() == ErrorCode.STATE_FULL) {
+            throw Failure.of(outcome)
+                    .withNext("restart the nodes with a larger heap or --max-state");
+        }
+        TxnResult result = Failure.check(outcome).response().getTxn();
+        if (result.hasFailedCompare()) {
+            throw new Failure(
+                            ErrorCode.COMPARE_FAILED,
+                            "another client wrote " + keyAt(result.getFailedCompare())
+                                    + " during the import")
+                    .withNext("stop the clients that write these keys to raftd");
+        }
+        written += batch.getThenCount();
+        batch.clear();
+        batchBytes = 0;
+    }
+
+    /** Returns the number of keys written so far. */
+    long written() {
+        return written;
+    }
+
+    private String keyAt(int position) {
+        return KeyTally.quote(batch.getThen(position).getPut().getKey());
+    }
+
+    private Outcome call(Txn.Builder txn) {
+        return client.call(Request.newBuilder().setTxn(txn).build(), ByteString.EMPTY);
+    }
+
+    private Outcome call(LeaseOp.Builder lease) {
+        return client.call(Request.newBuilder().setLease(lease).build(), ByteString.EMPTY);
+    }
+
+    @Override
+    public void close() {
+        renewer.shutdown();
+    }
+}

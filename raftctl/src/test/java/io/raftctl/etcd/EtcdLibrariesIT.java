@@ -1,0 +1,49 @@
+package io.raftctl.etcd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftctl.e2e.LaunchedDaemons;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Runs programs that use python-etcd3 and jetcd against a follower. The programs check the answers.
+ */
+@Tag("etcd")
+class EtcdLibrariesIT {
+    @RegisterExtension
+    final LaunchedDaemons daemons = new LaunchedDaemons();
+
+    @RegisterExtension
+    final ClientPrograms programs = new ClientPrograms();
+
+    private String follower() {
+        daemons.bootstrap(3);
+        daemons.awaitHealthy();
+        return daemons.get(daemons.awaitLeader().equals("n1") ? "n2" : "n1").address();
+    }
+
+    @Test
+    void pythonEtcd3Works() throws Exception {
+        programs.provide("python_client.py");
+
+        assertThat(programs.run("/usr/bin/python3", "python_client.py " + follower()))
+                .isEqualTo("passed\n");
+        daemons.look(
+                "snapshot", "verify", programs.directory().resolve("backup").toString());
+    }
+
+    /** jetcd needs other versions of Netty and protobuf, so it gets its own class path and JVM. */
+    @Test
+    void jetcdWorks() throws Exception {
+        programs.provide("jetcd.xml");
+        programs.provide("JetcdClient.java");
+        programs.run("mvn", "-B -q -f jetcd.xml");
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
+        assertThat(programs.run(java, "-cp target/dependency/* JetcdClient.java " + follower()))
+                .isEqualTo("passed\n");
+    }
+}
