@@ -40,8 +40,8 @@ record ImportReport(
             notes.add("Left out " + comparison.expired + " whose lease has ended");
         }
         if (latestRevision != revision) {
-            notes.add("warning: etcd is still in use, and has reached revision " + latestRevision);
-            notes.add("  next: stop etcd's clients, and run this command again");
+            notes.add("warning: etcd has changed, and is now at revision " + latestRevision);
+            notes.add("  next: if etcd's clients still run, stop them and import again");
         }
         return notes;
     }

@@ -165,7 +165,7 @@ class ImportEtcdIT {
         Ended ended = confirmAfter(() -> source.look("kv", "put", "app/1", "late"), from);
 
         assertThat(ended.exit()).as(ended.err()).isZero();
-        assertThat(ended.err()).contains("etcd is still in use, and has reached revision 310");
+        assertThat(ended.err()).contains("etcd has changed, and is now at revision 310");
         assertThat(daemons.inside("kv", "get", "app/1").out()).isEqualTo("early\n");
     }
 
