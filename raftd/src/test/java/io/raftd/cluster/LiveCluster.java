@@ -178,6 +178,8 @@ final class LiveCluster implements AutoCloseable {
     String leader() {
         try (ClusterClient client = client(SETTLED_WITHIN)) {
             return await().atMost(SETTLED_WITHIN)
+                    // A node that is still starting does not answer yet.
+                    .ignoreExceptionsInstanceOf(AssertionError.class)
                     .until(
                             () -> statuses(client).stream()
                                     .filter(s -> s.getRole().equals("leader"))
