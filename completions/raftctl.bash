@@ -115,6 +115,13 @@ _raftctl_takes() {
     'recover plan:--output') values='table wide json jsonl' ;;
     'recover plan:-o') values='@files' ;;
     'recover apply:--data-dir') values='@directories' ;;
+    'import etcd:--user') values='' ;;
+    'import etcd:--prefix') values='' ;;
+    'import etcd:--to') values='' ;;
+    'import etcd:--endpoints') values='' ;;
+    'import etcd:--cacert') values='@files' ;;
+    'import etcd:--cert') values='@files' ;;
+    'import etcd:--key') values='@files' ;;
     'playground:--dir') values='@directories' ;;
     'playground:--nodes') values='' ;;
     'playground:--base-port') values='' ;;
@@ -223,7 +230,7 @@ _raftctl_place() {
     verbs='' options='-e --endpoints --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key -h --help' arguments=() rest=''
     case $1 in
     '')
-        verbs='status health doctor dashboard events elections log trace debug member leader read-lease wait kv tls lock elect once locks snapshot recover playground drill bench context shell completion version help'
+        verbs='status health doctor dashboard events elections log trace debug member leader read-lease wait kv tls lock elect once locks snapshot recover import playground drill bench context shell completion version help'
         ;;
     'status')
         options+=' --watch --interval'
@@ -472,6 +479,12 @@ _raftctl_place() {
         options+=' --data-dir --dry-run'
         arguments=('@files')
         ;;
+    'import')
+        verbs='etcd'
+        ;;
+    'import etcd')
+        options='--user --prefix --dry-run --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls -h --help --to --endpoints --cacert --cert --key'
+        ;;
     'playground')
         verbs='up down status env kill start pause resume partition slow heal destroy'
         options='--dir --nodes --base-port --detach -e --endpoints --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --cacert --cert --key -h --help --tls'
@@ -593,7 +606,7 @@ _raftctl_place() {
         arguments=('bash zsh fish')
         ;;
     'help')
-        verbs='status health doctor dashboard events elections log trace debug member leader read-lease wait kv tls lock elect once locks snapshot recover playground drill bench context shell completion version help exit-codes recovery'
+        verbs='status health doctor dashboard events elections log trace debug member leader read-lease wait kv tls lock elect once locks snapshot recover import playground drill bench context shell completion version help exit-codes recovery'
         ;;
     'help elections')
         verbs='history watch'
@@ -630,6 +643,9 @@ _raftctl_place() {
         ;;
     'help recover')
         verbs='survey plan apply'
+        ;;
+    'help import')
+        verbs='etcd'
         ;;
     'help playground')
         verbs='up down status env kill start pause resume partition slow heal destroy'
