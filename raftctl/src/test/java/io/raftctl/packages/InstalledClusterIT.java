@@ -54,7 +54,7 @@ class InstalledClusterIT {
             events
             elections history
             member list
-            log show n1
+            log show --node n1
             log verify n1
             log compare
             log stats n1
@@ -72,6 +72,10 @@ class InstalledClusterIT {
             wait healthy
             leader transfer n1
             EOF
+            raftctl doctor || [ $? = 5 ]
+            raftctl lock deploy -- raftctl locks
+            raftctl elect worker -- true
+            raftctl once report --per 1h -- true
             systemctl reload raftd
             exec 3<>/dev/tcp/127.0.0.1/9101
             printf 'GET /metrics HTTP/1.0\\r\\n\\r\\n' >&3
@@ -200,7 +204,8 @@ class InstalledClusterIT {
         n1.run("""
                 systemctl restart raftd
                 raftctl wait leader
-                until (($(raftctl kv put revision probe) > 1000000)); do
+                first=$(raftctl kv put probe revision)
+                until (($(raftctl kv put probe revision) > first + 1000000)); do
                     raftctl bench put --duration 5s --inflight 512 --size 16 --keep
                 done""");
         // Without its compilers, the JVM reads this log as slowly as a much longer one.
