@@ -67,7 +67,7 @@ class InstalledClusterIT {
             member demote n3 --yes
             member promote n3
             trace put key value
-            debug bundle bundle.tar.gz
+            debug bundle bundle.tar.gz --timeout 1m
             leader step-down
             wait healthy
             leader transfer n1

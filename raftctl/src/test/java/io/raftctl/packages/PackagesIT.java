@@ -90,8 +90,8 @@ class PackagesIT {
                 raftctl playground --detach --tls
                 eval "$(raftctl playground env)"
                 raftctl wait healthy
-                raftctl debug bundle bundle.tar.gz
-                raftctl dashboard --once
+                raftctl debug bundle bundle.tar.gz --timeout 1m
+                raftctl dashboard --once --timeout 1m
                 raftctl playground destroy --yes
                 [ ! -e .cache/raftd ]""")).doesNotContain("java.lang");
     }
