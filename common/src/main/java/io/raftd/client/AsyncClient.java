@@ -208,8 +208,8 @@ public final class AsyncClient implements Executor, Closeable {
     }
 
     /**
-     * Returns a future that completes when the I/O thread stops, with the outcome of all later
-     * requests.
+     * Returns a future that completes when the I/O thread stops. Its value is the outcome that
+     * every later request gets.
      */
     public CompletableFuture<Outcome> stopped() {
         return stopped.copy();

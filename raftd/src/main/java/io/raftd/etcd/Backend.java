@@ -71,8 +71,8 @@ final class Backend {
     }
 
     /**
-     * Returns whether a read may skip the leader. It must see the writes that this node has
-     * confirmed, unless there is no leader to catch up with.
+     * Returns whether a read may skip the leader. It may if this node has applied all writes that
+     * it has confirmed to clients, or if there is no leader to catch up with.
      */
     boolean allowsStaleRead() {
         return announced <= watches.totals().revision() || !hasLeader();

@@ -73,7 +73,10 @@ final class ClusterService {
         call.reply(response.build());
     }
 
-    /** Lists this node's alarms. An alarm ends with its cause, so clients cannot change it. */
+    /**
+     * Lists this node's alarms. Clients cannot set or clear an alarm, because it lasts as long as
+     * its cause.
+     */
     static void alarm(EtcdCall call, AlarmRequest request) {
         if (request.getAction() != AlarmRequest.AlarmAction.GET) {
             call.fail(EtcdErrors.unimplemented(call.rpc().method().path()));

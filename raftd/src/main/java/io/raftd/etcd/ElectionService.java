@@ -20,8 +20,8 @@ final class ElectionService {
     private ElectionService() {}
 
     /**
-     * In these services, etcd reports an error of the store with its text but the code UNKNOWN.
-     * Errors that call for a retry keep their code here.
+     * In these services, etcd reports an error of the store with the usual text, but with the code
+     * UNKNOWN. raftd does the same, except that errors which call for a retry keep their code.
      */
     static EtcdCall likeEtcd(EtcdCall call) {
         return call.catching(error ->

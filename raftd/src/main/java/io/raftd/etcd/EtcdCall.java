@@ -63,7 +63,8 @@ record EtcdCall(Backend backend, Caller caller, RpcCall rpc, Consumer<RpcStatus>
 
     /**
      * Runs an action once this node keeps a history. A client may watch from any revision that it
-     * has seen, so even its first read raises the feature level.
+     * has seen, so even its first read raises the cluster's feature level to the one that has a
+     * history.
      */
     void withHistory(Runnable action) {
         if (backend.keepsHistory()) {

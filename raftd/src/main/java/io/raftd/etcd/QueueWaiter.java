@@ -157,9 +157,9 @@ final class QueueWaiter implements RpcListener, Watcher.Patient {
     }
 
     /**
-     * Deletes the key, even if the call has ended. This does not wait for an election, because the
-     * client may meanwhile take the lock with the same key at another node. A key that stays ends
-     * with its lease.
+     * Deletes the key, even if the call has ended. The deletion does not wait for the cluster to
+     * elect a leader, because the client may meanwhile take the lock with the same key at another
+     * node. If the deletion fails, the key remains until its lease ends.
      */
     private void leave(Runnable then) {
         stopWatching();

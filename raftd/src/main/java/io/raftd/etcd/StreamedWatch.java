@@ -21,7 +21,10 @@ final class StreamedWatch implements Watcher.Patient {
     /** A response ends at the first chance after this size. Many clients accept only 4 MiB. */
     private static final int RESPONSE_BYTES = 1 << 20;
 
-    /** etcd waits 10 minutes. A busy cluster's history is shorter than that. */
+    /**
+     * The time between progress reports. etcd's 10 minutes would be too long, because a busy
+     * cluster's history covers less time than that.
+     */
     private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final EtcdCall call;

@@ -74,7 +74,7 @@ final class WatchStream implements RpcListener {
             case CANCEL_REQUEST -> cancel(request.getCancelRequest().getWatchId());
             case PROGRESS_REQUEST -> requestProgress();
             case REQUESTUNION_NOT_SET -> {
-                // etcd ignores the requests of newer clients.
+                // Like etcd, ignore the kinds of request that only newer clients know.
             }
         }
         call.rpc().pauseInput(!call.rpc().hasRoom(0));

@@ -47,8 +47,8 @@ record CoordinationQueries(Items items) {
     }
 
     /**
-     * Ends a page before a revision that does not fit. A revision that fits no page counts as
-     * compacted.
+     * Ends a page before a revision that does not fit. A revision that is too large even for an
+     * empty page counts as compacted.
      */
     private QueryResult endBefore(long revision, List<Change> found) {
         found.removeIf(change -> change.revision() == revision);

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * The store's leases, their deadlines and their keys.
  *
  * <p>Deadlines are on the table's own clock, which counts only the cluster time between two entries
- * of the same term. Cluster time can jump ahead when the leader changes, and such a jump must not
- * end a lease before its holder expects it.
+ * of the same term. Cluster time is the timestamp that leaders put on log entries. It can jump
+ * ahead when the leader changes, and such a jump must not end a lease before its holder expects it.
  */
 final class LeaseTable {
     /** The approximate heap size of a lease. */
@@ -140,7 +140,7 @@ final class LeaseTable {
         return byId.get(encode(id));
     }
 
-    /** Derives a positive id that is not in use from the seed. */
+    /** Uses the seed to derive a positive id that is not in use. */
     long unusedId(StateHash seed) {
         long id = 0;
         while (id == 0 || get(id) != null) {

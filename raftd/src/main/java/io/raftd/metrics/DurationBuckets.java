@@ -28,7 +28,10 @@ public final class DurationBuckets {
 
     private final AtomicLongArray counts = new AtomicLongArray(BOUNDS.length);
 
-    /** The bits of a double. The ns of many concurrent requests would overflow a long. */
+    /**
+     * The sum of the durations, stored as the bits of a double. With many concurrent requests, an
+     * integer sum of nanoseconds would overflow a long.
+     */
     private final AtomicLong sum = new AtomicLong();
 
     /** Records a duration. Only one thread may record. */

@@ -29,8 +29,8 @@ public final class MetricsServer implements NodeMonitor, AutoCloseable {
 
     /**
      * The JDK's server takes its limits only from system properties. Each request has a thread of
-     * its own, so that a stalled client delays no probe. The connections therefore limit the
-     * threads.
+     * its own, so that a stalled client delays no probe. The limit on connections therefore also
+     * limits the number of threads.
      */
     private static final Map<String, String> LIMITS = Map.of(
             "jdk.httpserver.maxConnections", "64",

@@ -44,7 +44,7 @@ public final class SystemdNotifier implements NodeMonitor {
     private boolean stopping;
     private boolean failing;
 
-    /** The last status of the running node that was sent, or null until readiness was sent. */
+    /** The running node's status as last sent to systemd. Null until readiness has been sent. */
     private @Nullable String status;
 
     SystemdNotifier(

@@ -66,7 +66,7 @@ final class ClientWatches {
         return ClientResponse.of(Response.newBuilder());
     }
 
-    /** Reports the progress of the watches that have been silent for as long as they asked. */
+    /** Reports the progress of each watch that has been silent for its progress interval. */
     void reportProgress(long now) {
         for (Opened opened : open.values()) {
             Sender sender = opened.sender;

@@ -89,7 +89,10 @@ final class LocalTimes {
         return count;
     }
 
-    /** Reports, in ns, how long ago each batch was appended that ends between the two indexes. */
+    /**
+     * For each batch that ends between the two indexes, reports how long ago it was appended, in
+     * ns.
+     */
     void reportAges(long first, long last, long now, LongConsumer ages) {
         long row = queues.findAny(first, last);
         while (row != BatchRing.NONE && queues.last(row) <= last) {

@@ -62,8 +62,8 @@ final class PeerTimes {
     }
 
     /**
-     * Attributes to the network what the follower's times leave of the round trip. Those times come
-     * from another clock, so they are cut to fit.
+     * Subtracts the follower's times from the round trip, and attributes the rest to the network.
+     * The follower's times come from another clock, so they are cut to fit into the round trip.
      */
     private void splitRoundTrip(long reply, StepSequence steps) {
         // The follower timed the first entry of its fsync. An entry sent later waited less.

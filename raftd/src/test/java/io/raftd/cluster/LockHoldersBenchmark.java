@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Measures the processor time that local nodes spend on idle lock holders and watches, each with
- * its own connection. Any URLs are fetched once a second. The warm-up lasts as long as the
- * measurement.
+ * its own connection. URLs given as arguments are fetched once a second. The warm-up lasts as long
+ * as the measurement.
  */
 public final class LockHoldersBenchmark {
     private static final Duration TTL = Duration.ofSeconds(15);

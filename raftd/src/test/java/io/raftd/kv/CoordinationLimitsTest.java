@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the limits of feature level 2 that the small states of {@link CoordinationModelTest} do not
- * reach, and the store's upkeep.
+ * Tests the store's upkeep, and the limits of feature level 2. The states in
+ * {@link CoordinationModelTest} are too small to reach these limits.
  */
 class CoordinationLimitsTest {
     private static final KeyRange ALL = KeyRange.prefix(new byte[0]);

@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs the clients of feature level 2 if the plan asks for them: two each with transactions, a lock
- * and watches. They start at a random time, so the level rises among faults and older data.
+ * Runs the clients of feature level 2 if the plan asks for them: two run transactions, two compete
+ * for a lock, and two watch keys. They start at a random time, so the level rises among faults and
+ * older data.
  */
 final class CoordinationWorkload {
     static final int CLIENTS = 6;

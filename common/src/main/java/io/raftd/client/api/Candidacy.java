@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * Takes part in an election. Whenever this client is elected, a task runs on a daemon thread. If
  * the leadership is lost, that thread is interrupted, and the client stands again once the task has
  * returned. The client also stands again if the task fails because a fenced write was refused or
- * the cluster is unavailable. The candidacy ends if the task returns while it still leads, or fails
- * for another reason.
+ * the cluster is unavailable. The candidacy ends if the task fails for any other reason, or returns
+ * while the client still leads.
  */
 public final class Candidacy implements AutoCloseable {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -87,8 +87,8 @@ public final class Candidacy implements AutoCloseable {
     }
 
     /**
-     * Returns a future that completes when the candidacy ends. It fails if the task or the client
-     * does.
+     * Returns a future that completes when the candidacy ends. The future fails if a failure of the
+     * task or of the client has ended the candidacy.
      */
     public CompletableFuture<Void> ended() {
         return ClusterCalls.handOver(ended, ClusterCalls.CALLBACKS);

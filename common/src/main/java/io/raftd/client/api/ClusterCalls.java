@@ -104,7 +104,10 @@ final class ClusterCalls {
         return future.whenCompleteAsync((value, failure) -> {}, executor);
     }
 
-    /** Also discards the result if the copy was cancelled or has timed out. */
+    /**
+     * Returns a copy of the future that completes on the executor. If the copy was cancelled or has
+     * timed out, the result goes to {@code discard} instead.
+     */
     static <T> CompletableFuture<T> handOver(
             CompletableFuture<T> future, Executor executor, Consumer<T> discard) {
         CompletableFuture<T> copy = new CompletableFuture<>();
@@ -120,7 +123,7 @@ final class ClusterCalls {
         return copy;
     }
 
-    /** Returns {@code future}, and cancels its source as soon as it is done. */
+    /** Returns {@code future}, and cancels the source as soon as {@code future} is done. */
     static <T> CompletableFuture<T> cancelling(
             CompletableFuture<?> source, CompletableFuture<T> future) {
         future.whenComplete((value, failure) -> source.cancel(false));

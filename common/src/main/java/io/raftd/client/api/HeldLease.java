@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A lease that the client renews in the background. The cluster deletes the lease's keys when it is
- * released, or when it has not been renewed for its ttl. This class is thread-safe.
+ * A lease that the client renews in the background. The cluster deletes the lease's keys when the
+ * lease is released, or when it has not been renewed for its ttl. This class is thread-safe.
  */
 public sealed class HeldLease implements AutoCloseable permits HeldLock {
     final LeaseKeeper keeper;
@@ -32,12 +32,12 @@ public sealed class HeldLease implements AutoCloseable permits HeldLock {
         return keeper.renewedAt();
     }
 
-    /** Returns false from the moment of a loss on. This reads the clocks and sends no request. */
+    /** Returns false once the lease is lost. This reads the clocks and sends no request. */
     public boolean isHeld() {
         return keeper.isHeld();
     }
 
-    /** Returns a future that completes when this is no longer held, for whatever reason. */
+    /** Returns a future that completes when the lease is no longer held, for whatever reason. */
     public CompletableFuture<LossReason> lost() {
         CompletableFuture<LossReason> lost = keeper.lost;
         return lost.isDone()

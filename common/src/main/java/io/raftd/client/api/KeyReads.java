@@ -16,7 +16,8 @@ import java.util.concurrent.CompletableFuture;
 /** Reads keys and their history, in as many pages as needed. */
 final class KeyReads {
     /**
-     * How often a listing of the current keys starts, if its revision keeps leaving the history.
+     * The maximum number of attempts to list the current keys. A listing starts again if the
+     * cluster drops the listing's revision from the history before the last page is read.
      */
     private static final int LISTING_ATTEMPTS = 3;
 
@@ -35,7 +36,10 @@ final class KeyReads {
                                 first(listing(ClusterCalls.check(outcome), 0))));
     }
 
-    /** This request does not report the lease, but a cluster with an old node has no leases. */
+    /**
+     * Reads a key with the request that old nodes know. The answer lacks the key's lease, which is
+     * harmless because a cluster with an old node has no leases.
+     */
     private CompletableFuture<Optional<KeyItem>> getFromOldNode(Bytes key) {
         Request request =
                 Request.newBuilder().setGet(Get.newBuilder().setKey(key.wire)).build();

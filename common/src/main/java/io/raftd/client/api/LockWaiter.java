@@ -102,7 +102,9 @@ final class LockWaiter implements ClusterCalls.Resource {
         }
     }
 
-    /** Returns the keys of a lock in the order in which they get it. */
+    /**
+     * Returns the keys of a lock in queue order: first the holder's key, then those of the waiters.
+     */
     static List<KeyItem> inOrder(KeyListing queue) {
         return queue.items().stream()
                 .sorted(Comparator.comparingLong(KeyItem::createRevision))

@@ -73,8 +73,9 @@ public final class RaftdClient implements AutoCloseable {
     }
 
     /**
-     * Returns a view of this client whose writes the cluster refuses once the lock is lost. See
-     * {@link RaftdException#isLockLost}. Closing the view has no effect.
+     * Returns a view of this client that is tied to a lock. Once the lock is lost, the cluster
+     * refuses the view's writes. See {@link RaftdException#isLockLost}. Closing the view has no
+     * effect.
      */
     public RaftdClient fenced(HeldLock lock) {
         return fenced(lock.key(), lock.token());

@@ -40,8 +40,8 @@ public final class TxnOutcome {
 
     /**
      * Returns one listing for each read that ran, in order. The optional is empty if the
-     * transaction could write and its first answer was lost, because the cluster keeps no values
-     * for a retry. The keys can then be read at {@link #revision}.
+     * transaction contains a write and was retried after a lost answer, because the cluster does
+     * not keep the values for a retry. The keys can then be read at {@link #revision}.
      */
     public Optional<List<KeyListing>> reads() {
         if (wire.getResultsOmitted()) {

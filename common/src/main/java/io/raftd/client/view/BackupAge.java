@@ -6,8 +6,8 @@ import java.util.List;
 
 /**
  * Decides whether a cluster's backup is overdue. A node misses the backups that are made while it
- * is down, so the newest backup that any node knows counts. Each age is measured on a single node's
- * clock.
+ * is down, so this class uses the newest backup that any node reports. Each age is measured on a
+ * single node's clock.
  */
 final class BackupAge {
     private BackupAge() {}

@@ -40,7 +40,7 @@ public final class Http2Link extends ByteToMessageDecoder {
      */
     private static final int MAX_UNWRITTEN = 192 << 10;
 
-    /** Limits the refused or reset streams that one burst of input can leave until the flush. */
+    /** Limits how many refused or reset streams can pile up between two flushes. */
     private static final int MAX_SCHEDULED = 256;
 
     /** The server or client that uses a link. */

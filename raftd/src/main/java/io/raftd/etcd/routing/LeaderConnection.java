@@ -61,7 +61,10 @@ final class LeaderConnection implements ForwardingLink.Receiver {
         return leader;
     }
 
-    /** A link that stays down counts too, because the leader may have a new address. */
+    /**
+     * Returns whether a request has waited too long or the link has been down too long. In the
+     * second case, the leader may have a new address.
+     */
     boolean isStalled(long now) {
         if (limits == null) {
             return now - downSince > MAX_WAIT_NS;

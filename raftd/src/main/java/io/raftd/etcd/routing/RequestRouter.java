@@ -123,7 +123,7 @@ public final class RequestRouter {
                     && !request.getTxn().getStale()
                     && !request.hasSnapshotTake()
                     && !request.hasSnapshotRead()) {
-                // The node would count each attempt as a failed request.
+                // Fail here, because the node would count each attempt as a failed request.
                 LeaderConnection.fail(this, ErrorCode.NO_LEADER);
             } else if (leader == null || leader.equals(self) || !needsLeader(request)) {
                 local.send(caller, request, this);

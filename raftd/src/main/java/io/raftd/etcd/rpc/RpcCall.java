@@ -24,8 +24,8 @@ public interface RpcCall {
 
     /**
      * Returns whether a stream should send a response of about this size now. After false, the
-     * listener gets {@link RpcListener#onRoom} once. A client that reads eventually has room for a
-     * response of any size.
+     * listener gets {@link RpcListener#onRoom} once. If the client keeps reading, there will
+     * eventually be room for a response of any size.
      */
     boolean hasRoom(int bytes);
 

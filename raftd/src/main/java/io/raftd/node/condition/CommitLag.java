@@ -20,7 +20,7 @@ public final class CommitLag {
 
     private long targetAt;
 
-    /** Until when the last target that was reached counts as recent, in ns. */
+    /** The time, in ns, until which the node counts as caught up. */
     private long recentUntil;
 
     public CommitLag(long now) {

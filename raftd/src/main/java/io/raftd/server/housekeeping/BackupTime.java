@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers when a client last reported a good backup, or else since when the node has awaited the
- * first one. A file in the data directory keeps that time, so that a restart does not hide missing
- * backups.
+ * Remembers when a client last reported a good backup. Before the first report, it remembers when
+ * the node began to expect backups. A file in the data directory keeps that time, so that a restart
+ * does not hide missing backups.
  */
 public final class BackupTime {
     private static final Logger log = LoggerFactory.getLogger(BackupTime.class);

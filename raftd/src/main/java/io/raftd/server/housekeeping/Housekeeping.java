@@ -36,7 +36,10 @@ public final class Housekeeping {
     public record Options(
             Path data, Duration backupInterval, @Nullable EndpointsFile endpoints) {}
 
-    /** Reads the time of the last backup, so call this before the node starts to serve. */
+    /**
+     * Blocks to read the time of the last backup from disk, so call this before the node starts to
+     * serve.
+     */
     public Housekeeping(
             Options options, List<String> settings, Executor background, Executor loop) {
         this.options = options;

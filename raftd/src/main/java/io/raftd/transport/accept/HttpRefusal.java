@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Tells an HTTP client why its connection is refused. The client may be unauthenticated, so its
  * input never reaches an HTTP parser. A gRPC client gets the reason as the status of its first
- * call. After a mere GOAWAY, it would hide the reason and reconnect at once.
+ * call. If it got only a GOAWAY frame, the client would hide the reason and reconnect at once.
  */
 final class HttpRefusal extends ByteToMessageDecoder {
     enum Kind {
