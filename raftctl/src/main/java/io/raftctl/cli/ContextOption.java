@@ -13,11 +13,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The global option {@code --context}, and the choice of a context if the option is not given.
+ * The global option {@code --context}, and the choice of a context if the option is not given. A
+ * context is a named set of connection settings for one cluster.
  *
  * <p>Addresses from {@code --endpoints} or {@code RAFTCTL_ENDPOINTS} select the context that lists
- * one of them. So a production cluster keeps its mark however it is addressed, and another cluster
- * is not sent the current context's certificate.
+ * one of them. As a result, a cluster that is marked as production is recognized even by its
+ * address, and the current context's certificate is not sent to another cluster.
  */
 public final class ContextOption implements Consumer<String> {
     private static final String NODE_FILES = "/run/raftd/raftctl.toml:/etc/raftd/raftd.toml";
@@ -58,8 +59,8 @@ public final class ContextOption implements Consumer<String> {
     }
 
     /**
-     * Takes over what a shell or dashboard has read, so that a later change to the files cannot
-     * redirect its commands.
+     * Copies the contexts that the enclosing shell or dashboard has read, so that a later change to
+     * the files cannot redirect commands to another cluster.
      */
     void inherit(ContextOption outer) {
         synchronized (outer) {
@@ -83,7 +84,10 @@ public final class ContextOption implements Consumer<String> {
         return name != null && !name.equals(ContextFile.NONE) || given != null;
     }
 
-    /** Returns the option after a space, for a suggested command, or "" if it was not typed. */
+    /**
+     * Returns the option with a leading space, ready to append to a suggested command. Returns ""
+     * if the user did not type the option.
+     */
     public String typed() {
         return name == null ? "" : " --context " + ShellWord.of(name);
     }
@@ -175,7 +179,7 @@ public final class ContextOption implements Consumer<String> {
             try {
                 installed = readNode();
             } catch (InvalidInputException e) {
-                // A half-edited configuration must not keep an operator from other nodes.
+                // A half-edited configuration must not keep an operator from reaching other nodes.
                 if (!globals.hasAddresses()) {
                     throw e;
                 }

@@ -46,7 +46,10 @@ import java.util.stream.Collectors;
  * A part that fails or is late is listed as missing.
  */
 final class BundleCollector implements Closeable {
-    /** The time for the whole collection, as a multiple of the timeout. Doctor needs the most. */
+    /**
+     * The time for the whole collection, as a multiple of the timeout. The checks of {@code raftctl
+     * doctor} take the longest.
+     */
     private static final int TIMEOUTS = 6;
 
     private static final int MAX_NAME = 48;

@@ -14,8 +14,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the answers of nodes to lines of JSON for a support bundle. New fields appear by
- * themselves, but a field that could hold a key or a value is omitted until it is listed here.
+ * Converts the answers of nodes to lines of JSON for a support bundle. New protocol fields are
+ * included automatically, but a field that could hold a key or a value is omitted until it is
+ * listed here.
  */
 final class BundleJson {
     private static final String OMITTED = "(omitted)";
@@ -36,7 +37,7 @@ final class BundleJson {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         event.fields().forEach((name, value) -> {
             boolean text = value instanceof String || value instanceof List;
-            // The reason for a refusal can quote a certificate, and so its key prefix.
+            // The reason for a refusal can quote a certificate, including its key prefix.
             boolean harmless =
                     EVENT_TEXTS.contains(name) && !(event.is("access") && name.equals("reason"));
             fields.put(name, text && !harmless ? OMITTED : value);

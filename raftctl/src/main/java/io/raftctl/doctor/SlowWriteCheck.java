@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** Sums up the recent {@code slow_write} events by their slowest step and its node. */
+/**
+ * Sums up the recent {@code slow_write} events by their slowest step and by the node on which that
+ * step ran.
+ */
 final class SlowWriteCheck implements DoctorCheck {
     private static final long RECENT_MS = Duration.ofMinutes(10).toMillis();
 

@@ -68,7 +68,8 @@ record EtcdImport(Globals globals, EtcdSource source, ImportTarget target) {
             }
         });
         target.flush();
-        // The oldest key holds a lock, so each key needs its own revision, in the original order.
+        // A lock belongs to the oldest key in its queue, so each queued key needs its own revision,
+        // in the original order.
         queued.sort(Comparator.comparingLong(KeyValue::getCreateRevision));
         for (KeyValue item : queued) {
             target.put(item, checked);

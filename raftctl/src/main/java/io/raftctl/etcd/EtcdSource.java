@@ -53,8 +53,8 @@ final class EtcdSource {
     }
 
     /**
-     * Returns the time that a lease was granted for, or 0 if the lease has ended. The first answer
-     * for a lease is final.
+     * Returns the time that a lease was granted for, or 0 if the lease has ended. Later calls for
+     * the same lease return the same answer.
      */
     long ttlMs(long lease) {
         return ttls.computeIfAbsent(lease, id -> {
@@ -83,7 +83,8 @@ final class EtcdSource {
     }
 
     /**
-     * etcd limits a page only by its number of keys, so that number follows the size of the values.
+     * etcd limits a page only by its number of keys, so this reader adapts that number to the size
+     * of the values.
      */
     private KeyCursor.Page page(KeySpan span) {
         try {

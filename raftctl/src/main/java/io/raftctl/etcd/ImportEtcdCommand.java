@@ -13,8 +13,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Implements {@code raftctl import etcd}. It is the only verb that needs Netty, which the launcher
- * adds for it.
+ * Implements {@code raftctl import etcd}. It is the only verb that needs Netty, so the launcher
+ * adds Netty to the class path for this verb.
  */
 final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserSettings {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);

@@ -87,8 +87,8 @@ final class ImportTarget implements AutoCloseable {
     }
 
     /**
-     * The next round repeats a failed renewal. If a lease ends meanwhile, the final comparison
-     * misses its keys.
+     * A failed renewal is repeated in the next round. If the lease ends meanwhile, the final
+     * comparison reports the lease's keys as missing.
      */
     private void renewAll() {
         List<Long> ids = List.copyOf(leases);

@@ -24,7 +24,7 @@ final class KeyCursor {
         rest = range;
     }
 
-    /** Returns the next key without passing it, or null at the end. */
+    /** Returns the next key without advancing, or null at the end. */
     @Nullable
     KeyValue peek() {
         if (items.isEmpty() && rest != null) {
@@ -35,7 +35,7 @@ final class KeyCursor {
         return items.peek();
     }
 
-    /** Passes the key that {@link #peek} has returned. */
+    /** Advances past the key that {@link #peek} has returned. */
     void advance() {
         items.remove();
     }

@@ -6,7 +6,8 @@ import io.raftd.client.api.KeyItem;
 import java.util.Locale;
 
 /**
- * One thing that {@code kv watch} reports: a change of a key, or a mark around the present keys.
+ * One thing that {@code kv watch} reports: a change of a key, or a marker before or after the list
+ * of the keys that currently exist.
  */
 record ChangeNotice(Type type, long revision, byte[] key, byte[] value) {
     enum Type {

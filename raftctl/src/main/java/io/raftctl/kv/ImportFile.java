@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 final class ImportFile implements Closeable {
     private static final int BATCH_KEYS = 100;
 
-    /** A request of this size fits whatever {@code --max-request} a node has. */
+    /** A request of this size is accepted even by a node with the lowest {@code --max-request}. */
     private static final int BATCH_BYTES = 48 << 10;
 
     private final FileChannel spool;
@@ -117,7 +117,7 @@ final class ImportFile implements Closeable {
         long bytes = 0;
         for (long i = 0; i < keys; i++) {
             Txn.Put put = Txn.Put.parseDelimitedFrom(in);
-            // The comparison with the stored key names the key three times.
+            // The request that compares a put with the stored value contains the key three times.
             long size = 3L * put.getKey().size() + put.getValue().size();
             if (batch.size() == BATCH_KEYS
                     || batch.containsKey(put.getKey())

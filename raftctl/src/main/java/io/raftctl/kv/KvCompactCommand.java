@@ -24,9 +24,9 @@ final class KvCompactCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Drop the history before a revision",
-                "Asks first. No key changes, but reads and watches can no longer"
-                        + " start before REVISION. The history also limits its own size, so you"
-                        + " need not compact it regularly.");
+                "Asks for confirmation. The keys stay as they are, but reads and"
+                        + " watches can no longer start before REVISION. The history also limits"
+                        + " its own size, so you need not compact it regularly.");
         syntax.parameter("REVISION")
                 .about("the oldest revision to keep")
                 .takes(Long.class, value -> revision = value);

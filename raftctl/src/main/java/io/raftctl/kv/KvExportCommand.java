@@ -26,7 +26,7 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
                 "Print keys as JSON lines",
                 "All keys are read at one revision. Keys that expire, such as locks,"
                         + " are left out. The output is complete only if the exit code is 0."
-                        + " 'raftctl kv import' reads it.");
+                        + " 'raftctl kv import' reads this format.");
         syntax.optionalParameter("PREFIX")
                 .about("export only keys that start with this text (default: all keys)")
                 .takes(String.class, value -> prefix = value);

@@ -25,11 +25,11 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "List the recent changes of a key",
                 "Lists puts and deletes, oldest first. 'raftctl status' shows how far"
-                        + " back the history reaches. The exit code is 7 if it has no change of"
-                        + " the key.",
+                        + " back the history reaches. The exit code is 7 if the history has no"
+                        + " change of the key.",
                 "A cluster begins to keep a history with its first watch, lock,"
-                        + " transaction or expiring key, or with --enable. That raises it to"
-                        + " feature level 2, which an older raftd cannot run.");
+                        + " transaction or expiring key, or with --enable. That raises the"
+                        + " cluster to feature level 2, which an older raftd cannot run.");
         syntax.optionalParameter("KEY").about("the key").takes(String.class, value -> key = value);
         syntax.option("--enable")
                 .about("begin to keep the changes of all keys")

@@ -7,7 +7,7 @@ import io.raftctl.output.TextPage;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What a verb is about to change, for its question and for {@code --dry-run}. */
+/** What a verb is about to change, for the confirmation prompt and for {@code --dry-run}. */
 record KvPlan(String now, String after) {
     private String[] lines() {
         return new String[] {"Now    " + now, "After  " + after};

@@ -43,7 +43,7 @@ record KvRequests(Globals globals, ClusterClient client) {
                 .build();
     }
 
-    /** Returns a condition that compares one of a key's numbers with 0. */
+    /** Returns a condition that compares one of a key's numbers, such as its version, with 0. */
     static Txn.Compare comparedWithZero(
             ByteString key, Txn.Compare.Target target, Txn.Compare.Relation relation) {
         return Txn.Compare.newBuilder()

@@ -35,10 +35,10 @@ final class KvWatchCommand extends Verb implements Callable<Integer> {
                         + " exit code is 7 if the cluster no longer keeps the next change. With"
                         + " --resume, the watch reports 'resync' and the present keys instead.",
                 "",
-                "CMD runs for one change at a time. It gets RAFTCTL_EVENT (put,"
-                        + " delete or resync), RAFTCTL_KEY, RAFTCTL_REVISION, and the value on"
-                        + " standard input. If CMD fails, the watch ends with its exit code, and"
-                        + " the place in FILE stays before that change.",
+                "CMD runs for one change at a time. It gets RAFTCTL_EVENT (put, delete"
+                        + " or resync), RAFTCTL_KEY, RAFTCTL_REVISION, and the value on standard"
+                        + " input. If CMD fails, the watch ends with CMD's exit code, and the"
+                        + " place in FILE stays before that change.",
                 "",
                 "With --settle, CMD gets the last change of a burst, and the number"
                         + " of changes in RAFTCTL_EVENTS. A burst lasts at most "

@@ -16,7 +16,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ties the writes of a verb to the lock under which {@code raftctl lock} runs it. The cluster
+ * Ties the writes of a verb to the lock under which {@code raftctl lock} runs the verb. The cluster
  * refuses such a write once the lock is lost.
  */
 public final class LockFence {

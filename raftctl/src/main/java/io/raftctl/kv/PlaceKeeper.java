@@ -14,15 +14,16 @@ import java.util.UUID;
 
 /**
  * A small {@code sh} that is the parent of a watch's command, and saves the prepared place when the
- * command succeeds. raftctl cannot do that itself: if it were killed just after the command's exit,
- * the command would run again. The shell outlives raftctl, and does not interpret the command's
- * words.
+ * command succeeds. The place is the position from which a restarted watch continues. raftctl
+ * cannot save the place itself: if it were killed just after the command's exit, the command would
+ * run again. The shell outlives raftctl, and does not interpret the command's words.
  */
 record PlaceKeeper(Globals globals, ResumeFile file) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     /**
-     * The shell's own stderr is muted, because it would comment on a command that a signal ends.
+     * The shell's own stderr is muted, because the shell would print a message when a signal ends
+     * the command.
      */
     private static final String SCRIPT = "trap : INT TERM HUP; exec 3>&2 2>/dev/null;"
             + " (exec <\"$3\"; shift 3; exec LAUNCH \"$@\" 2>&3 3>&-) || exit;"
@@ -37,7 +38,8 @@ record PlaceKeeper(Globals globals, ResumeFile file) {
                 carriers.put("RAFTCTL_PASS_" + carriers.size(), name + "=" + value);
             }
         });
-        // Without nice in between, env would take a program with = in its name for a variable.
+        // "env" would mistake a program with = in its name for a variable, so the program is
+        // started through "nice".
         String launch = carriers.isEmpty()
                 ? ""
                 : "env -u " + String.join(" -u ", carriers.keySet()) + " -- \"$"
@@ -73,7 +75,8 @@ record PlaceKeeper(Globals globals, ResumeFile file) {
     }
 
     /**
-     * Returns a statement without effect that identifies this file's shells among all processes.
+     * Returns a shell statement that does nothing. In the process list, it identifies the shells
+     * that use this resume file.
      */
     private String marker() {
         return ": " + UUID.nameUUIDFromBytes(file.path().toString().getBytes(UTF_8)) + "; ";

@@ -23,9 +23,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file in which {@code kv watch --resume} keeps its place. A new place is written to
- * {@code FILE.next} and takes effect when that file is renamed. {@code FILE.lock} keeps a second
- * watch out.
+ * The file in which {@code kv watch --resume} keeps its place, the position from which a restarted
+ * watch continues. A new place is written to {@code FILE.next} and takes effect when that file is
+ * renamed. {@code FILE.lock} keeps a second watch out.
  *
  * <p>Saving uses no interruptible channel, so that a signal cannot lose the place of finished work.
  */

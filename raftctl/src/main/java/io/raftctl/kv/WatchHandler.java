@@ -7,7 +7,10 @@ interface WatchHandler {
     /** Takes the next notice. The handler may hold it back until a later {@link #flush}. */
     void accept(ChangeNotice notice, WatchPlace after);
 
-    /** Finishes the work that is due. All notices before {@code place} have been passed. */
+    /**
+     * Finishes the work that is due. All notices before {@code place} have already been given to
+     * this handler.
+     */
     void flush(WatchPlace place);
 
     /** Returns how long the watch may wait for changes before it calls {@link #flush} again. */

@@ -28,7 +28,10 @@ final class WatchReader {
     private final WatchHandler handler;
     private WatchPlace place;
 
-    /** Contacts the cluster. The reader starts with the present keys, unless it is moved. */
+    /**
+     * Contacts the cluster. The reader starts by listing the present keys, unless the caller sets
+     * another starting place.
+     */
     WatchReader(Globals globals, RaftdClient client, String prefix, WatchHandler handler) {
         this.globals = globals;
         this.client = client;

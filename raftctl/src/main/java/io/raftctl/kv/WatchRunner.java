@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the command of a watch for each change, or for each burst of changes. */
 final class WatchRunner implements WatchHandler {
-    /** A burst ends after this many settle times, so that constant changes cannot hold it back. */
+    /**
+     * A burst ends at the latest after this multiple of {@code --settle}, so that constant changes
+     * cannot delay the command for ever.
+     */
     static final int LONGEST_BURST = 60;
 
     /** Ends the watch with an exit code, because its command has failed or was stopped. */

@@ -22,8 +22,9 @@ final class LockNames {
     }
 
     /**
-     * Returns the key that exists while the command of a broken lock may still run. The key has the
-     * former holder's lease, so it ends when that holder has stopped its command or has expired.
+     * Returns the key that exists after {@code raftctl locks break}, while the former holder's
+     * command may still run. The key has the former holder's lease, so it ends when that holder has
+     * stopped its command or has expired.
      */
     static String stoppingKey(String name) {
         String queue = LockKeys.queue(name);

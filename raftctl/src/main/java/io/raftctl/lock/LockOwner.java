@@ -18,8 +18,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process that holds a lock or waits for it. raftctl stores this as the value of its key. Other
- * clients may store anything, so every field can be unknown.
+ * A process that holds a lock or waits for it. raftctl stores this record as the value of the
+ * process's key in the lock's queue. Other clients may store anything, so every field can be
+ * unknown.
  *
  * @param command the program's name. Its arguments are left out, because they may hold secrets.
  * @param sinceMs when the process began to hold or to wait, by its own clock
@@ -45,7 +46,10 @@ public record LockOwner(
         }
     }
 
-    /** Parses a key's value. The value of another client stands in for the command. */
+    /**
+     * Parses a key's value. If another kind of client wrote the value, its text is used as the
+     * command.
+     */
     static LockOwner of(Bytes value) {
         try {
             return read(JsonFields.of(new String(value.toByteArray(), UTF_8)));

@@ -68,7 +68,7 @@ public record LockSurvey(
         return new LockSurvey(List.copyOf(locks), page.getMore(), null);
     }
 
-    /** Returns the next survey. If that one has failed, it keeps these locks. */
+    /** Returns {@code next} if it succeeded, or else this survey's locks with the new error. */
     public LockSurvey updated(LockSurvey next) {
         return next.error == null ? next : new LockSurvey(locks, more, next.error);
     }

@@ -8,7 +8,8 @@ import io.raftd.units.Quantities;
 import java.time.Duration;
 
 /**
- * The schedule of a lock's holder. All times count from before the last confirmed renewal was sent.
+ * Says when a holder renews its lock, and when its command gets the signals TERM and KILL if
+ * renewals fail. All times count from the moment just before the last confirmed renewal was sent.
  */
 record LockTimes(Duration ttl, Duration grace) {
     /** The leader may delay a renewal by 200 ms, and two renewals must fit before TERM. */
@@ -27,14 +28,17 @@ record LockTimes(Duration ttl, Duration grace) {
         }
     }
 
-    /** The rest of the ttl allows for clocks that differ in rate, and for the kill itself. */
+    /**
+     * KILL comes at 95% of the ttl. The rest allows for clocks that differ in rate, and for the
+     * kill itself.
+     */
     Duration killAfter() {
         return Quantities.fraction(ttl, 19, 20);
     }
 
     /**
-     * With a long ttl, ttl - grace would be close to KILL or even after it. TERM then comes
-     * earlier.
+     * TERM normally comes one grace period before the ttl ends. With a long ttl, that would be
+     * close to KILL or even after it, so TERM comes one grace period before KILL instead.
      */
     Duration termAfter() {
         return (ttl.toMillis() > 10 * grace.toMillis() ? killAfter() : ttl).minus(grace);

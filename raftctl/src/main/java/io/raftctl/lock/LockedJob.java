@@ -138,8 +138,9 @@ final class LockedJob implements AutoCloseable {
     }
 
     /**
-     * Waits until the command of a broken lock has stopped, and records since when this process
-     * holds the lock. Releases the lock unless the result is true.
+     * If the lock was taken from its former holder, waits until that holder's command has stopped.
+     * Then records when this process began to hold the lock. The lock stays held only if this
+     * method returns true.
      */
     private boolean awaitStart(HeldLock lock, long deadline) {
         boolean ready = false;
@@ -219,7 +220,8 @@ final class LockedJob implements AutoCloseable {
                                     : "raftctl doctor; a longer --ttl outlasts a longer outage")
                     .withExit(CommandExit.LOCK_LOST);
         }
-        // A script of raftctl shell must end on a signal, even if the command takes it well.
+        // A script of raftctl shell must end on a signal, even if the command handles the signal
+        // and succeeds.
         return result.signalled() && result.status() == 0 && globals.isNested()
                 ? signals.exit()
                 : result.status();

@@ -26,7 +26,7 @@ import java.util.concurrent.Callable;
  * next command.
  */
 final class LocksBreakCommand extends Verb implements Callable<Integer> {
-    /** Outlasts the default ttl. */
+    /** The default wait for the holder to stop. It is longer than a lock's default ttl. */
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private String name = "";
@@ -56,7 +56,7 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         try (RaftdClient client = globals().raftdClient()) {
             List<KeyItem> queue = new ArrayList<>(client.lockQueue(name));
-            // A repeated command continues with the same holder, and spares the next one.
+            // A repeated "locks break" continues with the same holder, and spares the next holder.
             client.get(LockNames.stoppingKey(name)).ifPresent(former -> queue.add(0, former));
             if (queue.isEmpty()) {
                 throw LocksCommand.notHeld(name);

@@ -20,8 +20,8 @@ import java.util.List;
  */
 public final class OnceCommand extends JobVerb {
     /**
-     * A success that lies further in the future comes from a wrong clock, and would suppress runs
-     * unnoticed.
+     * How far in the future a recorded success may lie. A later time comes from a wrong clock, and
+     * trusting it would silently suppress runs.
      */
     private static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofHours(1);
 
@@ -37,10 +37,11 @@ public final class OnceCommand extends JobVerb {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Run a scheduled job on only one machine",
-                "Schedule this on each machine. If CMD is running elsewhere, or has exited"
-                        + " with 0 within --per, raftctl says so and exits with 0. Otherwise it"
-                        + " runs CMD as raftctl lock does. With -q, a skipped run prints nothing.",
-                "The machines' own clocks measure --per. Use half the job's interval.");
+                "Schedule this on each machine. If CMD is running elsewhere, or has"
+                        + " exited with 0 within --per, raftctl says so and exits with 0. If"
+                        + " neither is true, it runs CMD as raftctl lock does. With -q, a skipped"
+                        + " run prints nothing.",
+                "The machines' own clocks measure --per. Set it to half the job's" + " interval.");
         syntax.option("--per")
                 .label("DURATION")
                 .about("skip the job for this long after a success")
@@ -105,7 +106,10 @@ public final class OnceCommand extends JobVerb {
         return true;
     }
 
-    /** The write has no fence, because the success is a fact even if the lock is lost now. */
+    /**
+     * The write does not check the lock, because the success is a fact even if the lock is lost
+     * now.
+     */
     private void recordSuccess(LockedJob job, HeldLock lock) {
         Bytes value = job.self(clock.millis());
         try {

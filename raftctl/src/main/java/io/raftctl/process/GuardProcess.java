@@ -75,7 +75,9 @@ final class GuardProcess implements Closeable {
         return left;
     }
 
-    /** Sends a signal to the tree. {@code exceptGroup} is a process group or "". */
+    /**
+     * Sends a signal to the command's process tree. {@code exceptGroup} is a process group or "".
+     */
     void signal(String name, String exceptGroup) {
         orders.println("signal " + name + " " + exceptGroup);
     }

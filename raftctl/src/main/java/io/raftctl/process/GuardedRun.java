@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Supervises one run of a command. It passes signals and deadlines to the guard, and replaces a
- * guard that is killed.
+ * Supervises one run of a command. It passes signals and deadlines to the guard (the shell process
+ * that signals the command), and replaces a guard that is killed.
  */
 final class GuardedRun implements Closeable {
     /** Bounds how long a command continues after the machine wakes from a suspension. */

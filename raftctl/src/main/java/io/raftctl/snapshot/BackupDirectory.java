@@ -76,8 +76,8 @@ final class BackupDirectory {
 
     /**
      * Deletes the oldest backups so that {@code keep} good ones remain, and returns the deleted
-     * files. Files that are newer than {@code saved} are ignored. Otherwise two commands that share
-     * a directory could delete each other's backup.
+     * files. Files that are newer than {@code saved} are ignored, so that two commands that share a
+     * directory cannot delete each other's backup.
      */
     List<Path> prune(Path saved, long keep, Consumer<String> warn) {
         List<Path> deleted = new ArrayList<>();

@@ -34,9 +34,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Gives a real cluster the fault of each alert, and scrapes it before, during and after the fault.
- * Promtool then checks that the alert fires only during the fault. The tests need root, because the
- * cluster has a file system of its own.
+ * For each alert, causes the matching fault in a real cluster, and scrapes the metrics before,
+ * during and after the fault. Promtool then checks that the alert fires only during the fault. The
+ * tests need root, because the cluster has a file system of its own.
  */
 @Tag("monitoring")
 class AlertFaultsIT {

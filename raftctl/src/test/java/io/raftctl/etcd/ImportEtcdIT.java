@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Imports from a second raftd, which speaks etcd's API, and in the profile {@code etcd} from a real
- * etcd.
+ * Imports from a second raftd, which speaks etcd's API. The Maven profile {@code etcd} also imports
+ * from a real etcd.
  */
 class ImportEtcdIT {
     @RegisterExtension

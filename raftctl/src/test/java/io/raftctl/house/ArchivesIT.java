@@ -12,7 +12,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests when the launchers create start-up archives, and which ones they use, with a fake Java. */
+/**
+ * Tests when the launchers create start-up archives, and which ones they use. The tests run a fake
+ * {@code java}.
+ */
 class ArchivesIT {
     private static final String CTL = "raftctl/bin/raftctl";
     private static final String DAEMON = "raftd/bin/raftd";

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that a raftctl inside a command uses the cluster and certificate of the outer one. */
+/**
+ * Checks that when raftctl runs a command that calls raftctl again, both calls use the same cluster
+ * and certificate.
+ */
 class CallerEnvironmentTest {
     @TempDir
     Path directory;
