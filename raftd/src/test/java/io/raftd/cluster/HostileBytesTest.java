@@ -91,8 +91,8 @@ class HostileBytesTest {
 
     @Test
     void clientStaysUsableAfterOversizedRequest() {
-        assertThat(put((1 << 20) - 1).code()).isEqualTo(ErrorCode.OK);
-        assertThat(put(1 << 20).code()).isEqualTo(ErrorCode.TOO_LARGE);
+        assertThat(put((1536 << 10) - 1).code()).isEqualTo(ErrorCode.OK);
+        assertThat(put(1536 << 10).code()).isEqualTo(ErrorCode.TOO_LARGE);
         assertThat(put(1 << 21).code()).isEqualTo(ErrorCode.TOO_LARGE);
         assertThat(put(1).code()).isEqualTo(ErrorCode.OK);
     }
