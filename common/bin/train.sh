@@ -132,6 +132,7 @@ train() {
     run_raftctl leader transfer r0 || :
     load W2 6s || return 0
     load W4 4ms || :
+    load W5 4ms || :
     load W3 4ms || :
     printf '%s\n' 'kv put key value' 'kv get key' 'kv scan' 'kv del key' >"$work/kv.verbs"
     printf '%s\n' status health 'member list' 'leader show' version --help |
