@@ -17,7 +17,6 @@ import io.raftd.security.Caller;
 import io.raftd.security.Permissions;
 import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.tls.AccessRole;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +50,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     private final LongObjectMap<ClientRequest<?>> waiting = new LongObjectHashMap<>();
     private @Nullable ChannelHandlerContext context;
     private long waitingBytes;
-    private long earliestDeadline;
+    private ClientService.@Nullable Check check;
     private long unsent;
     private long stuckSince;
     private boolean stuck;
@@ -91,6 +90,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         audited.clear();
         service.removeUnsent(unsent);
         unsent = 0;
+        service.cancel(check);
         service.closed(this);
     }
 
@@ -148,9 +148,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         if (!service.begin(pending.bytes())) {
             return false;
         }
-        if (waiting.isEmpty() || pending.deadline() - earliestDeadline < 0) {
-            earliestDeadline = pending.deadline();
-        }
+        checkBy(pending.deadline());
         waiting.put(pending.id(), pending);
         waitingBytes += pending.bytes();
         updateAutoRead();
@@ -246,6 +244,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         } else if (!stuck) {
             stuck = true;
             stuckSince = System.nanoTime();
+            checkBy(stuckSince + ClientService.MAX_STUCK_NS);
         }
     }
 
@@ -267,25 +266,28 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
      * read its responses for too long.
      */
     void expire(long now, NodeStatus status) {
-        if (!waiting.isEmpty() && earliestDeadline - now <= 0) {
-            List<ClientRequest<?>> late = new ArrayList<>();
-            earliestDeadline = now + ClientService.MAX_TIMEOUT_NS;
-            for (ClientRequest<?> p : waiting.values()) {
-                if (p.deadline() - now <= 0) {
-                    late.add(p);
-                } else if (p.deadline() - earliestDeadline < 0) {
-                    earliestDeadline = p.deadline();
-                }
+        check = null;
+        for (ClientRequest<?> pending : List.copyOf(waiting.values())) {
+            if (pending.deadline() - now <= 0) {
+                pending.expire(status);
+            } else {
+                checkBy(pending.deadline());
             }
-            late.forEach(p -> p.expire(status));
-            flush();
         }
-        if (status.leader() != null) {
-            watches.reportProgress(now);
-            flush();
-        }
+        watches.reportProgress(now, status.leader() != null);
+        flush();
         if (context != null && stuck && now - stuckSince > ClientService.MAX_STUCK_NS) {
             context.close();
+        } else if (stuck) {
+            checkBy(stuckSince + ClientService.MAX_STUCK_NS);
+        }
+    }
+
+    /** Ensures that the first sweep after the given time calls {@link #expire}. */
+    void checkBy(long due) {
+        if (context != null && (check == null || due - check.due() < 0)) {
+            service.cancel(check);
+            check = service.schedule(this, due);
         }
     }
 

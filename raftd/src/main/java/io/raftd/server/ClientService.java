@@ -14,9 +14,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Manages all client connections of a node. It enforces the timeouts of requests, and limits the
@@ -50,6 +52,9 @@ public final class ClientService implements AutoCloseable {
     private final Supplier<Welcome> welcome;
     private final RequestDispatcher requests;
     private final Set<ClientConnection> connections = new LinkedHashSet<>();
+    /** The connections that have a deadline, soonest first. A sweep skips all others. */
+    private final TreeSet<Check> checks = new TreeSet<>();
+
     private final LocalRequests local = new LocalRequests(this);
     private final Future<?> sweeping;
     private List<ClientConnection> dirty = new ArrayList<>();
@@ -57,6 +62,17 @@ public final class ClientService implements AutoCloseable {
     private int held;
     private long heldBytes;
     private long announcedConfiguration;
+    private long checkNumber;
+
+    /** A System.nanoTime value from which on a connection needs {@link ClientConnection#expire}. */
+    record Check(long due, long number, ClientConnection connection) implements Comparable<Check> {
+        @Override
+        public int compareTo(Check other) {
+            return due == other.due
+                    ? Long.compare(number, other.number)
+                    : Long.signum(due - other.due);
+        }
+    }
 
     /**
      * Creates the service and starts its periodic check for timeouts.
@@ -110,15 +126,30 @@ public final class ClientService implements AutoCloseable {
      * cluster's configuration has changed, sends the new list of members to all clients.
      */
     void sweep(long now) {
-        List<ClientConnection> all = new ArrayList<>(connections);
+        List<ClientConnection> due = new ArrayList<>();
+        while (!checks.isEmpty() && checks.first().due - now <= 0) {
+            due.add(Objects.requireNonNull(checks.pollFirst()).connection);
+        }
         NodeStatus current = status.get();
-        all.forEach(c -> c.expire(now, current));
+        due.forEach(c -> c.expire(now, current));
         local.expire(now, current);
         if (current.membership().index() != announcedConfiguration) {
             announcedConfiguration = current.membership().index();
             byte[] update = welcome.get().toByteArray();
-            all.forEach(c -> c.welcome(update));
+            List.copyOf(connections).forEach(c -> c.welcome(update));
             flush();
+        }
+    }
+
+    Check schedule(ClientConnection connection, long due) {
+        Check check = new Check(due, checkNumber++, connection);
+        checks.add(check);
+        return check;
+    }
+
+    void cancel(@Nullable Check check) {
+        if (check != null) {
+            checks.remove(check);
         }
     }
 

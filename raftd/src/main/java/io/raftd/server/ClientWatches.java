@@ -50,6 +50,7 @@ final class ClientWatches {
             return ClientResponse.failed(ErrorCode.BUSY, "this node has too many watches");
         }
         open.put(id, new Opened(watch, sender));
+        sender.scheduleProgress();
         return ClientResponse.of(Response.newBuilder().setChanges(progress(watch)));
     }
 
@@ -67,14 +68,16 @@ final class ClientWatches {
     }
 
     /** Reports the progress of each watch that has been silent for its progress interval. */
-    void reportProgress(long now) {
+    void reportProgress(long now, boolean hasLeader) {
         for (Opened opened : open.values()) {
             Sender sender = opened.sender;
-            if (sender.progressNs != 0
+            if (hasLeader
+                    && sender.progressNs != 0
                     && now - sender.sentAt >= sender.progressNs
                     && sender.hasRoom(0)) {
                 sender.send(Response.newBuilder().setChanges(progress(opened.watch)));
             }
+            sender.scheduleProgress();
         }
     }
 
@@ -132,6 +135,12 @@ final class ClientWatches {
                     Rejection.Cause.SLOW_READER,
                     "the watch was cancelled, because " + Phrases.size(Watches.MAX_WAITING_BYTES)
                             + " of changes were waiting to be read"));
+        }
+
+        void scheduleProgress() {
+            if (progressNs != 0) {
+                connection.checkBy(sentAt + progressNs);
+            }
         }
 
         void send(Response.Builder response) {

@@ -21,6 +21,7 @@ import io.raftd.watch.Watches;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Sends transactions, lease requests and watches through a connection to a real store. */
@@ -164,6 +165,26 @@ class CoordinationRequestsTest {
         connect(AccessRole.READER);
         call("txn {otherwise {txn {then {put {key: 'web/a'}}}}}", ErrorCode.DENIED);
         call("lease {renew {ids: 7}}", ErrorCode.DENIED);
+    }
+
+    @Test
+    void silentWatchReportsProgressOnlyWhileThereIsALeader() throws IOException {
+        call("history {watch {keys {key: 'a'} progress_ms: 60000}}", ErrorCode.OK);
+        server.service.sweep(System.nanoTime());
+        for (int revision = 2; revision < 4; revision++) {
+            store.put(1, "b");
+            turn();
+            long later = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+            server.leader = null;
+            server.service.sweep(later);
+            assertThat(ServerFixture.next(client)).isNull();
+            server.leader = ServerFixture.N1;
+            server.service.sweep(later);
+            assertThat(ServerFixture.expect(client, 1, ErrorCode.OK)
+                            .getChanges()
+                            .getThrough())
+                    .isEqualTo(revision);
+        }
     }
 
     private void connect(AccessRole role) {
