@@ -879,7 +879,7 @@ function __raftctl_options
             printf '%s\t%s\n' --no-fence 'let raftctl kv in CMD write even after the lock is lost'
         case 'once'
             printf '%s\t%s\n' --per 'skip the job for this long after a success'
-            printf '%s\t%s\n' --takeover 'wait for a running job, and run CMD if it fails or its machine dies'
+            printf '%s\t%s\n' --takeover 'wait for a running job, and run CMD if that job fails or dies'
             printf '%s\t%s\n' --ttl 'how long the lock lasts without contact to the cluster'
             printf '%s\t%s\n' --grace 'time between TERM and KILL'
             printf '%s\t%s\n' --no-fence 'let raftctl kv in CMD write even after the lock is lost'

@@ -48,7 +48,7 @@ public final class OnceCommand extends JobVerb {
                 .required()
                 .takes(Duration.class, value -> period = value);
         syntax.option("--takeover")
-                .about("wait for a running job, and run CMD if it fails or its machine dies")
+                .about("wait for a running job, and run CMD if that job fails or dies")
                 .flag(on -> takeover = on);
         describeJob(syntax);
         syntax.examples(

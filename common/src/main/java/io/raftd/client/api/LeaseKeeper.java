@@ -35,6 +35,10 @@ final class LeaseKeeper implements ClusterCalls.Resource {
     private boolean claimed;
     private boolean overdue;
     private boolean renewing;
+
+    /** The time from the last renewal to the next one. It never exceeds the interval. */
+    private volatile Duration renewAfter;
+
     private AsyncClient.@Nullable Task timer;
 
     private LeaseKeeper(ClusterCalls calls, long id, LockOptions options, ClockReading sentAt) {
@@ -42,6 +46,7 @@ final class LeaseKeeper implements ClusterCalls.Resource {
         this.id = id;
         ttl = options.ttl();
         interval = options.interval();
+        renewAfter = interval;
         validity = ttl.minus(ttl.dividedBy(20));
         renewedAt = sentAt;
     }
@@ -102,6 +107,10 @@ final class LeaseKeeper implements ClusterCalls.Resource {
     private synchronized void confirm(ClockReading sentAt) {
         if (!isOverdue() && sentAt.nanoTime() - renewedAt.nanoTime() > 0) {
             renewedAt = sentAt;
+            // The leader answers renewals in batches. Counting from the answer makes the clients of
+            // a batch renew together, which wakes the leader less often.
+            Duration aligned = sentAt.elapsed().plus(interval).minus(interval.dividedBy(20));
+            renewAfter = aligned.compareTo(interval) < 0 ? aligned : interval;
         }
     }
 
@@ -121,7 +130,7 @@ final class LeaseKeeper implements ClusterCalls.Resource {
             return;
         }
         Duration age = renewedAt().elapsed();
-        if (!renewing && age.compareTo(interval) >= 0) {
+        if (!renewing && age.compareTo(renewAfter) >= 0) {
             renewing = true;
             calls.when(
                     renew(),
@@ -131,7 +140,7 @@ final class LeaseKeeper implements ClusterCalls.Resource {
                                 tick();
                             }));
         }
-        Duration wait = (renewing ? validity : interval).minus(age);
+        Duration wait = (renewing ? validity : renewAfter).minus(age);
         timer = calls.wire.schedule(
                 wait.isNegative() || wait.compareTo(CHECK_INTERVAL) > 0 ? CHECK_INTERVAL : wait,
                 this::tick);

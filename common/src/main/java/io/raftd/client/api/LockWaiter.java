@@ -135,7 +135,9 @@ final class LockWaiter implements ClusterCalls.Resource {
         }
         lease = null;
         end();
-        int progressMs = (int) LeaseKeeper.clamp(options.interval(), WatchSource.PROGRESS_MS, 5000)
+        // Only the lease protects a holder, so this watch needs few signs of life.
+        int progressMs = (int) LeaseKeeper.clamp(
+                        options.interval().multipliedBy(6), WatchSource.PROGRESS_MS, 30_000)
                 .toMillis();
         DeletionWatch watch = new DeletionWatch(
                 calls, key, progressMs, () -> own.lost.complete(LossReason.KEY_DELETED));
