@@ -14,6 +14,7 @@ import io.raftd.storage.LogVisitor;
 import io.raftd.storage.SegmentHeader;
 import io.raftd.text.Phrases;
 import io.raftd.text.TerminalText;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;

@@ -2,9 +2,11 @@ package io.raftd.client;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Response;
+
 import java.util.List;
 
 /**

@@ -1,9 +1,11 @@
 package io.raftd.protocol;
 
 import com.google.protobuf.ByteString;
+
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Txn;
+
 import java.util.List;
 
 /** Helpers for transactions in the wire format. */

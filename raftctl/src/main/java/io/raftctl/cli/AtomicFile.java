@@ -2,6 +2,7 @@ package io.raftctl.cli;
 
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,6 +3,7 @@ package io.raftctl.etcd;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
+
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@code raftctl import}, which has a subcommand for each system that it can read. */

@@ -4,6 +4,7 @@ import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.List;
 

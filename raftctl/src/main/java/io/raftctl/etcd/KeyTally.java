@@ -1,6 +1,7 @@
 package io.raftctl.etcd;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.output.Text;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;

@@ -6,6 +6,7 @@ import io.raftctl.output.Column;
 import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
 import io.raftctl.output.Text;
+
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;

@@ -3,6 +3,7 @@ package io.raftctl.kv;
 import io.raftctl.output.Json;
 import io.raftctl.output.Text;
 import io.raftd.client.api.KeyItem;
+
 import java.util.Locale;
 
 /**

@@ -1,12 +1,14 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.offline.InputFile;
 import io.raftctl.output.JsonFields;
 import io.raftd.files.TextFile;
 import io.raftd.keys.LockKeys;
 import io.raftd.protocol.wire.Txn;
+
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;

@@ -1,6 +1,7 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.output.Json;
 import io.raftctl.output.Text;
 

@@ -1,11 +1,13 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.output.Text;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.ShellWord;
+
 import java.util.List;
 
 /** Explains why a request for a key failed, and what to do next. */

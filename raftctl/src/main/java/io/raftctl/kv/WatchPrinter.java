@@ -2,6 +2,7 @@ package io.raftctl.kv;
 
 import io.raftctl.output.Json;
 import io.raftctl.output.Output;
+
 import org.jspecify.annotations.Nullable;
 
 /** Prints a line for each notice of a watch. The place is saved after the lines are written. */

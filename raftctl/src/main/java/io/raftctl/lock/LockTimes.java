@@ -5,6 +5,7 @@ import io.raftctl.output.Text;
 import io.raftctl.process.TimeLeft;
 import io.raftd.client.api.HeldLock;
 import io.raftd.units.Quantities;
+
 import java.time.Duration;
 
 /**

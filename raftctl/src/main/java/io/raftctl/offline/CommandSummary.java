@@ -12,6 +12,7 @@ import io.raftd.kv.RestoreStep;
 import io.raftd.kv.Transaction;
 import io.raftd.kv.TransactionOp;
 import io.raftd.text.Phrases;
+
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

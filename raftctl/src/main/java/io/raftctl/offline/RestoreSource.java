@@ -4,6 +4,7 @@ import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftd.kv.RestoreStep;
 import io.raftd.kv.RestoreStep.Pair;
 import io.raftd.kv.RestoreTotals;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

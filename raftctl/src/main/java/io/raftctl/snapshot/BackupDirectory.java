@@ -7,6 +7,7 @@ import io.raftctl.offline.InputFile;
 import io.raftctl.offline.SnapshotFile;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package io.raftctl.snapshot;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.RestoreSource;
@@ -12,6 +13,7 @@ import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Restore;
 import io.raftd.text.Advice;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.raftctl.monitoring;
 
 import io.raftctl.e2e.Launchers;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

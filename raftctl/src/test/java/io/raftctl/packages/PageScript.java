@@ -1,6 +1,7 @@
 package io.raftctl.packages;
 
 import io.raftctl.house.Sources;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.regex.Pattern;

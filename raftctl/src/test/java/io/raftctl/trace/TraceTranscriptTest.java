@@ -9,6 +9,7 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.WriteTrace;
 import io.raftd.protocol.wire.WriteTrace.Step;
 import io.raftd.protocol.wire.Written;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -6,6 +6,7 @@ import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.node.Node;
 import io.raftd.node.NodeStatus;
 import io.raftd.watch.Watches;
+
 import java.util.UUID;
 
 /** The node as all calls see it: its identity, its revision, and the memory for large results. */

@@ -11,6 +11,7 @@ import io.raftd.node.NodeStatus;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReplicaId;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package io.raftd.etcd;
 
 import com.google.protobuf.Message;
+
 import io.raftd.etcd.rpc.RpcCall;
 import io.raftd.etcd.rpc.RpcListener;
 import io.raftd.etcd.rpc.RpcStatus;
@@ -9,6 +10,7 @@ import io.raftd.etcd.wire.LeaseKeepAliveResponse;
 import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.LeaseOp;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -13,6 +13,7 @@ import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
+
 import java.util.Comparator;
 import java.util.function.Consumer;
 

@@ -2,6 +2,7 @@ package io.raftd.etcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcListener;
 import io.raftd.etcd.rpc.RpcStatus;
@@ -23,6 +24,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.watch.Watch;
 import io.raftd.watch.Watcher;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,7 @@
 package io.raftd.etcd;
 
 import io.raftd.protocol.wire.Request;
+
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 

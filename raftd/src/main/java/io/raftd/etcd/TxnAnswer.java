@@ -11,6 +11,7 @@ import io.raftd.etcd.wire.ResponseOp;
 import io.raftd.etcd.wire.TxnRequest;
 import io.raftd.etcd.wire.TxnResponse;
 import io.raftd.protocol.wire.TxnResult;
+
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.raftd.etcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+
 import io.netty.util.concurrent.Future;
 import io.raftd.etcd.rpc.RpcListener;
 import io.raftd.etcd.wire.WatchCreateRequest;
@@ -12,6 +13,7 @@ import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Request;
+
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;

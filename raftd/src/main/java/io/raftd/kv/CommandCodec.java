@@ -11,6 +11,7 @@ import io.raftd.kv.RestoreStep.Begin;
 import io.raftd.kv.RestoreStep.Commit;
 import io.raftd.kv.RestoreStep.Pair;
 import io.raftd.raft.Entry;
+
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

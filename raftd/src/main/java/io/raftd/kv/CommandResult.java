@@ -1,6 +1,7 @@
 package io.raftd.kv;
 
 import io.raftd.node.StateMachine;
+
 import java.util.List;
 
 /** The result of applying a command to the key-value store. */

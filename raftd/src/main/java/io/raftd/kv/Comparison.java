@@ -1,6 +1,7 @@
 package io.raftd.kv;
 
 import io.raftd.keys.KeyRange;
+
 import java.util.Arrays;
 
 /**

@@ -13,6 +13,7 @@ import io.raftd.kv.TransactionOp.Detail;
 import io.raftd.kv.TransactionOp.Expiry;
 import io.raftd.kv.TransactionOp.Put;
 import io.raftd.kv.TransactionOp.Range;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,7 @@ import io.raftd.keys.KeyRange;
 import io.raftd.kv.ChangeHistory.Kept;
 import io.raftd.kv.LeaseTable.Granted;
 import io.raftd.kv.QueryResult.LeaseInfo;
+
 import java.util.ArrayList;
 import java.util.List;
 

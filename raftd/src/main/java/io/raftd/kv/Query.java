@@ -2,6 +2,7 @@ package io.raftd.kv;
 
 import io.raftd.keys.KeyRange;
 import io.raftd.node.StateMachine;
+
 import org.jspecify.annotations.Nullable;
 
 /** A read-only request to the key-value store. */

@@ -2,6 +2,7 @@ package io.raftd.kv;
 
 import io.raftd.kv.CommandResult.CompareFailed;
 import io.raftd.kv.CommandResult.Written;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,6 +6,7 @@ import io.raftd.kv.Command.Increment;
 import io.raftd.kv.Command.Put;
 import io.raftd.kv.Items.Cell;
 import io.raftd.kv.RestoreStep.Pair;
+
 import java.util.List;
 import java.util.function.ToLongFunction;
 

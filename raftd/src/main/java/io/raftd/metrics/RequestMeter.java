@@ -2,6 +2,7 @@ package io.raftd.metrics;
 
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ResponseOrBuilder;
+
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLongArray;

@@ -9,6 +9,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Status;
+
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Locale;

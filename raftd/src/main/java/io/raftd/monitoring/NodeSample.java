@@ -3,6 +3,7 @@ package io.raftd.monitoring;
 import io.raftd.node.condition.NodeCondition;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.TerminalText;
+
 import org.jspecify.annotations.Nullable;
 
 /** The state of a running node at one moment, as taken on its event loop. */

@@ -3,6 +3,7 @@ package io.raftd.monitoring;
 import io.raftd.metrics.DurationBuckets;
 import io.raftd.metrics.RequestMeter;
 import io.raftd.metrics.RequestType;
+
 import java.util.Map;
 
 /**

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.util.concurrent.Promise;
 import io.raftd.protocol.FramePrefix;
+
 import javax.net.ssl.SSLException;
 
 /**

@@ -5,6 +5,7 @@ import io.raftd.node.NodeStatus;
 import io.raftd.node.Refusal;
 import io.raftd.node.Reply;
 import io.raftd.protocol.ErrorCode;
+
 import java.util.function.Function;
 
 /**

@@ -1,6 +1,7 @@
 package io.raftd.server;
 
 import com.google.protobuf.UnsafeByteOperations;
+
 import io.raftd.kv.CommandResult;
 import io.raftd.kv.Declined;
 import io.raftd.kv.Item;
@@ -22,6 +23,7 @@ import io.raftd.raft.Member;
 import io.raftd.raft.ReadLease;
 import io.raftd.server.coordination.ResultEncoder;
 import io.raftd.text.Phrases;
+
 import java.nio.ByteBuffer;
 import java.util.List;
 

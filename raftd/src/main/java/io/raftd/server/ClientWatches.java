@@ -14,6 +14,7 @@ import io.raftd.text.Phrases;
 import io.raftd.watch.Watch;
 import io.raftd.watch.Watcher;
 import io.raftd.watch.Watches;
+
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

@@ -2,6 +2,7 @@ package io.raftd.trace;
 
 import io.raftd.protocol.wire.WriteTrace;
 import io.raftd.protocol.wire.WriteTrace.Step;
+
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.raftd.trace;
 
 import io.raftd.protocol.wire.WriteTrace;
 import io.raftd.protocol.wire.WriteTrace.Step;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,6 +2,7 @@ package io.raftd.watch;
 
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.Change;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -7,6 +7,7 @@ import io.raftd.history.CallResult.Pair;
 import io.raftd.history.CallResult.Restored;
 import io.raftd.history.CallResult.Sum;
 import io.raftd.history.CallResult.Written;
+
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.raftd.kv;
 
 import io.raftd.raft.EntryType;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

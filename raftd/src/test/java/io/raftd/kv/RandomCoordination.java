@@ -14,6 +14,7 @@ import io.raftd.kv.QueryResult.LeaseInfo;
 import io.raftd.kv.TransactionOp.Detail;
 import io.raftd.kv.TransactionOp.Expiry;
 import io.raftd.kv.TransactionOp.Range;
+
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;

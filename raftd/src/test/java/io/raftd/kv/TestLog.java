@@ -5,6 +5,7 @@ import io.raftd.raft.Configuration;
 import io.raftd.raft.ConfigurationCodec;
 import io.raftd.raft.Entry;
 import io.raftd.raft.EntryType;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

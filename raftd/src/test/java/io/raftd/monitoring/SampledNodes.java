@@ -5,6 +5,7 @@ import io.raftd.metrics.RequestMeter;
 import io.raftd.node.condition.NodeCondition;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
+
 import java.util.UUID;
 
 /** Makes samples of a node n1 in term 4 that is 17 entries behind. */

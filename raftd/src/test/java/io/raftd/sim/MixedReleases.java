@@ -7,6 +7,7 @@ import io.raftd.raft.Entry;
 import io.raftd.raft.EntryType;
 import io.raftd.raft.Message;
 import io.raftd.raft.SnapshotPoint;
+
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.raftd.client.api;
 
 import com.google.protobuf.ByteString;
+
 import org.jspecify.annotations.Nullable;
 
 /** An immutable key or value. Bytes sort as the cluster sorts keys: in unsigned order. */

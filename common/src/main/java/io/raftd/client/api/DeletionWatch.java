@@ -3,6 +3,7 @@ package io.raftd.client.api;
 import io.raftd.client.ChangeFeed;
 import io.raftd.protocol.wire.ChangePage;
 import io.raftd.protocol.wire.HistoryOp;
+
 import org.jspecify.annotations.Nullable;
 
 /** Waits until one key is deleted, across compactions. Use this class only on the I/O thread. */

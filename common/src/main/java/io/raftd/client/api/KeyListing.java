@@ -1,6 +1,7 @@
 package io.raftd.client.api;
 
 import io.raftd.protocol.wire.TxnResult;
+
 import java.util.List;
 
 /**

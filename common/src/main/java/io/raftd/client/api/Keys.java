@@ -3,6 +3,7 @@ package io.raftd.client.api;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.KeySpan;
+
 import org.jspecify.annotations.Nullable;
 
 /** Selects one key, the keys with a prefix, or a range of keys. */

@@ -1,10 +1,12 @@
 package io.raftd.client.api;
 
 import com.google.protobuf.ByteString;
+
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Response;
+
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;

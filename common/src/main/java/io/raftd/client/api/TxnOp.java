@@ -3,6 +3,7 @@ package io.raftd.client.api;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.Txn;
+
 import java.time.Duration;
 
 /** An operation in a transaction. Instances are immutable. */

@@ -2,6 +2,7 @@ package io.raftd.client.api;
 
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

@@ -1,6 +1,7 @@
 package io.raftd.client.api;
 
 import io.raftd.protocol.wire.Txn;
+
 import java.util.List;
 import java.util.stream.Stream;
 

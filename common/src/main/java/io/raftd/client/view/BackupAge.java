@@ -2,6 +2,7 @@ package io.raftd.client.view;
 
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
+
 import java.util.List;
 
 /**

@@ -3,6 +3,7 @@ package io.raftctl.cli.config;
 import io.raftd.files.FileProblem;
 import io.raftd.files.TextFile;
 import io.raftd.text.InvalidInputException;
+
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Path;

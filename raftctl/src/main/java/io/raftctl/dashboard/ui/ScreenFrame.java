@@ -6,6 +6,7 @@ import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.view.Pane;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.StateSize;
+
 import java.util.List;
 
 /**

@@ -2,6 +2,7 @@ package io.raftd.etcd.grpc;
 
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcStatus;
+
 import java.io.IOException;
 
 /** A call's failure, with its gRPC status. */

@@ -6,8 +6,10 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.Message;
 import com.google.protobuf.WireFormat;
+
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.rpc.RpcCode;
+
 import java.io.IOException;
 
 /**

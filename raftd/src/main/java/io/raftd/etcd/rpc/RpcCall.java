@@ -1,6 +1,7 @@
 package io.raftd.etcd.rpc;
 
 import com.google.protobuf.Message;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,6 +5,7 @@ import io.raftd.raft.Member;
 import io.raftd.raft.PeerView;
 import io.raftd.raft.Raft;
 import io.raftd.raft.ReplicaId;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package io.raftd.server.housekeeping;
 
 import io.raftd.text.Phrases;
+
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
