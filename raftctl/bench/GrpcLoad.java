@@ -66,6 +66,7 @@ final class GrpcLoad {
                     Integer.parseInt(arguments[4]));
         } catch (IOException | ExecutionException | TimeoutException e) {
             System.err.println("grpc: a load failed: " + e);
+            // The script grpc passes on this exit code.
             System.exit(1);
         }
     }

@@ -28,6 +28,7 @@ public final class LockHoldersBenchmark {
     public static void main(String[] args) throws Exception {
         if (args.length < 5) {
             System.err.println("arguments: ENDPOINTS PID,PID,... HOLDERS WATCHES SECONDS [URL...]");
+            // This program runs in its own process. As in raftctl, 2 means a usage error.
             System.exit(2);
         }
         List<ProcessHandle> nodes = Stream.of(args[1].split(","))
