@@ -76,6 +76,12 @@ public final class DiskFiles implements Files {
         boolean written;
         boolean resized;
 
+        /**
+         * The file has at least this many bytes. Asking Linux for the size would slow down the next
+         * fsync: after each stat call, a write must update the file's modification time.
+         */
+        long knownSize;
+
         OpenFile(FileChannel channel) {
             this.channel = channel;
         }
@@ -200,7 +206,11 @@ public final class DiskFiles implements Files {
     public void write(String file, long position, ByteBuffer from) throws IOException {
         OpenFile f = opened(file);
         f.written = true;
-        f.resized |= position + from.remaining() > f.channel.size();
+        long end = position + from.remaining();
+        if (end > f.knownSize) {
+            f.knownSize = f.channel.size();
+            f.resized |= end > f.knownSize;
+        }
         taking(from.remaining(), file, () -> {
             long at = position;
             while (from.hasRemaining()) {
@@ -244,6 +254,7 @@ public final class DiskFiles implements Files {
     public void truncate(String file, long size) throws IOException {
         OpenFile f = opened(file);
         f.resized = true;
+        f.knownSize = 0;
         f.channel.truncate(size);
     }
 
