@@ -423,6 +423,7 @@ final class Daemon {
     private void afterTurn() {
         coordination.watches().deliver();
         clients.flush();
+        metrics.afterTurn();
         term = node.term();
         if (node.isRemoved()) {
             nodeLoop.stop();

@@ -30,6 +30,7 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
     private final WriteTracer tracer;
     private final Rate served = new Rate(System.nanoTime());
     private long leaderChanges;
+    private int servedInTurn;
 
     /** {@code fsyncs} holds the fsync durations of the log and the hard state, in ns. */
     DaemonMetrics(
@@ -47,7 +48,15 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
 
     /** Counts a completed read or write. */
     void markServed() {
-        served.mark(System.nanoTime(), 1);
+        servedInTurn++;
+    }
+
+    /** Adds the requests of the turn that has just ended to the rate, with one clock reading. */
+    void afterTurn() {
+        if (servedInTurn > 0) {
+            served.mark(System.nanoTime(), servedInTurn);
+            servedInTurn = 0;
+        }
     }
 
     @Override

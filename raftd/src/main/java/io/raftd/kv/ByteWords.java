@@ -16,6 +16,10 @@ final class ByteWords {
         if (bytes.length - at >= Long.BYTES) {
             return (long) LONG.get(bytes, at);
         }
+        int missing = at + Long.BYTES - bytes.length;
+        if (missing < Long.BYTES && bytes.length >= Long.BYTES) {
+            return (long) LONG.get(bytes, bytes.length - Long.BYTES) << (Byte.SIZE * missing);
+        }
         long word = 0;
         for (int i = at; i < at + Long.BYTES; i++) {
             word = (word << 8) | (i < bytes.length ? bytes[i] & 0xff : 0);

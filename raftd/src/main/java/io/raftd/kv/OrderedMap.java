@@ -293,9 +293,11 @@ final class OrderedMap<V> {
         }
 
         Node<V> ownChild(int i) {
-            Node<V> child = child(i).ownedBy(owner);
-            slots[i] = child;
-            return child;
+            // Even storing the same reference would make the garbage collector scan this array.
+            if (child(i).owner != owner) {
+                slots[i] = child(i).ownedBy(owner);
+            }
+            return child(i);
         }
 
         /** Returns the index of the first key in use. */
