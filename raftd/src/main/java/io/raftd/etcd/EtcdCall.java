@@ -1,7 +1,6 @@
 package io.raftd.etcd;
 
 import com.google.protobuf.Message;
-
 import io.raftd.etcd.rpc.RpcCall;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.etcd.wire.ResponseHeader;
@@ -11,8 +10,8 @@ import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.security.Caller;
+import io.raftd.security.Permissions;
 import io.raftd.server.LocalRequests;
-
 import java.util.function.Consumer;
 
 /**
@@ -91,6 +90,7 @@ record EtcdCall(Backend backend, Caller caller, RpcCall rpc, Consumer<RpcStatus>
             if (response.getCode() == ErrorCode.OK.number()) {
                 then.receive(response, body);
             } else {
+                Permissions.auditAnswer(caller, response);
                 fail(EtcdErrors.of(response));
             }
         });

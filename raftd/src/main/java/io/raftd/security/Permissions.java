@@ -8,7 +8,9 @@ import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.MemberInfo;
+import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.ResponseOrBuilder;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.text.Advice;
 import io.raftd.tls.AccessRole;
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * role.
  */
 public final class Permissions {
+    private static final String OUTSIDE_PREFIX = "outside the certificate's prefix";
+
     private Permissions() {}
 
     /** Returns the weakest role that may send the request. */
@@ -58,11 +62,17 @@ public final class Permissions {
             // Monitors can read the audit trail, so it must not quote the key prefix.
             boolean roleSuffices = caller.role().includes(neededFor(request));
             caller.record(
-                    action(request),
-                    ErrorCode.DENIED,
-                    roleSuffices ? "outside the certificate's prefix" : refusal);
+                    action(request), ErrorCode.DENIED, roleSuffices ? OUTSIDE_PREFIX : refusal);
         }
         return refusal;
+    }
+
+    /** Audits a denial by the store. Only the store knows which keys a revocation would delete. */
+    public static void auditAnswer(Caller caller, ResponseOrBuilder answer) {
+        if (!caller.prefix().isEmpty()
+                && answer.getRejection().getCause() == Rejection.Cause.OUTSIDE_PREFIX) {
+            caller.record("lease revoke", ErrorCode.DENIED, OUTSIDE_PREFIX);
+        }
     }
 
     /** Returns the reason for refusing the request, or null if the request is allowed. */

@@ -131,6 +131,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     }
 
     private void audit(long id, ClientResponse answer) {
+        Permissions.auditAnswer(caller, answer.header());
         String action = audited.isEmpty() ? null : audited.remove(id);
         if (action != null) {
             caller.record(action, requireNonNull(ErrorCode.of(answer.header().getCode())), null);
