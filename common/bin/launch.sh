@@ -140,17 +140,40 @@ heap=-Xmx512m
 # If the operator chooses a collector, heap size or class archive, drop our own choice. The JVM
 # refuses to start with two collectors or two kinds of archive, and -Xmx would override
 # -XX:MaxRAMPercentage.
-use_archive=1
+use_archive=1 heap_size=
 operator_names=' '
 for flag in ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} ${_JAVA_OPTIONS-} $operator_flags; do
     case $flag in
     -XX:+Use*GC) collector='' generations='' ;;
-    -Xm[sx]* | -XX:*HeapSize=* | -XX:M*RAM*=*) heap='' ;;
+    -Xmx* | -XX:MaxHeapSize=*) heap='' heap_size=${flag#*[x=]} heap_size=${heap_size#*=} ;;
+    -Xms* | -XX:*HeapSize=* | -XX:M*RAM*=*) heap='' ;;
     -Xshare:* | -XX:*SharedArchive* | -XX:AOT*) use_archive='' ;;
     esac
     name_of "$flag"
     operator_names="$operator_names$name "
 done
+
+# Keeps the collector's pauses well below an election timeout if the operator sets a large heap. A
+# pause grows with the young generation, so a heap of 1 GiB or more gets a young generation of fixed
+# size. Above 2 GiB, G1 replaces the serial collector, whose full collection would take seconds. G1
+# gets large regions, because an object of half a region or more occupies whole regions.
+raftd_collector=$collector
+fit_collector_to_heap() {
+    case ${heap_size%[gGmM]} in '' | 0* | *[!0-9]*) return ;; esac
+    case $heap_size in
+    *[gG]) mib=$((${heap_size%?} * 1024)) ;;
+    *[mM]) mib=${heap_size%?} ;;
+    *) mib=$((heap_size >> 20)) ;;
+    esac
+    case $operator_names in *' -Xmn'* | *'NewRatio '* | *'NewSize '*) return ;; esac
+    if [ "$mib" -gt 2048 ]; then
+        raftd_collector="-XX:+UseG1GC -XX:G1HeapRegionSize=16m"
+        generations="-XX:MaxNewSize=96m -XX:+UseTransparentHugePages"
+    elif [ "$mib" -ge 1024 ]; then
+        generations="$generations -XX:MaxNewSize=96m"
+    fi
+}
+[ -z "$collector" ] || fit_collector_to_heap
 
 # The flags of raftd. The build uses the flags in this file too, because an ahead-of-time cache is
 # valid only with the flags that it was created with.
@@ -159,7 +182,7 @@ done
 raftd_flags="-Xlog:all=off:stdout"
 # Reserve the whole heap at start, so that the young generation has its full size even on a small
 # machine. Untouched pages use no memory.
-raftd_flags="$raftd_flags $collector $heap -XX:InitialRAMPercentage=50 $generations"
+raftd_flags="$raftd_flags $raftd_collector $heap -XX:InitialRAMPercentage=50 $generations"
 # A node that runs out of memory must exit instead of continuing in an unknown state.
 raftd_flags="$raftd_flags -XX:+ExitOnOutOfMemoryError"
 # Do not create the memory-mapped statistics file in /tmp.
@@ -172,6 +195,8 @@ raftd_flags="$raftd_flags -Dio.netty.jfr.enabled=false"
 raftd_flags="$raftd_flags -Dio.netty.allocator.maxOrder=8"
 # Name the allocator that raftd uses, so that Netty does not also set up its default allocator.
 raftd_flags="$raftd_flags -Dio.netty.allocator.type=pooled"
+# Netty's search for leaked buffers takes stack traces, which cost 2% of the CPU time under reads.
+raftd_flags="$raftd_flags -Dio.netty.leakDetection.level=disabled"
 
 # The flags of raftctl, which are tuned for start-up time.
 #

@@ -147,6 +147,30 @@ class JavaFlagsIT {
         assertThat(flags(DAEMON)).contains(heap, "-XX:+UseSerialGC").doesNotContain("-Xmx512m");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "-Xmx128m, Serial, false",
+        "-Xmx1023M, Serial, false",
+        "-Xmx1g, Serial, true",
+        "-Xmx2147483648, Serial, true",
+        "-Xmx2049m, G1, true",
+        "-XX:MaxHeapSize=6G, G1, true",
+        "-Xmx6g -Xmx256m, Serial, false",
+        "-Xmx6g -Xmn1g, Serial, false",
+        "-Xmx6g -XX:+UseZGC, Z, false",
+        "-Xmx1.5g, Serial, false"
+    })
+    void largeHeapGetsCollectorWithShortPauses(String options, String collector, boolean capped)
+            throws Exception {
+        checkout.java("jvm/a", "17", STRICT.formatted("unknown"));
+        checkout.with("RAFTD_JAVA_OPTS", options);
+        var flags = flags(DAEMON);
+        assertThat(flags)
+                .filteredOn(flag -> flag.endsWith("GC"))
+                .containsExactly("-XX:+Use" + collector + "GC");
+        assertThat(flags.contains("-XX:MaxNewSize=96m")).isEqualTo(capped);
+    }
+
     /**
      * The JVM reads these variables before the command line, and the last setting of a flag wins. A
      * flag from the launcher would therefore override the operator's setting.
