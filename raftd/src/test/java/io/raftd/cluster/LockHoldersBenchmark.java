@@ -4,7 +4,6 @@ import io.raftd.client.api.HeldLock;
 import io.raftd.client.api.Keys;
 import io.raftd.client.api.LockOptions;
 import io.raftd.client.api.RaftdClient;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -17,11 +16,12 @@ import java.util.stream.Stream;
 
 /**
  * Measures the processor time that local nodes spend on idle lock holders and watches, each with
- * its own connection. URLs given as arguments are fetched once a second. The warm-up lasts as long
- * as the measurement.
+ * its own connection. URLs given as arguments are fetched once a second. After a warm-up, it prints
+ * one line for each of five rounds. The warm-up lasts as long as all rounds together.
  */
 public final class LockHoldersBenchmark {
     private static final Duration TTL = Duration.ofSeconds(15);
+    private static final int ROUNDS = 5;
 
     private LockHoldersBenchmark() {}
 
@@ -51,14 +51,14 @@ public final class LockHoldersBenchmark {
             for (int i = 0; i < watches; i++) {
                 clients.get(holders + i).watch(Keys.prefix("benchmark/" + i + "/"));
             }
-            double warmUp = measure(nodes, seconds, urls);
-            System.out.printf(
-                    Locale.ROOT,
-                    "%.1f ms of CPU per second (%.1f during warm-up); %d of %d locks held%n",
-                    measure(nodes, seconds, urls),
-                    warmUp,
-                    locks.stream().filter(HeldLock::isHeld).count(),
-                    holders);
+            measure(nodes, ROUNDS * seconds, urls);
+            for (int round = 0; round < ROUNDS; round++) {
+                System.out.printf(
+                        Locale.ROOT, "%.1f ms of CPU per second%n", measure(nodes, seconds, urls));
+            }
+            if (!locks.stream().allMatch(HeldLock::isHeld)) {
+                throw new IllegalStateException("a lock was lost during the measurement");
+            }
         } finally {
             clients.forEach(RaftdClient::close);
         }
