@@ -13,7 +13,10 @@ RUN ln -s /opt/raftd/bin/raftd /opt/raftd/bin/raftctl /usr/local/bin \
     && useradd --uid 10001 --gid raftd --home-dir /nonexistent raftd \
     && install -d -m 700 -o raftd -g raftd /var/lib/raftd /run/raftd \
     && mkdir -p /etc/raftd/tls \
-    && /opt/raftd/libexec/cache /var/cache/raftd
+    && install -d -o raftd /var/cache/raftd \
+    && setpriv --reuid=10001 --regid=10001 --clear-groups \
+        /opt/raftd/libexec/cache /var/cache/raftd \
+    && chown -hR root:root /var/cache/raftd
 USER 10001:10001
 VOLUME /var/lib/raftd
 EXPOSE 7001 9101

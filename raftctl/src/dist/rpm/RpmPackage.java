@@ -66,7 +66,8 @@ record RpmPackage(Path tree, String version, String architecture, int time) {
     }
 
     private void require(RpmBuilder rpm) {
-        for (String name : List.of("systemd", "coreutils", "grep", "sed", "/usr/bin/flock")) {
+        for (String name :
+                List.of("systemd", "coreutils", "grep", "sed", "iproute", "/usr/bin/flock")) {
             rpm.addRequirement(name, "");
         }
         if (architecture.equals("noarch")) {

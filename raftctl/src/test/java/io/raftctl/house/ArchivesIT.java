@@ -41,7 +41,7 @@ class ArchivesIT {
         checkout = new Checkout(machine)
                 .with("HOME", machine)
                 .having("cat", "cp", "cut", "env", "grep", "mv", "nice", "rm", "sed", "setsid")
-                .having("sha256sum", "sleep", "sort", "tail", "touch");
+                .having("id", "sha256sum", "sleep", "sort", "tail", "touch");
         checkout.java("jvm/builder", "17.0.1", JAVA);
         String jar = Files.createFile(machine.resolve("a.jar")).toString();
         assertThat(checkout.run("raftctl/src/build/publish", jar, jar).exit()).isZero();
@@ -89,6 +89,38 @@ class ArchivesIT {
         Files.setAttribute(machine, "unix:uid", 65534);
 
         assertThat(checkout.run(CTL).out()).isNotEmpty().doesNotContain(FLAG);
+    }
+
+    @Test
+    void rootTrainsInANetworkOfItsOwn() throws Exception {
+        Process trial = new ProcessBuilder("sh", "-c", "unshare --net ip link set lo up").start();
+        assumeTrue(trial.waitFor() == 0, "needs root, unshare and ip");
+        checkout.tool("unshare", "PATH='" + System.getenv("PATH") + "' exec unshare \"$@\"");
+        Path networks = recordNetworksOfNodes();
+
+        assertThat(createForAllUsers()).exists();
+
+        assertThat(Files.readAllLines(networks))
+                .isNotEmpty()
+                .doesNotContain(Files.readSymbolicLink(Path.of("/proc/self/ns/net")).toString());
+    }
+
+    @Test
+    void rootStartsNoNodeThatOthersCouldReach() throws Exception {
+        checkout.tool("id", "echo 0");
+        checkout.tool("unshare", "exit 1");
+        Path networks = recordNetworksOfNodes();
+
+        assertThat(createForAllUsers()).exists();
+
+        assertThat(networks).doesNotExist();
+    }
+
+    /** Installs a newer Java, and returns the file in which its nodes note their namespaces. */
+    private Path recordNetworksOfNodes() throws Exception {
+        String note = "case $* in *--listen*) readlink /proc/self/ns/net >>~/networks ;; esac\n";
+        checkout.java("jvm/other", "21", note + JAVA);
+        return machine.resolve("networks");
     }
 
     private Path createForAllUsers() throws Exception {

@@ -123,6 +123,9 @@ class PackagesIT {
         System.out.println(machine.run(
                 "systemd-analyze security --threshold=20 raftd raftd-backup | grep Overall"));
         assertStartsFromArchives(machine.as("guest"));
+        assertThat(machine.run("find /var/cache/raftd ! -user root")).isEmpty();
+        // Only a training node that has served a client loads this class.
+        machine.run("grep -q io/raftd/server/ClientConnection /var/cache/raftd/*/raftd.jsa");
 
         machine.run("touch -c /usr/lib/jvm/default-java/bin/java");
         machine.run("dpkg-trigger --no-await --by-package=dpkg /usr/lib/jvm");
