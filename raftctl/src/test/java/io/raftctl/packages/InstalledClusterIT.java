@@ -73,13 +73,38 @@ class InstalledClusterIT {
             leader transfer n1
             EOF
             raftctl doctor || [ $? = 5 ]
-            raftctl lock deploy -- raftctl locks
-            raftctl elect worker -- true
-            raftctl once report --per 1h -- true
             systemctl reload raftd
             exec 3<>/dev/tcp/127.0.0.1/9101
             printf 'GET /metrics HTTP/1.0\\r\\n\\r\\n' >&3
             grep raftd_build_info <&3""";
+
+    /** Does the same for transactions, leases, watches, locks, and etcd's API in both formats. */
+    private static final String COORDINATION = """
+            export RAFTCTL_ENDPOINTS=10.0.0.1:7001 RAFTCTL_TLS=/etc/raftd/tls
+            first=$(raftctl kv txn --absent app/a --put app/a 1)
+            raftctl kv put app/brief 1 --ttl 2s
+            # The watch ends when the key expires.
+            timeout 120 raftctl kv watch app/ --from $first -- \\
+                sh -c '[ $RAFTCTL_EVENT != delete ] || exit 42' || [ $? = 42 ]
+            raftctl kv history app/brief
+            raftctl kv get app/a --at $first
+            raftctl kv export app/ | raftctl kv import - --yes
+            raftctl kv compact $first --yes
+            raftctl lock deploy -- sh -ec 'raftctl locks; raftctl kv put app/a fenced'
+            raftctl elect worker -- true
+            raftctl once report --per 1h -- true
+            cd $RAFTCTL_TLS
+            files='--cacert ca.crt --cert tls.crt --key tls.key'
+            node=https://$RAFTCTL_ENDPOINTS
+            for leader in n2 n1; do
+                raftctl leader transfer $leader
+                curl -fsS $files $node/health
+                curl -fsS $files $node/v3/kv/put -d '{"key": "Zm9v", "value": "YmFy"}'
+                for call in 'put foo 1' 'get foo' 'del foo' 'lease grant 60' 'lock job true' \\
+                    'member list' 'endpoint status' 'snapshot save /root/etcd.snap'; do
+                    etcdctl $files --endpoints $node --dial-timeout 1m --command-timeout 1m $call
+                done
+            done""";
 
     private ContainerNetwork network;
     private Bash n1;
@@ -134,6 +159,7 @@ class InstalledClusterIT {
                 .as("the jars that the node holds open")
                 .isEqualTo(n1.run("wc -w </usr/share/raftd/lib/raftd.jars"));
         n1.run(VERBS);
+        n1.run(COORDINATION);
         assertThat(n1.run(PID)).isEqualTo(pid);
         n1.run(advice);
         assertThat(n1.run("journalctl -u raftd"))
