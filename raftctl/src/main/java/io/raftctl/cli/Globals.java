@@ -407,6 +407,11 @@ public final class Globals {
         return or(dialTimeout, "DIAL_TIMEOUT", OptionValues::duration, DEFAULT_DIAL_TIMEOUT);
     }
 
+    /** Sets the connection timeout of this command, unless the user has chosen one. */
+    public void preferDialTimeout(Duration preferred) {
+        dialTimeout = or(dialTimeout, "DIAL_TIMEOUT", OptionValues::duration, preferred);
+    }
+
     private <T> T or(@Nullable T flag, String variable, Function<String, T> reader, T fallback) {
         T value = flag != null ? flag : variable(variable, reader);
         return value != null ? value : fallback;

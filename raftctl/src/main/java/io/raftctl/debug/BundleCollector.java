@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -56,6 +57,10 @@ final class BundleCollector implements Closeable {
 
     private final Globals globals;
     private final Duration timeout;
+
+    /** How long a node may take to answer. On a busy machine, a TLS handshake takes seconds. */
+    private final Duration patience;
+
     private final ClusterProbe probe;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<String, Future<?>> parts = new LinkedHashMap<>();
@@ -65,18 +70,25 @@ final class BundleCollector implements Closeable {
     BundleCollector(Globals globals, Duration timeout) {
         this.globals = globals;
         this.timeout = timeout;
+        this.patience = timeout.multipliedBy(TIMEOUTS / 2);
+        globals.preferDialTimeout(patience);
         this.probe = new ClusterProbe(globals, timeout);
     }
 
     /** Returns the bundle. Fails only if no node answers. */
     SupportBundle collect() {
         long deadline = System.nanoTime() + timeout.multipliedBy(TIMEOUTS).toNanos();
-        for (String verb : List.of("status", "doctor", "version")) {
-            start(verb, () -> runVerb(verb));
+        for (String verb : List.of("status", "version")) {
+            start(verb, () -> runVerb(verb, patience));
         }
+        // Doctor polls several times, so each poll is short. It lets the first handshakes go ahead.
+        CompletableFuture<Boolean> connected = new CompletableFuture<Boolean>()
+                .completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS);
+        parts.put("doctor", connected.thenRunAsync(() -> runVerb("doctor", timeout), threads));
         start("events", this::readEvents);
         Set<String> names = new TreeSet<>();
-        List<Sighting> sightings = probe.statuses(timeout);
+        List<Sighting> sightings = probe.statuses(patience);
+        connected.complete(true);
         ClusterView view = probe.answered(sightings, ClusterProbe.MAX_LAG);
         for (NodeView node : view.nodes()) {
             if (!node.isReachable()) {
@@ -134,7 +146,7 @@ final class BundleCollector implements Closeable {
         }
     }
 
-    private void runVerb(String verb) {
+    private void runVerb(String verb, Duration limit) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Console console = new Console(
@@ -151,7 +163,7 @@ final class BundleCollector implements Closeable {
                         "--output=wide",
                         "--color=never",
                         "--quiet",
-                        "--timeout=" + timeout.toMillis() + "ms");
+                        "--timeout=" + limit.toMillis() + "ms");
         if (out.size() == 0) {
             missing.add(verb + ": " + err.toString(UTF_8).lines().findFirst().orElse("no output"));
         } else {
@@ -160,7 +172,7 @@ final class BundleCollector implements Closeable {
     }
 
     private void readEvents() {
-        CollectedEvents journals = CollectedEvents.of(globals, timeout);
+        CollectedEvents journals = CollectedEvents.of(globals, patience);
         files.put(
                 "events.jsonl",
                 EventOrder.ordered(journals.events()).stream()
@@ -191,9 +203,7 @@ final class BundleCollector implements Closeable {
     }
 
     private Response ask(String address, Request.Builder request) {
-        // This node has just answered, so it gets more time than an unknown one.
-        Outcome outcome =
-                probe.client().ask(address, request.build(), timeout.multipliedBy(TIMEOUTS / 2));
+        Outcome outcome = probe.client().ask(address, request.build(), patience);
         if (outcome.code() == ErrorCode.DENIED) {
             // The node's own message may quote the key prefix of the certificate.
             throw new Failure(ErrorCode.DENIED, "only an admin may read them");

@@ -25,8 +25,8 @@ final class DebugBundleCommand extends Verb implements Callable<Integer> {
                 "The bundle is a tar.gz file. It has the findings of doctor, and each node's"
                         + " status, configuration, events, log statistics, threads and JVM facts."
                         + " It has no keys, values or secrets.",
-                "A node that does not answer within --timeout (default 2s) is left out. The"
-                        + " collection ends after six times that timeout.");
+                "A node that does not answer within three times --timeout (default 2s) is left"
+                        + " out. The collection ends after six times that timeout.");
         syntax.parameter("FILE")
                 .about("file to write, or - for stdout")
                 .takes(Path.class, value -> file = value);

@@ -15,6 +15,8 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,6 +117,20 @@ class BackupAndBundleIT {
 
         assertThat(full.out()).contains("No space left on device", "exit 1\n");
         assertThat(full.exit()).as(full.out()).isZero();
+    }
+
+    @Test
+    void bundleWaitsForASlowHandshake() throws IOException {
+        SecuredCluster cluster = SecuredCluster.start(daemons, dir);
+        daemons.get("n3").signal("STOP");
+        CompletableFuture<Void> resumed = CompletableFuture.runAsync(
+                () -> daemons.get("n3").signal("CONT"),
+                CompletableFuture.delayedExecutor(4, TimeUnit.SECONDS));
+
+        Ended saved = cluster.inside("debug", "bundle", dir + "/b.tar.gz", "--timeout=3s");
+
+        resumed.join();
+        assertThat(saved.out()).as(saved.err()).endsWith(" from n1, n2 and n3\n");
     }
 
     @Test
