@@ -80,14 +80,17 @@ final class EtcdOptions {
         if (user == null) {
             return null;
         }
-        String[] parts = user.split(":", 2);
-        String password = parts.length == 2 ? parts[1] : environment.get("ETCDCTL_PASSWORD");
+        if (user.contains(":")) {
+            throw Failure.usage("--user takes no password, because other users can see arguments")
+                    .withNext("export ETCDCTL_PASSWORD=PASSWORD, and use --user NAME");
+        }
+        String password = environment.get("ETCDCTL_PASSWORD");
         if (password == null) {
             throw Failure.usage("the password of etcd's user '" + user + "' is missing")
                     .withNext("export ETCDCTL_PASSWORD=PASSWORD");
         }
         return AuthenticateRequest.newBuilder()
-                .setName(parts[0])
+                .setName(user)
                 .setPassword(password)
                 .build();
     }

@@ -61,7 +61,7 @@ public final class Launchers {
     }
 
     /** Runs a raftctl command inside this JVM. */
-    static Ended inside(Map<String, String> environment, List<String> words) {
+    public static Ended inside(Map<String, String> environment, List<String> words) {
         Cli cli = new Cli();
         environment.forEach(cli::with);
         Cli.Result result = cli.run(words.toArray(String[]::new));

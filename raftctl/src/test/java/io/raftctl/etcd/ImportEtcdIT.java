@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Cli;
 import io.raftctl.e2e.LaunchedDaemons;
+import io.raftctl.e2e.Launchers;
 import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.playground.LoopbackPorts;
 import io.raftd.etcd.grpc.GrpcClient;
@@ -26,7 +27,9 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -109,6 +112,13 @@ class ImportEtcdIT {
 
     private Ended run(String options) {
         return daemons.inside(("import etcd " + options).split(" "));
+    }
+
+    private Ended logIn(String options, String password) {
+        Map<String, String> environment = new HashMap<>(daemons.environment());
+        environment.put("ETCDCTL_PASSWORD", password);
+        return Launchers.inside(
+                environment, List.of(("import etcd --user root " + options).split(" ")));
     }
 
     private static void assertFailed(Ended ended, int exit, String... texts) {
@@ -204,6 +214,7 @@ class ImportEtcdIT {
             assertFailed(run(to), 2, "etcd's address is missing");
             assertFailed(run(to + " --endpoints https://" + address), 2, "add --cacert");
             assertFailed(run(both + " --user root"), 2, "ETCDCTL_PASSWORD");
+            assertFailed(run(both + " --user root:secret"), 2, "takes no password");
             assertFailed(run(both), 3, "cannot reach etcd", address);
         }
     }
@@ -231,11 +242,10 @@ class ImportEtcdIT {
             }
 
             assertFailed(run(from), 8, "permission denied");
-            assertFailed(run(from + " --user root:wrong"), 8, "authentication failed");
+            assertFailed(logIn(from, "wrong"), 8, "authentication failed");
             assertFailed(run("--endpoints " + Endpoint.parse(url)), 3, "--cacert");
             // The first endpoint fails, because it does not speak TLS.
-            Ended ended =
-                    run(from.replace(url, daemons.endpoints() + "," + url) + " --user root:secret");
+            Ended ended = logIn(from.replace(url, daemons.endpoints() + "," + url), "secret");
 
             assertThat(ended.out()).as(ended.err()).startsWith("Imported 307 keys");
             assertThat(contents(raftd).equals(expected)).isTrue();
