@@ -33,6 +33,6 @@ final class LockNames {
 
     /** Returns the key that records the last success of {@code raftctl once}. */
     static String successKey(String name) {
-        return "/raftctl/once/" + name;
+        return LockKeys.ONCE_PREFIX + name;
     }
 }

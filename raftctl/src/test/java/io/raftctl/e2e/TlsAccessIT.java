@@ -220,6 +220,7 @@ class TlsAccessIT {
         assertThat(cluster.as("monitor").inside("dashboard", "--once").out()).contains("HEALTHY");
         checkPrefix(cluster.as("web"), backup);
         checkLocksAndWatches(cluster, large);
+        checkLocksWithinPrefix(cluster.as("web"));
         cluster.look("read-lease", "on", "-y");
         for (String command : List.of(
                 "member demote n2",
@@ -293,6 +294,20 @@ class TlsAccessIT {
         assertThat(denied.exit()).isEqualTo(125);
         assertThat(denied.err()).contains("needs writer");
         assertDenied(cluster.as("web"), "kv watch secret", "only keys that start with 'web/'");
+    }
+
+    private static void checkLocksWithinPrefix(SecuredCluster web) {
+        for (String verb : List.of("lock web/job", "once web/job --per 1h")) {
+            Ended ran = web.inside((verb + " -- /bin/true").split(" "));
+            assertThat(ran.exit()).as(ran.err()).isZero();
+            assertThat(web.inside("locks", "web/job").exit()).as("released").isEqualTo(7);
+        }
+        for (String name : List.of("job", "web", "web%2Fjob")) {
+            Ended denied = web.inside("lock", name, "--", "/bin/true");
+            assertThat(denied.exit()).isEqualTo(125);
+            assertThat(denied.err()).contains("only keys that start with 'web/'");
+        }
+        assertDenied(web, "locks", "only keys that start with 'web/'");
     }
 
     private static void checkLimits(SecuredCluster cluster) {

@@ -79,7 +79,7 @@ public sealed interface CoordinationCommand extends Command
         }
     }
 
-    /** Deletes a lease and its keys, provided that all of these keys start with the prefix. */
+    /** Deletes a lease and its keys, if each key or its lock's name starts with the prefix. */
     record Revoke(long id, byte[] prefix) implements CoordinationCommand {
         @Override
         public <R> R visit(Visitor<R> visitor) {

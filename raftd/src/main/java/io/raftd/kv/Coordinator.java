@@ -1,6 +1,7 @@
 package io.raftd.kv;
 
 import io.raftd.keys.KeyRange;
+import io.raftd.keys.LockKeys;
 import io.raftd.kv.CommandResult.Written;
 import io.raftd.kv.CoordinationCommand.Compact;
 import io.raftd.kv.CoordinationCommand.Fenced;
@@ -62,8 +63,11 @@ record Coordinator(Items items) implements CoordinationCommand.Visitor<CommandRe
             return declined(Cause.LEASE_NOT_FOUND);
         }
         List<byte[]> keys = items.leases().keysOf(revoke.id());
-        if (!keys.stream().allMatch(KeyRange.prefix(revoke.prefix())::contains)) {
-            return declined(Cause.OUTSIDE_PREFIX);
+        KeyRange allowed = KeyRange.prefix(revoke.prefix());
+        for (byte[] key : keys) {
+            if (!allowed.contains(key) && !LockKeys.belongsTo(key, revoke.prefix())) {
+                return declined(Cause.OUTSIDE_PREFIX);
+            }
         }
         items.leases().remove(revoke.id());
         delete(keys);

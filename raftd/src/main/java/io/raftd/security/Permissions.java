@@ -122,7 +122,7 @@ public final class Permissions {
                     case ENABLE, CANCEL -> true;
                     case COMPACT, KIND_NOT_SET -> false;
                 };
-            default -> scope(request).startsWith(prefix);
+            default -> covers(prefix, scope(request));
         };
     }
 
@@ -131,7 +131,7 @@ public final class Permissions {
                         .allMatch(compare -> staysWithin(compare.getKeys(), prefix))
                 && operations(txn).allMatch(op -> switch (op.getKindCase()) {
                     case RANGE -> staysWithin(op.getRange().getKeys(), prefix);
-                    case PUT -> op.getPut().getKey().startsWith(prefix);
+                    case PUT -> covers(prefix, op.getPut().getKey());
                     case DELETE -> staysWithin(op.getDelete().getKeys(), prefix);
                     case TXN -> staysWithin(op.getTxn(), prefix);
                     case KIND_NOT_SET -> false;
@@ -139,7 +139,13 @@ public final class Permissions {
     }
 
     private static boolean staysWithin(KeySpan keys, ByteString prefix) {
-        return ByteString.copyFrom(Txns.range(keys).commonPrefix()).startsWith(prefix);
+        return covers(prefix, ByteString.copyFrom(Txns.range(keys).commonPrefix()));
+    }
+
+    /** A certificate's prefix applies to keys, and to the names of locks. */
+    private static boolean covers(ByteString prefix, ByteString key) {
+        return key.startsWith(prefix)
+                || LockKeys.belongsTo(key.toByteArray(), prefix.toByteArray());
     }
 
     /** Returns the common prefix of all keys that any other request can touch. */

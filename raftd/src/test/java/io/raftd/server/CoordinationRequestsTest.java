@@ -168,6 +168,21 @@ class CoordinationRequestsTest {
     }
 
     @Test
+    void certificatesPrefixAppliesToTheNamesOfLocks() throws IOException {
+        String own = "txn {then {put {key: '/raftctl/locks/web%2Fjob/7' lease: 7}}}";
+        String other = "txn {then {put {key: '/raftctl/locks/web/8' lease: 8}}}";
+        store.apply(new CoordinationCommand.Grant(7, 5000));
+        store.apply(new CoordinationCommand.Grant(8, 5000));
+        call(other, ErrorCode.OK);
+        connect(AccessRole.WRITER);
+
+        call(own, ErrorCode.OK);
+        call("lease {revoke {id: 7}}", ErrorCode.OK);
+        call(other, ErrorCode.DENIED);
+        call("lease {revoke {id: 8}}", ErrorCode.DENIED);
+    }
+
+    @Test
     void silentWatchReportsProgressOnlyWhileThereIsALeader() throws IOException {
         call("history {watch {keys {key: 'a'} progress_ms: 60000}}", ErrorCode.OK);
         server.service.sweep(System.nanoTime());
