@@ -26,10 +26,8 @@ import java.util.UUID;
  * @param disk the voter's disk id
  */
 public record NewCluster(String id, String disk) {
-    /** Returns the revision at which a cluster that is created from this snapshot starts. */
-    public static long startRevision(Contents snapshot) {
-        return snapshot.revision() + KeyValueStore.SKIPPED_REVISIONS;
-    }
+    /** How far above the snapshot's revision a new cluster starts by default. */
+    public static final long DEFAULT_BUMP = KeyValueStore.SKIPPED_REVISIONS;
 
     /**
      * Checks that a directory is absent or empty.
@@ -63,17 +61,23 @@ public record NewCluster(String id, String disk) {
      * are removed.
      *
      * @param verified the result of an earlier verification of the snapshot file
+     * @param bump how far above the snapshot's revision the cluster starts
      * @throws DamageException if the snapshot file has changed since that verification
      * @throws DirectoryException if the directory is not empty or cannot be written
      */
     public static NewCluster create(
-            RewindableFile file, Contents verified, Path directory, String node, String address) {
+            RewindableFile file,
+            Contents verified,
+            long bump,
+            Path directory,
+            String node,
+            String address) {
         boolean made = !Files.exists(directory);
         return StoppedDirectory.translated(directory, () -> {
             try (DiskFiles files = DiskFiles.open(directory, nanos -> {})) {
                 checkEmpty(directory, files);
                 try {
-                    return write(file, verified, files, node, address);
+                    return write(file, verified, bump, files, node, address);
                 } catch (IOException | RuntimeException e) {
                     cleanUp(directory, made);
                     throw e;
@@ -83,17 +87,22 @@ public record NewCluster(String id, String disk) {
     }
 
     private static NewCluster write(
-            RewindableFile file, Contents verified, DiskFiles into, String node, String address)
+            RewindableFile file,
+            Contents verified,
+            long bump,
+            DiskFiles into,
+            String node,
+            String address)
             throws IOException {
         SnapshotHeader header = new SnapshotReader(file.rewind()).header();
         ReplicaId self = new ReplicaId(node, UUID.randomUUID());
         UUID cluster = UUID.randomUUID();
         new RestoredCluster(self, address, cluster, header.cluster(), header.point())
-                .write(into, out -> copy(file, verified, out), UUID::randomUUID);
+                .write(into, out -> copy(file, verified, bump, out), UUID::randomUUID);
         return new NewCluster(cluster.toString(), self.disk().toString());
     }
 
-    private static void copy(RewindableFile file, Contents verified, OutputStream out)
+    private static void copy(RewindableFile file, Contents verified, long bump, OutputStream out)
             throws IOException {
         List<SnapshotReader> passes = new ArrayList<>();
         StateCodec.copyForNewCluster(
@@ -101,6 +110,7 @@ public record NewCluster(String id, String disk) {
                     passes.add(0, new SnapshotReader(file.rewind()));
                     return passes.get(0).state();
                 },
+                bump,
                 out);
         if (!passes.get(0).end().digest().equals(verified.checksum())) {
             throw file.modified();

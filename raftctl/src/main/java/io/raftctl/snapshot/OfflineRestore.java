@@ -28,6 +28,9 @@ final class OfflineRestore {
     /** Addresses that a node can listen on but that peers cannot connect to. */
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
 
+    /** Well below 2^53, above which many JSON parsers round a revision. */
+    private static final long MAX_BUMP = 1_000_000_000_000_000L;
+
     private OfflineRestore() {}
 
     /**
@@ -35,9 +38,15 @@ final class OfflineRestore {
      *
      * @param directory the data directory, which must be absent or empty
      * @param listen the address at which other nodes will reach the voter
+     * @param bump how far above the file's revision the cluster starts
      */
     record Arguments(
-            SnapshotArgument file, Path directory, String id, String listen, boolean dryRun) {}
+            SnapshotArgument file,
+            Path directory,
+            String id,
+            String listen,
+            long bump,
+            boolean dryRun) {}
 
     /** Verifies the file, asks for confirmation, creates the directory, and prints the result. */
     static void run(Globals globals, Arguments args) {
@@ -50,8 +59,8 @@ final class OfflineRestore {
                 globals.confirm(
                         "Create a new cluster in " + args.directory + "?",
                         consequences(args, address, contents).toArray(String[]::new));
-                Interrupts.holdOff(() -> created[0] =
-                        NewCluster.create(file, contents, args.directory, args.id, address));
+                Interrupts.holdOff(() -> created[0] = NewCluster.create(
+                        file, contents, args.bump, args.directory, args.id, address));
                 globals.changed();
             }
             globals.output().print(new Report(args, address, file.input(), contents, created[0]));
@@ -62,7 +71,15 @@ final class OfflineRestore {
         return List.of(
                 "Now    " + args.directory + " has no data",
                 "After  " + RestoreDocument.state(contents.keys(), contents),
-                "       " + args.id + " (" + address + ") is the only voter of a new cluster");
+                "       " + args.id + " (" + address + ") is the only voter of a new cluster",
+                bumpAdvice(args));
+    }
+
+    /** Only the operator can know which clusters were created after the file was saved. */
+    private static String bumpAdvice(Arguments args) {
+        return args.bump == NewCluster.DEFAULT_BUMP
+                ? "Restored or recovered before? Use --bump-revision, or lock tokens may repeat"
+                : "Revisions jump by " + args.bump + "; use a larger --bump-revision next time";
     }
 
     private static String checked(Arguments args) {
@@ -71,6 +88,12 @@ final class OfflineRestore {
         if (WILDCARDS.contains(address.host())) {
             throw Failure.usage("other nodes cannot connect to --listen " + address)
                     .withNext("use the name or IP address of this host");
+        }
+        if (args.bump < NewCluster.DEFAULT_BUMP || args.bump > MAX_BUMP) {
+            throw Failure.usage("--bump-revision " + args.bump + " is not between "
+                            + NewCluster.DEFAULT_BUMP + " and " + MAX_BUMP)
+                    .withNext(
+                            "for a second restore: --bump-revision " + 2 * NewCluster.DEFAULT_BUMP);
         }
         return address.toString();
     }
@@ -91,6 +114,7 @@ final class OfflineRestore {
             }
             page.line("Created cluster " + created.id().substring(0, 8) + " with "
                     + Phrases.count(contents.keys(), "key") + " from " + file.name());
+            page.line(bumpAdvice(args));
             StartAdvice advice = new StartAdvice(address);
             page.next(advice.withReminder(List.of(
                     advice.start(args.id, args.directory),
@@ -117,7 +141,7 @@ final class OfflineRestore {
                     .put("keys", contents.keys())
                     .put("sessions", contents.sessions())
                     .put("revision", contents.revision())
-                    .put("startRevision", NewCluster.startRevision(contents));
+                    .put("startRevision", contents.revision() + args.bump);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.raftctl.snapshot;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.offline.NewCluster;
 import io.raftctl.offline.RestoreSource;
 import io.raftctl.offline.RewindableFile;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
     private @Nullable Path directory;
     private @Nullable String id;
     private @Nullable String listen;
+    private @Nullable Long bump;
     private boolean dryRun;
 
     private final SnapshotTimeouts timeouts = new SnapshotTimeouts();
@@ -44,6 +46,8 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 "Its revision starts 1,000,000,000 higher, so that lock tokens keep"
                         + " growing. Its history is empty, and expiring keys have their full"
                         + " ttl.",
+                "For each new cluster since the file was saved, raise --bump-revision by"
+                        + " 1000000000. Otherwise lock tokens may repeat.",
                 "Add more nodes with 'raftd --join' and 'raftctl member add'.",
                 "",
                 "Input from a pipe is first copied to TMPDIR (default /tmp).",
@@ -64,6 +68,10 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 .label("HOST:PORT")
                 .about("with --data-dir: address of the only voter")
                 .takes(String.class, value -> listen = value);
+        syntax.option("--bump-revision")
+                .label("N")
+                .about("with --data-dir: revisions to skip (default 1000000000)")
+                .takes(Long.class, value -> bump = value);
         syntax.option("--dry-run")
                 .about("show the plan and change nothing")
                 .flag(on -> dryRun = on);
@@ -82,8 +90,13 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 throw Failure.usage("--data-dir needs --id and --listen")
                         .withNext("name the first node, such as --id n1 --listen 10.0.0.1:7001");
             }
+            long skipped = bump == null ? NewCluster.DEFAULT_BUMP : bump;
             OfflineRestore.run(
-                    globals(), new OfflineRestore.Arguments(file, directory, id, listen, dryRun));
+                    globals(),
+                    new OfflineRestore.Arguments(file, directory, id, listen, skipped, dryRun));
+        } else if (bump != null) {
+            throw Failure.usage("--bump-revision needs --data-dir")
+                    .withNext("omit it: a running cluster never repeats its own revisions");
         } else if (id != null || listen != null) {
             throw Failure.usage("--id and --listen need --data-dir")
                     .withNext(

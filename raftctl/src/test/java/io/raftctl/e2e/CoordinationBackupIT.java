@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -57,19 +59,7 @@ class CoordinationBackupIT {
 
         LaunchedDaemon node = daemons.get("n1");
         String data = node.data().toString();
-        node.kill();
-        LaunchedDaemons.delete(node.data());
-        JsonObject restored = daemons.look(
-                "snapshot",
-                "restore",
-                file("backup"),
-                "--data-dir",
-                data,
-                "--id=n1",
-                "--listen",
-                node.address(),
-                "-y");
-        assertThat(restored.get("startRevision").getAsLong()).isEqualTo(saved + SKIPPED);
+        assertThat(restoreAsNewCluster(node)).isEqualTo(saved + SKIPPED);
         assertNewCluster(node, saved);
 
         LaunchedDaemon lost = daemons.join("n2");
@@ -85,6 +75,21 @@ class CoordinationBackupIT {
         assertThat(plan.exit()).as("%s", plan).isZero();
         daemons.look("recover", "apply", file("plan"), "--data-dir", data, "-y");
         assertNewCluster(node, last);
+
+        assertThat(restoreAsNewCluster(node, "--bump-revision=" + 3 * SKIPPED))
+                .isEqualTo(saved + 3 * SKIPPED);
+        assertNewCluster(node, saved + 2 * SKIPPED);
+    }
+
+    /** Replaces the node's data with the backup, and returns the reported start revision. */
+    private long restoreAsNewCluster(LaunchedDaemon node, String... options) throws IOException {
+        node.kill();
+        LaunchedDaemons.delete(node.data());
+        List<String> words = new ArrayList<>(List.of("snapshot", "restore", file("backup"), "-y"));
+        words.addAll(List.of("--data-dir=" + node.data(), "--id=n1", "--listen", node.address()));
+        words.addAll(List.of(options));
+        JsonObject restored = daemons.look(words.toArray(String[]::new));
+        return restored.get("startRevision").getAsLong();
     }
 
     private static Duration leaseAge(RaftdClient client) {

@@ -142,6 +142,22 @@ class OfflineRestoreTest {
     }
 
     @Test
+    void bumpMustBeInRangeAndNeedsADirectory() {
+        for (String bump : List.of("-1", "999999999", "1000000000000001")) {
+            Result refused = restore("--yes", "--bump-revision=" + bump);
+            assertThat(refused.exit()).isEqualTo(2);
+            assertThat(refused.err()).contains(bump + " is not between");
+        }
+        assertThat(restore("--dry-run", "--bump-revision=2000000000").out())
+                .contains("Revisions jump by 2000000000");
+        assertThat(data).doesNotExist();
+        String missing = dir.resolve("missing").toString();
+        Result online = new Cli().run("snapshot", "restore", missing, "--bump-revision=2000000000");
+        assertThat(online.exit()).isEqualTo(2);
+        assertThat(online.err()).contains("--bump-revision needs --data-dir");
+    }
+
+    @Test
     void asksForConfirmation() {
         Result asked = restore();
         assertThat(asked.exit()).isEqualTo(2);

@@ -24,7 +24,7 @@ public final class KeyValueStore implements StateMachine {
     /** The hash seed of the store's counters: "store" in ASCII. */
     private static final long STORE_TAG = 0x73746f7265L;
 
-    /** How many revisions a new cluster skips. See {@link #forNewCluster}. */
+    /** How many revisions a new cluster skips by default. See {@link #forNewCluster()}. */
     public static final long SKIPPED_REVISIONS = 1_000_000_000;
 
     private final Items items;
@@ -67,8 +67,12 @@ public final class KeyValueStore implements StateMachine {
      * ttl.
      */
     public KeyValueStore forNewCluster() {
+        return forNewCluster(SKIPPED_REVISIONS);
+    }
+
+    KeyValueStore forNewCluster(long skippedRevisions) {
         KeyValueStore copy = fork();
-        copy.items.restart(SKIPPED_REVISIONS);
+        copy.items.restart(skippedRevisions);
         return copy;
     }
 

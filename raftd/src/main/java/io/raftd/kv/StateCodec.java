@@ -298,13 +298,14 @@ public final class StateCodec {
     }
 
     /**
-     * Writes the result of {@link KeyValueStore#forNewCluster} without holding the items in memory.
-     * The source is read twice.
+     * Writes the result of {@link KeyValueStore#forNewCluster(long)} without holding the items in
+     * memory. The source is read twice.
      */
-    public static void copyForNewCluster(StateSource source, OutputStream to) throws IOException {
+    public static void copyForNewCluster(StateSource source, long skippedRevisions, OutputStream to)
+            throws IOException {
         StateLoader loader = new StateLoader(false);
         StateSummary summary = new StateReader(source.open(), loader).read();
-        KeyValueStore store = loader.store(summary).forNewCluster();
+        KeyValueStore store = loader.store(summary).forNewCluster(skippedRevisions);
         write(store, to, out -> {
             out.writeLong(summary.items());
             StateReader.Sink copy =

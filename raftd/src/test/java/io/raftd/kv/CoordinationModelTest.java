@@ -159,8 +159,8 @@ class CoordinationModelTest {
 
     private byte[] streamedNewCluster() throws IOException {
         byte[] backup = snapshot(store.view());
-        return snapshot(
-                out -> StateCodec.copyForNewCluster(() -> new ByteArrayInputStream(backup), out));
+        return snapshot(out -> StateCodec.copyForNewCluster(
+                () -> new ByteArrayInputStream(backup), KeyValueStore.SKIPPED_REVISIONS, out));
     }
 
     private void startNewCluster() throws IOException {
