@@ -29,12 +29,18 @@ import org.junit.jupiter.api.io.TempDir;
 class EtcdFailoverIT {
     private static final int WRITES = 300;
 
+    /**
+     * A short stall of the machine must not cause an election. But the failover, which can take two
+     * timeouts, must end within the 7 s for which a follower retries a request.
+     */
+    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(2);
+
     @TempDir
     private Path directory;
 
     @Test
     void followerRepeatsNoWriteAndLosesNoEvent() throws Exception {
-        try (LiveCluster cluster = new LiveCluster(directory, 3)) {
+        try (LiveCluster cluster = new LiveCluster(directory, 3, ELECTION_TIMEOUT)) {
             cluster.startAll();
             cluster.awaitReady();
             String leader = cluster.leader();

@@ -42,6 +42,7 @@ final class LiveCluster implements AutoCloseable {
     static final ByteString PROBE = ByteString.copyFromUtf8("probe");
 
     private final Path directory;
+    private final Duration electionTimeout;
     private final RelayNetwork network = new RelayNetwork();
     private final List<String> nodes;
     private final Map<String, Endpoint> ports = new HashMap<>();
@@ -49,6 +50,11 @@ final class LiveCluster implements AutoCloseable {
 
     /** Allocates ports and relays, but starts no process. */
     LiveCluster(Path directory, int size) throws IOException {
+        this(directory, size, ELECTION_TIMEOUT);
+    }
+
+    LiveCluster(Path directory, int size, Duration electionTimeout) throws IOException {
+        this.electionTimeout = electionTimeout;
         this.directory = Files.createDirectories(directory);
         nodes = IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
         for (String node : nodes) {
@@ -100,7 +106,7 @@ final class LiveCluster implements AutoCloseable {
                 "--listen=" + port(node),
                 "--data=" + data(node),
                 "--bootstrap=" + bootstrap,
-                "--election-timeout=" + ELECTION_TIMEOUT.toMillis() + "ms",
+                "--election-timeout=" + electionTimeout.toMillis() + "ms",
                 "--segment-size=" + SEGMENT_BYTES);
         DaemonProcess earlier = processes.put(node, started);
         if (earlier != null && earlier.isAlive()) {
