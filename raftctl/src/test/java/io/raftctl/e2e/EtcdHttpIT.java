@@ -145,6 +145,11 @@ class EtcdHttpIT {
         assertThat(curl(address() + "/health")).isEqualTo(HEALTHY);
         assertThat(curl(address() + PUT_JSON)).endsWith("200");
         assertThat(daemons.inside("kv", "get", "app/k").out()).startsWith("hi");
+        assertThat(curl(address() + "/v3/cluster/member/add -d {}"))
+                .contains("'code':12")
+                .endsWith("next: raftctl member add'}501");
+        assertThat(curl(address() + "/v3/auth/user/add -d {}"))
+                .endsWith("next: raftctl tls --help'}501");
 
         GrpcClient client = connect(null);
         ByteString large = ByteString.copyFromUtf8("large");

@@ -70,21 +70,22 @@ final class EtcdErrors {
     }
 
     /**
-     * Returns the error for a gRPC path that raftd does not serve. It names the command to use
-     * instead.
+     * Returns the error for a gRPC or JSON path that raftd does not serve. It names the command to
+     * use instead.
      */
     static RpcStatus unimplemented(String path) {
-        String method = path.substring(path.lastIndexOf('/') + 1);
+        String method = path.startsWith("/v3/") ? path : path.substring(path.lastIndexOf('/') + 1);
+        boolean auth = path.startsWith("/etcdserverpb.Auth/") || path.startsWith("/v3/auth/");
         String command = switch (method) {
-            case "MemberAdd" -> "member add";
-            case "MemberRemove" -> "member remove";
-            case "MemberUpdate" -> "member update";
-            case "MemberPromote" -> "member promote";
-            case "MoveLeader" -> "leader transfer";
-            case "Defragment" -> "snapshot take";
-            case "Hash", "HashKV", "Alarm" -> "doctor";
-            case "Downgrade" -> "version";
-            default -> path.startsWith("/etcdserverpb.Auth/") ? "tls --help" : "--help";
+            case "MemberAdd", "/v3/cluster/member/add" -> "member add";
+            case "MemberRemove", "/v3/cluster/member/remove" -> "member remove";
+            case "MemberUpdate", "/v3/cluster/member/update" -> "member update";
+            case "MemberPromote", "/v3/cluster/member/promote" -> "member promote";
+            case "MoveLeader", "/v3/maintenance/transfer-leadership" -> "leader transfer";
+            case "Defragment", "/v3/maintenance/defragment" -> "snapshot take";
+            case "Hash", "HashKV", "Alarm", "/v3/maintenance/hash" -> "doctor";
+            case "Downgrade", "/v3/maintenance/downgrade" -> "version";
+            default -> auth ? "tls --help" : "--help";
         };
         return new RpcStatus(
                 RpcCode.UNIMPLEMENTED,

@@ -50,7 +50,7 @@ final class JsonRouter {
     private static void callMethod(JsonCall call, HttpRequest request, String path) {
         RpcMethod method = call.connection.server.jsonMethods.get(path);
         if (method == null) {
-            call.close(new RpcStatus(RpcCode.NOT_FOUND, "Not Found"));
+            call.close(call.connection.server.api.unknownMethod(path));
         } else if (!request.method().equals(HttpMethod.POST)) {
             call.close(new RpcStatus(RpcCode.UNIMPLEMENTED, "Method Not Allowed"));
         } else {

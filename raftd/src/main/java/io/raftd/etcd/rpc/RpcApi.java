@@ -21,7 +21,7 @@ public interface RpcApi {
      */
     List<RpcMethod> methods();
 
-    /** Returns the answer to a call of a gRPC path that {@link #methods} does not list. */
+    /** Returns the answer to a call of a gRPC or JSON path that {@link #methods} does not list. */
     default RpcStatus unknownMethod(String path) {
         return new RpcStatus(RpcCode.UNIMPLEMENTED, "unknown method " + path);
     }

@@ -59,7 +59,7 @@ class JsonTransportTest {
                         "chunked\r\n\r\n19\r\n{'result':{'lease':'1'}}\n\r\n",
                         "{'result':{'lease':'2'}}\n\r\n0\r\n\r\nHTTP/1.1 400",
                         "{'error':'no','code':11,'message':'no'}",
-                        "{}HTTP/1.1 404",
+                        "{}HTTP/1.1 501",
                         "{'error':{'grpc_code':3,")
                 .endsWith("{'etcdserver':'3.5.16','etcdcluster':'3.5.0'}");
     }
