@@ -159,13 +159,13 @@ done
 # gets large regions, because an object of half a region or more occupies whole regions.
 raftd_collector=$collector
 fit_collector_to_heap() {
-    case ${heap_size%[gGmM]} in '' | 0* | *[!0-9]*) return ;; esac
+    case ${heap_size%[gGmM]} in '' | 0* | *[!0-9]*) return 0 ;; esac
     case $heap_size in
     *[gG]) mib=$((${heap_size%?} * 1024)) ;;
     *[mM]) mib=${heap_size%?} ;;
     *) mib=$((heap_size >> 20)) ;;
     esac
-    case $operator_names in *' -Xmn'* | *'NewRatio '* | *'NewSize '*) return ;; esac
+    case $operator_names in *' -Xmn'* | *'NewRatio '* | *'NewSize '*) return 0 ;; esac
     if [ "$mib" -gt 2048 ]; then
         raftd_collector="-XX:+UseG1GC -XX:G1HeapRegionSize=16m"
         generations="-XX:MaxNewSize=96m -XX:+UseTransparentHugePages"
