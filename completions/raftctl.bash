@@ -108,6 +108,7 @@ _raftctl_takes() {
     'snapshot restore:--data-dir') values='@directories' ;;
     'snapshot restore:--id') values='' ;;
     'snapshot restore:--listen') values='' ;;
+    'snapshot restore:--bump-revision') values='' ;;
     'snapshot restore:--stall-timeout') values='' ;;
     'snapshot install:--stall-timeout') values='' ;;
     'recover survey:--data-dir') values='@directories' ;;
@@ -458,7 +459,7 @@ _raftctl_place() {
         arguments=('@files')
         ;;
     'snapshot restore')
-        options+=' --data-dir --id --listen --dry-run --stall-timeout'
+        options+=' --data-dir --id --listen --bump-revision --dry-run --stall-timeout'
         arguments=('@files')
         ;;
     'snapshot install')

@@ -84,7 +84,9 @@ class EtcdRightsIT {
                     LeaseGrantResponse.parser());
             put(admin, "other", 1, 7);
             assertConfined(app);
-assertThat(cluster.inside("events", "--type", "access", "-o", "wide").out()).contains("app from 127.0.0.1: lease revoke: denied");
+            assertThat(cluster.inside("events", "--type", "access", "-o", "wide")
+                            .out())
+                    .contains("app from 127.0.0.1: lease revoke: denied");
 
             ByteString snapshot = snapshot(admin);
             assertThat(snapshot.size() % 512).isEqualTo(32);

@@ -102,7 +102,8 @@ class ArchivesIT {
 
         assertThat(Files.readAllLines(networks))
                 .isNotEmpty()
-                .doesNotContain(Files.readSymbolicLink(Path.of("/proc/self/ns/net")).toString());
+                .doesNotContain(
+                        Files.readSymbolicLink(Path.of("/proc/self/ns/net")).toString());
     }
 
     @Test

@@ -154,6 +154,8 @@ class DiskFilesTest {
                 files.fsync("x");
                 files.truncate("x", 1);
                 files.fsync("x");
+                files.write("x", 1, bytes("ab"));
+                files.fsync("x");
                 files.fsyncDirectory("");
             }
             recording.stop();
@@ -170,6 +172,7 @@ class DiskFilesTest {
                         ", its size too: true",
                         "data/x, its size too: true",
                         "data/x, its size too: false",
+                        "data/x, its size too: true",
                         "data/x, its size too: true",
                         "data, its size too: true");
     }

@@ -1,0 +1,27 @@
+package io.raftd;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Checks the launcher's commands for the JIT compiler. The JVM silently ignores an outdated name.
+ */
+class CompileCommandsTest {
+    @Test
+    void everyCommandNamesAnExistingMethod() throws Exception {
+        List<String> commands = Files.readAllLines(Path.of("../common/bin/raftd.jit")).stream()
+                .filter(line -> line.contains("::"))
+                .toList();
+        assertThat(commands).isNotEmpty();
+        for (String command : commands) {
+            String[] words = command.split(" |::", -1);
+            assertThat(Class.forName(words[1]).getDeclaredMethods())
+                    .as(command)
+                    .anyMatch(method -> method.getName().matches(words[2].replace("*", ".*")));
+        }
+    }
+}
