@@ -101,7 +101,7 @@ function __raftd_options
     printf '%s\t%s\n' --metrics-listen 'Serve /metrics, /livez and /readyz at this address, over plain HTTP'
     printf '%s\t%s\n' --log-level 'One of error, warn, info, debug or trace'
     printf '%s\t%s\n' --log-format 'The format of the messages on stderr: text or json'
-    printf '%s\t%s\n' --endpoints-file 'Keep the cluster\'s addresses and the paths of the TLS files in this file, which every user can read'
+    printf '%s\t%s\n' --endpoints-file 'Write the cluster\'s addresses and the paths of the TLS files to this file, which every user can read'
     printf '%s\t%s\n' --pid-file 'Write the process id to this file'
     printf '%s\t%s\n' --ready-file 'Write the line \'raftd ready ...\' to this file when the node has started'
     printf '%s\t%s\n' --enable-fault-injection 'Let clients inject faults such as network partitions'

@@ -122,8 +122,9 @@ enum Setting {
     ENDPOINTS_FILE(
             "FILE",
             null,
-            "Keep the cluster's addresses and the paths of the TLS files in this file, which"
-                    + " every user can read. raftctl looks for /run/raftd/raftctl.toml."),
+            "Write the cluster's addresses and the paths of the TLS files to"
+                    + " this file, which every user can read. raftctl looks for"
+                    + " /run/raftd/raftctl.toml."),
     PID_FILE("FILE", null, "Write the process id to this file. The file is removed on exit."),
     READY_FILE(
             "FILE",

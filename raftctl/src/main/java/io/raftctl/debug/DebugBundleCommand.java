@@ -5,7 +5,6 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.text.Phrases;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,8 +24,8 @@ final class DebugBundleCommand extends Verb implements Callable<Integer> {
                 "The bundle is a tar.gz file. It has the findings of doctor, and each node's"
                         + " status, configuration, events, log statistics, threads and JVM facts."
                         + " It has no keys, values or secrets.",
-                "A node that does not answer within three times --timeout (default 2s) is left"
-                        + " out. The collection ends after six times that timeout.");
+                "By default, a silent node is left out after 6s, and the collection"
+                        + " ends after 12s. These limits are 3 and 6 times --timeout.");
         syntax.parameter("FILE")
                 .about("file to write, or - for stdout")
                 .takes(Path.class, value -> file = value);

@@ -27,10 +27,10 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
     public void describe(Syntax syntax) {
         syntax.about(
                 "Copy the keys of a running etcd, and compare both sides",
-                "Copies one revision with its leases. Asks before it overwrites a key, and deletes"
-                        + " nothing. The keys get new revisions, so stop etcd's clients first."
-                        + " --endpoints, --cacert, --cert and --key refer to etcd."
-                        + " --to, --tls and --context refer to raftd.");
+                "Copies the keys of one moment, with their leases. Asks before it"
+                        + " overwrites a key, and deletes nothing. The keys get new revisions,"
+                        + " so stop etcd's clients first. --endpoints, --cacert, --cert and"
+                        + " --key refer to etcd. --to, --tls and --context refer to raftd.");
         options.describe(syntax);
         syntax.option("--prefix")
                 .label("PREFIX")

@@ -31,17 +31,18 @@ final class KvWatchCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "Print each change, or run a command for it",
                 "Prints 'REVISION put KEY VALUE' or 'REVISION delete KEY'. Changes"
-                        + " come in order, none lost and none twice, even if nodes fail. The"
-                        + " exit code is 7 if the cluster no longer keeps the next change. With"
-                        + " --resume, the watch reports 'resync' and the present keys instead.",
+                        + " come in order, none lost and none twice, even if nodes fail. If a"
+                        + " needed change has left the history, the watch exits with 7. With"
+                        + " --resume, it instead prints 'resync' and the current keys, and"
+                        + " continues.",
                 "",
-                "CMD runs for one change at a time. It gets RAFTCTL_EVENT (put, delete"
-                        + " or resync), RAFTCTL_KEY, RAFTCTL_REVISION, and the value on standard"
-                        + " input. If CMD fails, the watch ends with CMD's exit code, and the"
-                        + " place in FILE stays before that change.",
+                "CMD runs for one change at a time. It gets RAFTCTL_EVENT (put,"
+                        + " delete or resync), RAFTCTL_KEY, RAFTCTL_REVISION, and the value on"
+                        + " standard input. If CMD fails, the watch ends with CMD's exit code."
+                        + " With --resume, the next run retries that change.",
                 "",
                 "With --settle, CMD gets the last change of a burst, and the number"
-                        + " of changes in RAFTCTL_EVENTS. A burst lasts at most "
+                        + " of changes in RAFTCTL_EVENTS. If changes never pause, CMD runs after "
                         + WatchRunner.LONGEST_BURST + " times DURATION.");
         syntax.optionalParameter("PREFIX")
                 .about("watch only keys that start with this text (default: all keys)")
@@ -58,7 +59,7 @@ final class KvWatchCommand extends Verb implements Callable<Integer> {
                 .flag(on -> initial = on);
         syntax.option("--resume")
                 .label("FILE")
-                .about("keep the place in FILE; a new FILE acts like --initial")
+                .about("save progress in FILE; the first run acts like --initial")
                 .takes(Path.class, value -> resume = value);
         syntax.option("--settle")
                 .label("DURATION")

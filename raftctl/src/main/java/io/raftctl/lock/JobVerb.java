@@ -10,7 +10,6 @@ import io.raftctl.process.StopSignals;
 import io.raftd.client.api.RaftdException;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.units.Quantities;
-
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +39,7 @@ abstract class JobVerb extends Verb implements Callable<Integer> {
                 .about("time between TERM and KILL (default 5s)")
                 .takes(Duration.class, JobVerb::durationOrZero, value -> grace = value);
         syntax.option("--no-fence")
-                .about("let raftctl kv in CMD write even after the lock is lost")
+                .about("allow CMD's writes to raftd even after the lock is lost")
                 .flag(on -> fenced = !on);
     }
 

@@ -15,7 +15,6 @@ import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.ShellWord;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,9 +37,10 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Take a lock from its holder",
-                "The holder stops its command and exits with 123. The next command starts when"
-                        + " the holder has confirmed this, or when its ttl has passed. If that"
-                        + " takes longer than --timeout (default 20s), the exit code is 11.");
+                "The holder stops its command and exits with 123. The next waiter"
+                        + " gets the lock once the holder confirms the stop, or once the"
+                        + " holder's ttl ends. If that takes longer than --timeout (default"
+                        + " 20s), the exit code is 11.");
         syntax.parameter("LOCK")
                 .about("the name of the lock")
                 .takes(String.class, LockNames::parse, value -> name = value);

@@ -10,7 +10,6 @@ import io.raftd.client.api.KeyItem;
 import io.raftd.client.api.RaftdException;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.ShellWord;
-
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -21,8 +20,8 @@ import java.util.List;
  */
 public final class OnceCommand extends JobVerb {
     /**
-     * How far in the future a recorded success may lie. A later time comes from a wrong clock, and
-     * trusting it would silently suppress runs.
+     * The last success may be at most this far ahead of this machine's clock. A later time comes
+     * from a wrong clock, and trusting it would silently suppress runs.
      */
     private static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofHours(1);
 
@@ -38,11 +37,12 @@ public final class OnceCommand extends JobVerb {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Run a scheduled job on only one machine",
-                "Schedule this on each machine. If CMD is running elsewhere, or has"
-                        + " exited with 0 within --per, raftctl says so and exits with 0. If"
-                        + " neither is true, it runs CMD as raftctl lock does. With -q, a skipped"
-                        + " run prints nothing.",
-                "The machines' own clocks measure --per. Set it to half the job's" + " interval.");
+                "Schedule this on each machine. raftctl runs CMD under a lock. It"
+                        + " skips CMD and exits with 0 if CMD is running elsewhere, or if the"
+                        + " last success is more recent than --per. With -q, a skipped run"
+                        + " prints nothing.",
+                "Each machine uses its own clock for this check. Set --per to half"
+                        + " the time between runs, such as 12h for a daily job.");
         syntax.option("--per")
                 .label("DURATION")
                 .about("skip the job for this long after a success")
@@ -83,7 +83,7 @@ public final class OnceCommand extends JobVerb {
         }
     }
 
-    /** Reports a success within the period, and returns whether there is one. */
+    /** If the job has succeeded within the period, says so and returns true. */
     private boolean skipIfDone(LockedJob job) {
         String key = LockNames.successKey(job.name());
         LockOwner last =
@@ -108,8 +108,8 @@ public final class OnceCommand extends JobVerb {
     }
 
     /**
-     * The write does not check the lock, because the success is a fact even if the lock is lost
-     * now.
+     * Retries the write only while the lock is held. The write itself has no fence, so the cluster
+     * accepts it even if the lock is lost meanwhile.
      */
     private void recordSuccess(LockedJob job, HeldLock lock) {
         Bytes value = job.self(clock.millis());

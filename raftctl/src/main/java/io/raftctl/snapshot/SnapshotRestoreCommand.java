@@ -36,9 +36,8 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                         + " reset to the file's revision. The restore does not change the"
                         + " members, the client sessions, or the clock that the cluster"
                         + " uses to decide when a session expires.",
-                "Keys that expire, such as locks, stay as they are in the cluster,"
-                        + " and those of the file are left out. The history of changes starts"
-                        + " again.",
+                "Expiring keys, such as locks, are not restored: the cluster keeps"
+                        + " its own. The history of changes starts again.",
                 "",
                 "With --data-dir, the command does not restore into a running cluster. It"
                         + " creates a new cluster in DIR and contacts no node.",
@@ -46,8 +45,9 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 "Its revision starts 1,000,000,000 higher, so that lock tokens keep"
                         + " growing. Its history is empty, and expiring keys have their full"
                         + " ttl.",
-                "For each new cluster since the file was saved, raise --bump-revision by"
-                        + " 1000000000. Otherwise lock tokens may repeat.",
+                "If you have already recreated the cluster since this backup, lock"
+                        + " tokens may repeat. To prevent that, give --bump-revision"
+                        + " 2000000000 the second time, 3000000000 the third time, and so on.",
                 "Add more nodes with 'raftd --join' and 'raftctl member add'.",
                 "",
                 "Input from a pipe is first copied to TMPDIR (default /tmp).",

@@ -63,9 +63,10 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 "Only its owner can read it (mode 0600).",
                 "If FILE is -, the snapshot goes to stdout, where a failure can leave it"
                         + " incomplete, so check the exit code.",
-                "If FILE ends with /, it is a directory of backups. The new file is named by its"
-                        + " time, and the nodes record that time for raftctl health. With --keep,"
-                        + " older backups are deleted once the new one is verified.");
+                "If FILE ends with /, it is a directory of backups. The file's name"
+                        + " contains the time. The nodes record that time, so that raftctl"
+                        + " health can report an overdue backup. With --keep, older backups"
+                        + " are deleted once the new one is verified.");
         syntax.optionalParameter("FILE")
                 .about("file to write, DIR/ for a directory, or - for stdout")
                 .takes(Path.class, this::parseDestination, value -> destination = value);
@@ -75,7 +76,8 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 .takes(Long.class, value -> keep = value);
         syntax.option("--config")
                 .label("FILE.toml")
-                .about("take the cluster, the certificate and [backup] from a node's configuration")
+                .about("read addresses, certificate and backup settings from a node's"
+                        + " configuration")
                 .takes(Path.class, value -> config = value);
         syntax.option("--node")
                 .label("ID")

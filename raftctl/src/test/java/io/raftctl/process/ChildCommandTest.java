@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs real process trees under the guard. */
+/** Tests {@link ChildCommand} with real process trees. */
 @Timeout(120)
 class ChildCommandTest {
     private static final Duration LONG = Duration.ofMinutes(10);

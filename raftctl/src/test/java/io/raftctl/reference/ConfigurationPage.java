@@ -74,8 +74,9 @@ final class ConfigurationPage {
 
     private static void addBackups(Roff page) {
         page.section("BACKUPS")
-                .paragraph("The table `[backup]` comes after all keys under KEYS. The command"
-                        + " `raftctl snapshot save --config FILE` makes a backup as it describes.")
+                .paragraph("Put the table `[backup]` after all top-level settings. The command"
+                        + " `raftctl snapshot save --config FILE` makes a backup with the"
+                        + " settings in this table.")
                 .item(Roff.bold("dir") + " = " + form("DIR"), "The full path of the backups.")
                 .item(
                         Roff.bold("keep") + " = " + form("NUMBER"),

@@ -42,7 +42,9 @@ final class RaftctlPage {
             Map.entry("RAFTCTL_LOCK_TOKEN", "Set for CMD: a number that grows with each holder."),
             Map.entry(
                     "RAFTCTL_LOCK_FENCE", "Set for CMD: makes writes fail once the lock is lost."),
-            Map.entry("RAFTCTL_JOB", "Set for CMD: marks the processes that raftctl stops."),
+            Map.entry(
+                    "RAFTCTL_JOB",
+                    "Set for CMD, so that raftctl can find and stop CMD's processes."),
             Map.entry("RAFTCTL_EVENT", "Set for the CMD of a watch: put, delete or resync."),
             Map.entry("RAFTCTL_EVENTS", "Set for the CMD of a watch: the number of changes."),
             Map.entry("RAFTCTL_KEY", "Set for the CMD of a watch: the key that changed."),

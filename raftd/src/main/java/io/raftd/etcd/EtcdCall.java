@@ -1,7 +1,6 @@
 package io.raftd.etcd;
 
 import com.google.protobuf.Message;
-
 import io.raftd.etcd.rpc.RpcCall;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.etcd.wire.ResponseHeader;
@@ -13,7 +12,6 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.security.Caller;
 import io.raftd.security.Permissions;
 import io.raftd.server.LocalRequests;
-
 import java.util.function.Consumer;
 
 /**

@@ -12,7 +12,6 @@ import io.raftd.kv.CoordinationCommand.Revoke;
 import io.raftd.kv.Declined.Cause;
 import io.raftd.kv.LeaseTable.Granted;
 import io.raftd.kv.QueryResult.LeaseInfo;
-
 import java.util.ArrayList;
 import java.util.List;
 

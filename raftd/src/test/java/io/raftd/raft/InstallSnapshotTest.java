@@ -554,7 +554,9 @@ class InstallSnapshotTest {
         assertThat(three.at("n3").applied).isEqualTo(three.at("n1").applied);
     }
 
-    /** Once the follower stops responding, the leader no longer keeps entries for it. */
+    /**
+     * The leader keeps the entries that a follower needs, but only while that follower responds.
+     */
     @Test
     void keepsEntriesThatResponsiveFollowerNeeds() {
         cluster.elect("n1");
