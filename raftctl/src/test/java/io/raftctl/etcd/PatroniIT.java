@@ -167,14 +167,20 @@ class PatroniIT {
         eventually(() -> assertThat(sql(node, "select pg_is_in_recovery()")).isEqualTo("f"));
     }
 
+    /** A switchover forks PostgreSQL's history unless the replica is already streaming. */
     private void awaitReplica(int node) {
+        eventually(() -> assertThat(sql(1 - node, "select state from pg_stat_replication"))
+                .isEqualTo("streaming"));
         eventually(() -> assertThat(daemons.inside("kv", "get", "/service/pair/members/pg" + node)
                         .out())
                 .contains("\"running\"", "\"replica\""));
     }
 
     private void awaitRows(int node, int rows) {
-        eventually(() ->
-                assertThat(sql(node, "select count(*) from t")).isEqualTo(String.valueOf(rows)));
+        eventually(() -> assertThat(sql(node, "select count(*) from t"))
+                .as(
+                        "Patroni's log:%n%s",
+                        Files.readString(requireNonNull(patronis.get(node)).err()))
+                .isEqualTo(String.valueOf(rows)));
     }
 }
