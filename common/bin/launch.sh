@@ -165,7 +165,7 @@ fit_collector_to_heap() {
     *[mM]) mib=${heap_size%?} ;;
     *) mib=$((heap_size >> 20)) ;;
     esac
-    case $operator_names in *' -Xmn'* | *'NewRatio '* | *'NewSize '*) return 0 ;; esac
+    case $operator_names in *' Xmn'* | *'NewRatio '* | *'NewSize '*) return 0 ;; esac
     if [ "$mib" -gt 2048 ]; then
         raftd_collector="-XX:+UseG1GC -XX:G1HeapRegionSize=16m"
         generations="-XX:MaxNewSize=96m -XX:+UseTransparentHugePages"
