@@ -3,6 +3,7 @@ package io.raftctl;
 import io.raftctl.cli.CommandRunner;
 import io.raftctl.cli.Console;
 import io.raftd.protocol.ErrorCode;
+
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;

@@ -10,6 +10,7 @@ import io.raftd.storage.RestoredCluster;
 import io.raftd.storage.SnapshotHeader;
 import io.raftd.storage.SnapshotReader;
 import io.raftd.text.Phrases;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package io.raftd.etcd;
 
 import com.google.protobuf.Message;
+
 import io.raftd.etcd.rpc.RpcCall;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.etcd.wire.ResponseHeader;
@@ -12,6 +13,7 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.security.Caller;
 import io.raftd.security.Permissions;
 import io.raftd.server.LocalRequests;
+
 import java.util.function.Consumer;
 
 /**

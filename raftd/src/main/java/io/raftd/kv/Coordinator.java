@@ -12,6 +12,7 @@ import io.raftd.kv.CoordinationCommand.Revoke;
 import io.raftd.kv.Declined.Cause;
 import io.raftd.kv.LeaseTable.Granted;
 import io.raftd.kv.QueryResult.LeaseInfo;
+
 import java.util.ArrayList;
 import java.util.List;
 

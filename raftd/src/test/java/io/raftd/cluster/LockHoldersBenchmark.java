@@ -4,6 +4,7 @@ import io.raftd.client.api.HeldLock;
 import io.raftd.client.api.Keys;
 import io.raftd.client.api.LockOptions;
 import io.raftd.client.api.RaftdClient;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -9,6 +9,7 @@ import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcStatus;
+
 import java.util.List;
 
 /** Decides what answers an HTTP/1 request. */

@@ -1,6 +1,7 @@
 package io.raftd.etcd.rpc;
 
 import io.raftd.security.Caller;
+
 import java.util.List;
 
 /** The methods that a node serves. A node creates its API when the first HTTP client connects. */
