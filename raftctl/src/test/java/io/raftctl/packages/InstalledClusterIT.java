@@ -101,7 +101,7 @@ class InstalledClusterIT {
                 curl -fsS $files $node/health
                 curl -fsS $files $node/v3/kv/put -d '{"key": "Zm9v", "value": "YmFy"}'
                 for call in 'put foo 1' 'get foo' 'del foo' 'lease grant 60' 'lock job true' \\
-                    'member list' 'endpoint status' 'snapshot save /root/etcd.snap'; do
+                    'member list' 'endpoint status' 'snapshot save /run/etcd.snap'; do
                     etcdctl $files --endpoints $node --dial-timeout 1m --command-timeout 1m $call
                 done
             done""";
