@@ -20,14 +20,17 @@ public final class EventRows {
     private static final int GAP = 2;
     private static final int MIN_DETAIL_WIDTH = 30;
 
-    /** The width that is left for DETAIL beside a short node id and the longest type. */
+    /**
+     * The width of the DETAIL column when events are printed as they arrive. It is the space that
+     * remains in a line with a short node id and the longest event type.
+     */
     private static final int STREAM_DETAIL_WIDTH = 39;
 
     private EventRows() {}
 
     /**
-     * Returns the output layout for events. It truncates long details so that the table fits 80
-     * columns.
+     * Returns the output layout for events. The layout truncates long details so that the table
+     * fits 80 columns.
      *
      * @param rows all rows of the table, or an empty list if they are not known in advance
      */

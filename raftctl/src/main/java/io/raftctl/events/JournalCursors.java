@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keeps a cursor for each node, which records how far the node's event journal has been read.
- * Builds the requests for the unread events.
+ * Remembers how far each node's event journal has been read, and builds the requests for the unread
+ * events. The read position in a node's journal is called that node's cursor.
  */
 final class JournalCursors {
     /** The sequence number of the last event read, by node id. */

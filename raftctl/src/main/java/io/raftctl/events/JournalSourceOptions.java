@@ -48,7 +48,8 @@ final class JournalSourceOptions {
     }
 
     /**
-     * Checks the first batch. Fails if no journal could be read, and otherwise prints any warnings.
+     * Checks the result of the first read of the journals. Fails if no journal could be read.
+     * Otherwise prints any warnings.
      */
     Journals.Batch first(Globals globals, Journals.Batch batch) {
         if (batch.read() == 0) {

@@ -7,16 +7,16 @@ import io.raftd.client.api.KeyItem;
 import java.util.Locale;
 
 /**
- * One thing that {@code kv watch} reports: a change of a key, or a marker before or after the list
- * of the keys that currently exist.
+ * One item in the output of {@code kv watch}. A notice is either a change of a key or a marker. A
+ * watch can list the keys that currently exist, and the markers come before and after such a list.
  */
 record ChangeNotice(Type type, long revision, byte[] key, byte[] value) {
     enum Type {
         PUT,
         DELETE,
-        /** All present keys have been reported. */
+        /** The watch has listed all keys that currently exist. */
         SYNCED,
-        /** Changes were missed. The present keys follow. */
+        /** The watch has missed changes. A list of the keys that currently exist comes next. */
         RESYNC
     }
 
@@ -44,7 +44,10 @@ record ChangeNotice(Type type, long revision, byte[] key, byte[] value) {
         return type.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns one line. Blanks in the key are escaped, so that a shell can split the line. */
+    /**
+     * Formats the notice as one line. Blanks in the key are escaped, so that a shell can split the
+     * line.
+     */
     String line() {
         return revision + " " + word()
                 + (key.length == 0 ? "" : " " + Text.printable(key).replace(" ", "\\x20"))

@@ -26,8 +26,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The validated keys of a file of JSON lines. They wait in a temporary file, because the input may
- * be a pipe and may be larger than the heap.
+ * Validates the input of {@code raftctl kv import}, and holds its keys and values until they are
+ * written to the cluster. The input has one JSON object per line. The data is kept in a temporary
+ * file, because the input may be a pipe that can be read only once, and may be larger than the
+ * heap.
  */
 final class ImportFile implements Closeable {
     private static final int BATCH_KEYS = 100;
@@ -86,7 +88,10 @@ final class ImportFile implements Closeable {
         }
     }
 
-    /** Reads a field from its text, its Base64 form, or both. */
+    /**
+     * Reads a key or a value. A line may give it as text, as Base64, or in both forms. If both
+     * forms are given, they must match.
+     */
     private static ByteString bytes(JsonFields fields, String name, String place) {
         String twin = name + "Base64";
         if (!fields.has(twin) || fields.stringOrNull(twin) == null) {
@@ -111,7 +116,8 @@ final class ImportFile implements Closeable {
     }
 
     /**
-     * Passes on all keys in the file's order. A batch fits one transaction and has no key twice.
+     * Passes all keys to the consumer in batches, in the file's order. Each batch fits in one
+     * transaction, and no key occurs twice in a batch.
      */
     void forEachBatch(Consumer<List<Txn.Put>> consumer) throws IOException {
         InputStream in = new BufferedInputStream(Channels.newInputStream(spool.position(0)));
@@ -119,7 +125,8 @@ final class ImportFile implements Closeable {
         long bytes = 0;
         for (long i = 0; i < keys; i++) {
             Txn.Put put = Txn.Put.parseDelimitedFrom(in);
-            // The request that compares a put with the stored value contains the key three times.
+            // Before a key is written, a request compares the new value with the stored value. That
+            // request contains the key three times.
             long size = 3L * put.getKey().size() + put.getValue().size();
             if (batch.size() == BATCH_KEYS
                     || batch.containsKey(put.getKey())

@@ -58,7 +58,9 @@ public final class KvCommand extends VerbGroup {
         return key;
     }
 
-    /** Checks the revision that an option or a parameter names. */
+    /**
+     * Checks that a revision is at least 1. {@code name} is the option or parameter that gave it.
+     */
     static long revision(String name, long revision) {
         if (revision < 1) {
             throw Failure.usage(name + " " + revision + " is less than 1")
@@ -74,7 +76,10 @@ public final class KvCommand extends VerbGroup {
         }
     }
 
-    /** Returns the result of a write and records that it took effect. Fails if the write failed. */
+    /**
+     * Returns the result of a write and records that this command has changed the cluster. Fails if
+     * the write failed.
+     */
     public static Written written(Globals globals, Outcome outcome) {
         if (!outcome.ok()) {
             throw KvFailures.ofWrite(outcome);

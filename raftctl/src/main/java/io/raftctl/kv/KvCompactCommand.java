@@ -14,7 +14,10 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@code raftctl kv compact}, which drops the older part of the history. */
+/**
+ * Implements {@code raftctl kv compact}, which drops old revisions from the cluster's history of
+ * key changes.
+ */
 final class KvCompactCommand extends Verb implements Callable<Integer> {
     private final LockFence fence = new LockFence();
     private long revision;
@@ -42,7 +45,8 @@ final class KvCompactCommand extends Verb implements Callable<Integer> {
         KvCommand.revision("REVISION", revision);
         try (ClusterClient client = globals().client()) {
             KvRequests requests = new KvRequests(globals(), client);
-            // The answer for any key has the bounds of the history.
+            // Ask for the changes of an arbitrary key, because every such response includes the
+            // oldest and the newest revision of the history.
             ChangePage kept = requests.changes(KvCommand.key("\0"), 0);
             if (revision > kept.getRevision()) {
                 throw KvFailures.future(revision, kept.getRevision());

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@code raftctl kv export}, which prints the keys of one revision as JSON lines. */
+/**
+ * Implements {@code raftctl kv export}, which prints keys and their values as JSON lines. All keys
+ * are read at the same revision.
+ */
 final class KvExportCommand extends Verb implements Callable<Integer> {
     private String prefix = "";
     private @Nullable Long at;

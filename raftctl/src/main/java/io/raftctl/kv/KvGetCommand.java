@@ -50,7 +50,10 @@ final class KvGetCommand extends Verb implements Callable<Integer>, Consumer<Lon
                 "raftctl kv get greeting --stale -o json");
     }
 
-    /** Takes {@code --at}. Another lambda would slow the start of the most frequent verb. */
+    /**
+     * Receives the value of {@code --at}. This is a method because each additional lambda slows JVM
+     * startup, and {@code kv get} is the most frequently used command.
+     */
     @Override
     public void accept(Long revision) {
         at = revision;

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@code raftctl kv history}, which lists the kept changes of one key. */
+/**
+ * Implements {@code raftctl kv history}, which lists the changes of one key that are still in the
+ * cluster's history.
+ */
 final class KvHistoryCommand extends Verb implements Callable<Integer> {
     private @Nullable String key;
     private boolean enable;
@@ -100,7 +103,7 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
         return true;
     }
 
-    /** A deletion has version 0. */
+    /** Returns the output layout. A change with version 0 is a deletion. */
     private static Listing.Shape<KeyValue> shape() {
         return new Listing.Shape<>(
                 "changes",

@@ -23,11 +23,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@code raftctl kv import}. It checks a whole file, compares it with the stored keys,
- * and then writes the differences in batches.
+ * Implements {@code raftctl kv import}. The command validates the whole input file and compares it
+ * with the stored keys. It then writes the new and changed keys in batches.
  */
 final class KvImportCommand extends Verb implements Callable<Integer> {
-    /** A smaller import is over too soon to show its progress. */
+    /**
+     * The minimum number of keys for which progress is shown. A smaller import ends too quickly.
+     */
     private static final int KEYS_FOR_PROGRESS = 5000;
 
     private final LockFence fence = new LockFence();
@@ -120,7 +122,9 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    /** Compares the file with the stored keys once, and counts the differences. */
+    /**
+     * One pass over the file, which compares it with the stored keys and counts the differences.
+     */
     private final class Pass {
         private final KvRequests requests;
         private long keys;

@@ -8,7 +8,10 @@ import io.raftctl.output.TextPage;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What a verb is about to change, for the confirmation prompt and for {@code --dry-run}. */
+/**
+ * Describes the state before and after a change that a {@code raftctl kv} command is about to make.
+ * The plan is shown in the confirmation prompt and by {@code --dry-run}.
+ */
 record KvPlan(String now, String after) {
     private String[] lines() {
         return new String[] {"Now    " + now, "After  " + after};

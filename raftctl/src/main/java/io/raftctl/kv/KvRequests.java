@@ -22,8 +22,9 @@ import io.raftd.protocol.wire.TxnResult;
 import java.util.List;
 
 /**
- * Sends the transactions and history requests of a verb, and throws a failure for each error. Older
- * nodes do not know these requests, and the failure then names those nodes.
+ * Sends transactions and history requests for the {@code raftctl kv} commands, and throws a
+ * {@link Failure} if a request fails. Older versions of raftd do not support these requests. If
+ * that is why a request failed, the error message names the outdated nodes.
  */
 record KvRequests(Globals globals, ClusterClient client) {
     static KeySpan key(ByteString key) {
@@ -64,7 +65,7 @@ record KvRequests(Globals globals, ClusterClient client) {
         return result;
     }
 
-    /** Returns the response to a write. */
+    /** Returns the response to a write, or throws if the write failed. */
     Response written(Outcome outcome) {
         if (!outcome.ok()) {
             throw KvFailures.ofWrite(UpgradeAdvice.explain(client, outcome));
@@ -72,7 +73,7 @@ record KvRequests(Globals globals, ClusterClient client) {
         return outcome.response();
     }
 
-    /** Runs a transaction without puts and deletes. */
+    /** Runs a read-only transaction. */
     TxnResult read(Txn.Builder txn) {
         return read(Request.newBuilder().setTxn(txn), 0).getTxn();
     }
@@ -100,7 +101,10 @@ record KvRequests(Globals globals, ClusterClient client) {
         return KeyValue.of(found.getItems(0), revision);
     }
 
-    /** Reads one page of a key's changes. {@code from} is 0 for the oldest that is kept. */
+    /**
+     * Reads one page of a key's changes, starting at revision {@code from}. If {@code from} is 0,
+     * the page starts at the oldest revision in the history.
+     */
     ChangePage changes(ByteString key, long from) {
         Request.Builder request = Request.newBuilder();
         request.getHistoryBuilder().getReadBuilder().setKeys(key(key)).setFrom(from);
@@ -121,7 +125,8 @@ record KvRequests(Globals globals, ClusterClient client) {
     }
 
     /**
-     * Returns whether the cluster has begun to keep a history. Fails if older nodes prevent that.
+     * Returns whether the cluster has begun to keep a history. Fails if it cannot keep a history
+     * because some nodes run an older version of raftd.
      */
     boolean keepsHistory() {
         Request.Builder status = Request.newBuilder().setStatus(StatusQuery.getDefaultInstance());

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@code raftctl kv watch}, which prints each change or runs a command for it. */
+/**
+ * Implements {@code raftctl kv watch}, which watches the keys that have a given prefix. For each
+ * change, it prints a line or runs the user's command.
+ */
 final class KvWatchCommand extends Verb implements Callable<Integer> {
     private @Nullable String firstWord;
     private List<String> otherWords = List.of();
@@ -76,7 +79,8 @@ final class KvWatchCommand extends Verb implements Callable<Integer> {
         List<String> command = command();
         String prefix = prefix(command);
         checkOptions(command);
-        // A watch without a command or a file has nothing to finish, so signals end it at once.
+        // A watch that runs no command and has no resume file needs no cleanup. It therefore
+        // installs no signal handler, and a signal ends it at once.
         try (StopSignals signals = command.isEmpty() && resume == null ? null : new StopSignals();
                 ResumeFile file = resume == null ? null : new ResumeFile(resume, prefix)) {
             WatchHandler handler = command.isEmpty()
@@ -116,7 +120,10 @@ final class KvWatchCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    /** Returns the words after {@code --}. The parser does not tell them from a prefix. */
+    /**
+     * Returns the words after {@code --}. They are taken from the raw arguments, because the parser
+     * cannot distinguish the command's first word from the PREFIX argument.
+     */
     private List<String> command() {
         List<String> words = globals().arguments();
         int start = words.indexOf("--") + 1;

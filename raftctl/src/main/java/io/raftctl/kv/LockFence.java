@@ -16,8 +16,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ties the writes of a verb to the lock under which {@code raftctl lock} runs the verb. The cluster
- * refuses such a write once the lock is lost.
+ * Prevents a job from writing after it has lost its lock. {@code raftctl lock} runs a job and
+ * identifies the lock in environment variables. When the job calls raftctl to write a key, this
+ * class adds the lock's key and token to the request. This addition is called a fence. The cluster
+ * refuses a fenced write once the lock is lost.
  */
 public final class LockFence {
     private static final String VARIABLE = "RAFTCTL_LOCK_FENCE";
@@ -29,7 +31,10 @@ public final class LockFence {
                 .flag(on -> off = on);
     }
 
-    /** Sends a write. Throws a failure if the lock is lost, and returns any other outcome. */
+    /**
+     * Sends a write. Throws if the lock is lost. Otherwise returns the outcome, even if the write
+     * failed.
+     */
     public Outcome write(
             Globals globals, ClusterClient client, Request.Builder request, ByteString body) {
         Holder holder = off ? null : holder(globals.console().environment());
@@ -69,7 +74,10 @@ public final class LockFence {
     }
 
     private record Holder(String lock, UUID cluster, Fence fence) {
-        /** Returns whether the client talks to another cluster, which cannot check the lock. */
+        /**
+         * Returns true if the client is connected to a different cluster from the one that holds
+         * the lock. A different cluster cannot check the lock.
+         */
         boolean isForeignTo(ClusterClient client) {
             if (client.cluster() == null) {
                 Failure.check(client.barrier());

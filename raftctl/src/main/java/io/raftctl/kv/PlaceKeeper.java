@@ -13,10 +13,14 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * A small {@code sh} that is the parent of a watch's command, and saves the prepared place when the
- * command succeeds. The place is the position from which a restarted watch continues. raftctl
- * cannot save the place itself: if it were killed just after the command's exit, the command would
- * run again. The shell outlives raftctl, and does not interpret the command's words.
+ * Wraps the command of {@code raftctl kv watch --resume} in a small shell script, which saves the
+ * watch's place when the command succeeds. The place is the position from which a restarted watch
+ * continues. raftctl writes the new place to a temporary file in advance, and the script renames
+ * that file.
+ *
+ * <p>raftctl cannot safely do the rename itself. If raftctl were killed between the command's exit
+ * and the rename, a restarted watch would run the command again. The shell keeps running even if
+ * raftctl is killed. It passes the command's arguments on without interpreting them.
  */
 record PlaceKeeper(Globals globals, ResumeFile file) {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
@@ -29,9 +33,13 @@ record PlaceKeeper(Globals globals, ResumeFile file) {
             + " (exec <\"$3\"; shift 3; exec LAUNCH \"$@\" 2>&3 3>&-) || exit;"
             + " trap '' INT TERM HUP; command -p mv -f \"$1\" \"$2\" 2>&3";
 
-    /** Returns a command that runs these words with these variables, and then saves the place. */
+    /**
+     * Returns a shell command that runs the user's command and then saves the place. {@code words}
+     * and {@code environment} are the command line and the environment of the user's command.
+     */
     ChildCommand around(List<String> words, Map<String, String> environment) {
-        // sh drops variables with unusual names, such as the exported functions of bash.
+        // sh drops variables with unusual names, such as the exported functions of bash. Each such
+        // variable is therefore passed inside a variable with a plain name, and "env" restores it.
         Map<String, String> carriers = new TreeMap<>();
         environment.forEach((name, value) -> {
             if (!name.matches("[A-Za-z_]\\w*")) {
@@ -58,7 +66,10 @@ record PlaceKeeper(Globals globals, ResumeFile file) {
         return command;
     }
 
-    /** Waits for the shell of a killed watch, which may still save a place. */
+    /**
+     * Waits until the shell of the previous watch has exited. If that watch was killed, its shell
+     * may still be running and may still save a place.
+     */
     void awaitFormer() {
         if (Files.exists(file.next()) && isRunning()) {
             globals.say("Waiting for the command of the previous watch to end");
@@ -75,8 +86,8 @@ record PlaceKeeper(Globals globals, ResumeFile file) {
     }
 
     /**
-     * Returns a shell statement that does nothing. In the process list, it identifies the shells
-     * that use this resume file.
+     * Returns a shell statement that does nothing. The statement is visible in the process list,
+     * where it identifies the shells that use this resume file.
      */
     private String marker() {
         return ": " + UUID.nameUUIDFromBytes(file.path().toString().getBytes(UTF_8)) + "; ";

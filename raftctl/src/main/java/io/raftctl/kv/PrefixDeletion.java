@@ -12,8 +12,8 @@ import io.raftd.text.Phrases;
 import java.util.function.Consumer;
 
 /**
- * Carries out {@code raftctl kv del --prefix}: counts the keys, asks, and deletes them in one
- * write.
+ * Implements {@code raftctl kv del --prefix}. It counts the keys with the prefix, asks the user for
+ * confirmation, and deletes the keys in one write.
  */
 record PrefixDeletion(KvRequests requests, String prefix) {
     void run(LockFence fence, boolean force, boolean dryRun) {
@@ -48,7 +48,10 @@ record PrefixDeletion(KvRequests requests, String prefix) {
                         members(result.getDeleted(), result.getRevision(), false));
     }
 
-    /** Refuses the prefixes that an unset shell variable produces, such as "" and "/". */
+    /**
+     * Refuses a prefix that is empty or that covers the keys of held locks. An unset shell variable
+     * can easily produce such a prefix, for example "" or "/".
+     */
     private void checkScope() {
         if (prefix.isEmpty()) {
             throw new Failure(ErrorCode.REFUSED, "the prefix is empty; nothing changed")

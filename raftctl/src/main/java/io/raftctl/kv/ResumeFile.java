@@ -23,11 +23,14 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file in which {@code kv watch --resume} keeps its place, the position from which a restarted
- * watch continues. A new place is written to {@code FILE.next} and takes effect when that file is
- * renamed. {@code FILE.lock} keeps a second watch out.
+ * The file in which {@code kv watch --resume} saves its place. The place is the position from which
+ * a restarted watch continues. A new place is first written to {@code FILE.next}, and takes effect
+ * when that file is renamed to {@code FILE}. A lock on {@code FILE.lock} prevents two watches from
+ * using the same file.
  *
- * <p>Saving uses no interruptible channel, so that a signal cannot lose the place of finished work.
+ * <p>A signal interrupts the watch's thread, and an interrupt would abort a write to a
+ * {@link FileChannel}. The place is therefore saved without such a channel, so that finished work
+ * is always recorded.
  */
 final class ResumeFile implements Closeable {
     private final Path path;
@@ -61,8 +64,9 @@ final class ResumeFile implements Closeable {
     }
 
     /**
-     * Stores a command's input in {@link #value}. A pipe would end early if raftctl were killed,
-     * and the command could succeed with a part of the value.
+     * Writes the standard input for the watch's command to the file {@link #value}. A pipe would be
+     * unsafe: if raftctl were killed, the input would end early, and the command could succeed with
+     * only a part of the value.
      */
     void storeValue(byte[] bytes) {
         try {
@@ -115,7 +119,7 @@ final class ResumeFile implements Closeable {
         }
     }
 
-    /** Makes a place durable, unless it is the saved one. */
+    /** Saves a place durably. Does nothing if that place is already saved. */
     void save(WatchPlace place) {
         if (place.equals(saved)) {
             return;
@@ -144,7 +148,9 @@ final class ResumeFile implements Closeable {
         }
     }
 
-    /** Makes the rename of a prepared place durable. */
+    /**
+     * Fsyncs the directory after {@link #next} has been renamed, so that the new place is durable.
+     */
     void renamed(WatchPlace place) {
         try (AsynchronousFileChannel directory =
                 AsynchronousFileChannel.open(requireNonNull(path.getParent()))) {

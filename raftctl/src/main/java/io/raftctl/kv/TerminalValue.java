@@ -3,7 +3,10 @@ package io.raftctl.kv;
 import io.raftctl.output.Text;
 import io.raftd.text.TerminalText;
 
-/** Formats a value for a terminal. Line ends and tabs stay, and other controls are escaped. */
+/**
+ * Formats a stored value for display on a terminal. Line ends and tabs are kept, and all other
+ * control characters are escaped.
+ */
 final class TerminalValue {
     private TerminalValue() {}
 

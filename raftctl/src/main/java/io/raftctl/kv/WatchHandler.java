@@ -2,14 +2,20 @@ package io.raftctl.kv;
 
 import java.time.Duration;
 
-/** Prints the notices of a watch or runs a command for them, and records how far it has come. */
+/**
+ * Handles the notices that {@code raftctl kv watch} produces, such as the change of a key. An
+ * implementation either prints each notice or runs a command for it. It also saves the watch's
+ * place, which is the position from which a restarted watch continues.
+ */
 interface WatchHandler {
-    /** Takes the next notice. The handler may hold it back until a later {@link #flush}. */
+    /**
+     * Receives the next notice. The handler may delay processing it until a later {@link #flush}.
+     */
     void accept(ChangeNotice notice, WatchPlace after);
 
     /**
-     * Finishes the work that is due. All notices before {@code place} have already been given to
-     * this handler.
+     * Processes any delayed notices whose delay has ended, and saves the place if no notice
+     * remains. All notices before {@code place} have already been given to this handler.
      */
     void flush(WatchPlace place);
 

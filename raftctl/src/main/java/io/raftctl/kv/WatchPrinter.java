@@ -5,7 +5,11 @@ import io.raftctl.output.Output;
 
 import org.jspecify.annotations.Nullable;
 
-/** Prints a line for each notice of a watch. The place is saved after the lines are written. */
+/**
+ * Prints the output of {@code raftctl kv watch}, one line for each change or marker. With
+ * {@code --resume}, it saves the watch's position after the lines are written, so that a restarted
+ * watch can continue from there.
+ */
 record WatchPrinter(Output output, @Nullable ResumeFile file) implements WatchHandler {
     @Override
     public void accept(ChangeNotice notice, WatchPlace after) {

@@ -19,8 +19,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Reads the present keys and the changes under a prefix, and passes them to a handler. Once it has
- * reached the cluster, it waits out any outage.
+ * Fetches the data for {@code raftctl kv watch} and passes it to a handler. The reader lists the
+ * existing keys that have a given prefix, and then follows their changes. After its first contact
+ * with the cluster, it keeps retrying during any outage.
  */
 final class WatchReader {
     private final Globals globals;
@@ -30,8 +31,8 @@ final class WatchReader {
     private WatchPlace place;
 
     /**
-     * Contacts the cluster. The reader starts by listing the present keys, unless the caller sets
-     * another starting place.
+     * Contacts the cluster. The reader starts by listing the existing keys, unless the caller sets
+     * another starting position.
      */
     WatchReader(Globals globals, RaftdClient client, String prefix, WatchHandler handler) {
         this.globals = globals;
@@ -42,7 +43,8 @@ final class WatchReader {
     }
 
     private WatchPlace present() {
-        // Unlike a read, a watch makes the cluster keep the changes that follow.
+        // Get the current revision by opening a watch. Unlike a read, a watch makes the cluster
+        // keep a history of all later changes.
         try (KeyWatch watch = client.watch(keys)) {
             return new WatchPlace(
                     client.cluster().orElseThrow().toString(), watch.startRevision(), true, 0);
@@ -69,8 +71,10 @@ final class WatchReader {
     }
 
     /**
-     * Runs until it fails or is interrupted. {@code mayResync} says whether to go on when changes
-     * are no longer kept.
+     * Runs until an error occurs or the thread is interrupted.
+     *
+     * @param mayResync what to do if a needed change is no longer in the cluster's history: true to
+     *     start again with the existing keys, and false to fail
      */
     void run(boolean mayResync) throws InterruptedException {
         while (true) {
@@ -136,7 +140,8 @@ final class WatchReader {
 
     private void pass(WatchBatch batch) {
         List<KeyEvent> events = batch.events();
-        // A batch holds whole revisions, so only the first batch can begin with handled changes.
+        // Skip the changes that were handled before a restart. They can occur only at the start of
+        // the first batch, because a revision is never split between batches.
         for (int i = (int) Math.min(place.handled(), events.size()); i < events.size(); i++) {
             long revision = events.get(i).revision();
             boolean last = i + 1 == events.size() || events.get(i + 1).revision() != revision;

@@ -10,11 +10,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the command of a watch for each change, or for each burst of changes. */
+/**
+ * Runs the user's command for each change that {@code raftctl kv watch} sees. With
+ * {@code --settle}, the command runs once per burst instead. A burst is a series of changes that
+ * ends when nothing has changed for the settle time.
+ */
 final class WatchRunner implements WatchHandler {
     /**
-     * A burst ends at the latest after this multiple of {@code --settle}, so that constant changes
-     * cannot delay the command for ever.
+     * The maximum length of a burst, as a multiple of {@code --settle}. Without this limit,
+     * constant changes could delay the command for ever.
      */
     static final int LONGEST_BURST = 60;
 
@@ -33,14 +37,18 @@ final class WatchRunner implements WatchHandler {
     private final @Nullable ResumeFile file;
     private final StopSignals signals;
 
-    /** The notice that stands for the open burst: its resync if it has one, or its last change. */
+    /**
+     * The notice that the command will receive for the current burst. This is the burst's last
+     * change, unless the burst includes a {@code RESYNC} notice, which reports missed changes and
+     * takes priority.
+     */
     private @Nullable ChangeNotice pending;
 
     private long changes;
     private long firstAt;
     private long lastAt;
 
-    /** Creates a runner. {@code settle} is zero for one run per change. */
+    /** Creates a runner. If {@code settle} is zero, the command runs once for each change. */
     WatchRunner(
             Globals globals,
             List<String> words,

@@ -4,7 +4,10 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.process.ChildCommand;
 import io.raftd.client.api.HeldLock;
 
-/** {@code raftctl elect} keeps a service running on one of several machines. */
+/**
+ * {@code raftctl elect} keeps a service running on one of several machines. The machines compete
+ * for a lock, and the machine that holds the lock runs the service.
+ */
 public final class ElectCommand extends JobVerb {
     @Override
     public void describe(Syntax syntax) {

@@ -16,7 +16,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** The arguments and exit codes that {@code lock}, {@code elect} and {@code once} share. */
+/**
+ * The base class of {@code raftctl lock}, {@code elect} and {@code once}, which all run a user's
+ * command while holding a lock. It defines their common arguments and exit codes.
+ */
 abstract class JobVerb extends Verb implements Callable<Integer> {
     private String name = "";
     private List<String> command = List.of();
@@ -50,7 +53,7 @@ abstract class JobVerb extends Verb implements Callable<Integer> {
                 : Quantities.positiveDuration(text);
     }
 
-    /** Does the verb's work and returns the exit code. */
+    /** Does the subcommand's work and returns the exit code. */
     abstract int run(LockedJob job) throws InterruptedException;
 
     @Override
@@ -75,8 +78,8 @@ abstract class JobVerb extends Verb implements Callable<Integer> {
     }
 
     /**
-     * Rejects a line in which the parser has taken a word of the command as an option or as the
-     * name.
+     * Rejects the command line if the parser has mistaken part of the user's command for a raftctl
+     * option or for the lock's name.
      */
     private void checkSeparator() {
         List<String> words = globals().arguments();

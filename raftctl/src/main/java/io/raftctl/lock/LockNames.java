@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.raftd.keys.LockKeys;
 import io.raftd.text.InvalidInputException;
 
-/** Checks the names of locks, and derives the keys that raftctl keeps beside a lock's queue. */
+/** Validates lock names, and builds the names of the helper keys that raftctl stores for a lock. */
 final class LockNames {
     private static final int MAX_BYTES = 256;
 
@@ -22,9 +22,10 @@ final class LockNames {
     }
 
     /**
-     * Returns the key that exists after {@code raftctl locks break}, while the former holder's
-     * command may still run. The key has the former holder's lease, so it ends when that holder has
-     * stopped its command or has expired.
+     * Returns the key that marks a former holder as still stopping. {@code raftctl locks break}
+     * creates this key when it takes the lock away, because the holder's command may still be
+     * running. The key is attached to the former holder's lease. It is therefore deleted when that
+     * holder has stopped its command, or when the lease expires.
      */
     static String stoppingKey(String name) {
         String queue = LockKeys.queue(name);

@@ -18,12 +18,13 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process that holds a lock or waits for it. raftctl stores this record as the value of the
- * process's key in the lock's queue. Other clients may store anything, so every field can be
- * unknown.
+ * A process that holds a lock or waits for it. Each such process has a key in the lock's queue, and
+ * raftctl stores this record as the key's value. Clients other than raftctl may store any value
+ * there, so every field can be null.
  *
  * @param command the program's name. Its arguments are left out, because they may hold secrets.
- * @param sinceMs when the process began to hold or to wait, by its own clock
+ * @param sinceMs when the process acquired the lock or began to wait for it, by the process's own
+ *     clock
  */
 public record LockOwner(
         @Nullable String user,
@@ -47,8 +48,8 @@ public record LockOwner(
     }
 
     /**
-     * Parses a key's value. If another kind of client wrote the value, its text is used as the
-     * command.
+     * Parses a key's value. If another kind of client wrote the value, the value's text becomes the
+     * {@code command} field.
      */
     static LockOwner of(Bytes value) {
         try {
@@ -90,7 +91,7 @@ public record LockOwner(
         return Bytes.of(Json.object(this::write));
     }
 
-    /** Returns the process for a sentence, such as "backup on db1 (pid 412)". */
+    /** Describes the process for use in a message, such as "backup on db1 (pid 412)". */
     public String name() {
         return host == null
                 ? "another client" + (command == null ? "" : " (" + command + ")")

@@ -14,10 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** One lock, with its holder and its waiters in order. */
+/**
+ * The state of one lock: the client that holds it, and the clients that wait for it, in queue
+ * order. Each of these clients has one key in the store.
+ */
 public record LockQueue(String name, Place holder, List<Place> waiters) {
     /**
-     * One key of the lock. The token is the key's create revision, and the lease is in hexadecimal.
+     * The key of one holder or waiter. {@code token} is the revision at which the key was created,
+     * and {@code lease} is the id of the key's lease in hexadecimal.
      */
     public record Place(LockOwner owner, long token, String lease) {
         private void write(Json json) {

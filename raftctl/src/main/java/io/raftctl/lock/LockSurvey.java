@@ -21,9 +21,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks that one bounded read has found, for the dashboard and for tab completion.
+ * A list of the cluster's locks, for the dashboard and for tab completion. The list comes from a
+ * single request that reads a limited number of keys, so it may be incomplete.
  *
- * @param more whether there are further locks
+ * @param more whether the cluster has more locks than the list shows
  * @param error why the locks could not be read, or null
  */
 public record LockSurvey(
@@ -60,7 +61,7 @@ public record LockSurvey(
                         key.getLease()))
                 .toList()));
         if (page.getMore()) {
-            // The holder of the last lock may be among the keys that were cut off.
+            // Drop the last lock, because its holder's key may be among the keys beyond the limit.
             String last = LockKeys.name(
                     page.getItems(page.getItemsCount() - 1).getKey().toStringUtf8());
             locks.removeIf(lock -> lock.name().equals(last));
@@ -68,7 +69,10 @@ public record LockSurvey(
         return new LockSurvey(List.copyOf(locks), page.getMore(), null);
     }
 
-    /** Returns {@code next} if it succeeded, or else this survey's locks with the new error. */
+    /**
+     * Returns {@code next} if it was read without an error. Otherwise returns this survey's locks
+     * together with the error of {@code next}.
+     */
     public LockSurvey updated(LockSurvey next) {
         return next.error == null ? next : new LockSurvey(locks, more, next.error);
     }

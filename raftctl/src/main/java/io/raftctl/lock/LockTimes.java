@@ -9,11 +9,16 @@ import io.raftd.units.Quantities;
 import java.time.Duration;
 
 /**
- * Says when a holder renews its lock, and when its command gets the signals TERM and KILL if
- * renewals fail. All times count from the moment just before the last confirmed renewal was sent.
+ * Computes the schedule for a command that runs under a lock. The lock expires unless it is renewed
+ * within {@code ttl}. If renewals fail, the command must stop before the lock expires. It first
+ * gets the signal TERM, and then KILL after a grace period. All times are measured from just before
+ * the last confirmed renewal was sent.
  */
 record LockTimes(Duration ttl, Duration grace) {
-    /** The leader may delay a renewal by 200 ms, and two renewals must fit before TERM. */
+    /**
+     * The minimum difference between the ttl and the grace period. It leaves time for two renewals
+     * before TERM, even though the leader may delay each renewal by 200 ms.
+     */
     private static final long MIN_MARGIN_MS = 500;
 
     LockTimes {
@@ -30,22 +35,26 @@ record LockTimes(Duration ttl, Duration grace) {
     }
 
     /**
-     * KILL comes at 95% of the ttl. The rest allows for clocks that differ in rate, and for the
-     * kill itself.
+     * Returns when KILL is sent, which is at 95% of the ttl. The remaining 5% allows for clocks
+     * that run at different rates, and for the time that the kill takes.
      */
     Duration killAfter() {
         return Quantities.fraction(ttl, 19, 20);
     }
 
     /**
-     * TERM normally comes one grace period before the ttl ends. With a long ttl, that would be
-     * close to KILL or even after it, so TERM comes one grace period before KILL instead.
+     * Returns when TERM is sent, which is normally one grace period before the ttl ends. If the ttl
+     * is longer than ten grace periods, that time would be close to KILL or even after it. In that
+     * case, TERM is sent one grace period before KILL instead.
      */
     Duration termAfter() {
         return (ttl.toMillis() > 10 * grace.toMillis() ? killAfter() : ttl).minus(grace);
     }
 
-    /** Renewals come more often if a long grace period leaves little time before TERM. */
+    /**
+     * Returns the interval between renewals, which is normally a third of the ttl. The interval is
+     * shorter if a long grace period leaves little time before TERM.
+     */
     Duration renewEvery() {
         return Quantities.fraction(3 * grace.toMillis() > ttl.toMillis() ? termAfter() : ttl, 1, 3);
     }

@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A command together with the lock that it needs. It acquires the lock, and runs the command while
- * the lock lasts.
+ * Runs a user's command under a lock. This class acquires the lock and starts the command. It stops
+ * the command if the lock is lost.
  */
 final class LockedJob implements AutoCloseable {
     static final Duration FOR_EVER = Duration.ofDays(36_500);
@@ -42,7 +42,8 @@ final class LockedJob implements AutoCloseable {
     private final RaftdClient client;
 
     /**
-     * Whether the job has ever reached the head of the queue. From then on it waits out outages.
+     * Whether an attempt to get the lock has ever completed without an error. From then on, the job
+     * retries during a cluster outage instead of failing.
      */
     private boolean persistent;
 
@@ -71,12 +72,15 @@ final class LockedJob implements AutoCloseable {
         return client;
     }
 
-    /** Describes this process for the value of a key. */
+    /** Returns a description of this process, to be stored as the value of a key. */
     Bytes self(long nowMs) {
         return LockOwner.self(program, nowMs).value();
     }
 
-    /** Describes the process that keeps this job from running. */
+    /**
+     * Describes the process that holds the lock, or a former holder that is still stopping its
+     * command.
+     */
     String holder() {
         return LockQueue.find(client, name)
                 .map(queue -> queue.holder().owner())
@@ -87,8 +91,8 @@ final class LockedJob implements AutoCloseable {
     }
 
     /**
-     * Returns the lock when the command may start, or nothing if that takes longer than
-     * {@code wait}.
+     * Waits until the lock is acquired and the command may start, and then returns the lock.
+     * Returns an empty result if that takes longer than {@code wait}.
      */
     Optional<HeldLock> acquire(Duration wait) throws InterruptedException {
         long deadline = System.nanoTime() + wait.toNanos();
@@ -139,9 +143,9 @@ final class LockedJob implements AutoCloseable {
     }
 
     /**
-     * If the lock was taken from its former holder, waits until that holder's command has stopped.
-     * Then records when this process began to hold the lock. The lock stays held only if this
-     * method returns true.
+     * If {@code raftctl locks break} took the lock from its former holder, waits until that
+     * holder's command has stopped. Then records when this process began to hold the lock. The lock
+     * stays held only if this method returns true.
      */
     private boolean awaitStart(HeldLock lock, long deadline) {
         boolean ready = false;
@@ -180,7 +184,7 @@ final class LockedJob implements AutoCloseable {
         globals.pause(RETRY_INTERVAL);
     }
 
-    /** Repeats a request through an outage, for as long as the lock is held. */
+    /** Sends a request, and retries it after temporary errors while the lock is held. */
     <T> T whileHeld(HeldLock lock, Supplier<T> request) {
         while (true) {
             try {
@@ -221,8 +225,8 @@ final class LockedJob implements AutoCloseable {
                                     : "raftctl doctor; a longer --ttl outlasts a longer outage")
                     .withExit(CommandExit.LOCK_LOST);
         }
-        // A script of raftctl shell must end on a signal, even if the command handles the signal
-        // and succeeds.
+        // Inside "raftctl shell", a signal must end the whole script. So return the signal's exit
+        // code even if the command handled the signal and succeeded.
         return result.signalled() && result.status() == 0 && globals.isNested()
                 ? signals.exit()
                 : result.status();

@@ -22,12 +22,16 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
- * {@code raftctl locks break} takes a lock from its holder. One transaction deletes the holder's
- * key, which fences off its writes, and creates the {@link LockNames#stoppingKey}, which delays the
- * next command.
+ * {@code raftctl locks break} takes a lock from its holder. It makes two changes in one
+ * transaction. First, it deletes the holder's key, so that the cluster refuses any further writes
+ * that depend on the lock. Second, it creates the {@link LockNames#stoppingKey}, which makes the
+ * next holder wait until the former holder has stopped its command.
  */
 final class LocksBreakCommand extends Verb implements Callable<Integer> {
-    /** The default wait for the holder to stop. It is longer than a lock's default ttl. */
+    /**
+     * The default time to wait for the holder to stop. This time is longer than a lock's default
+     * ttl.
+     */
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private String name = "";
@@ -58,7 +62,8 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         try (RaftdClient client = globals().raftdClient()) {
             List<KeyItem> queue = new ArrayList<>(client.lockQueue(name));
-            // A repeated "locks break" continues with the same holder, and spares the next holder.
+            // If an earlier "locks break" is not finished, act on the same holder again. The next
+            // holder must not lose the lock as well.
             client.get(LockNames.stoppingKey(name)).ifPresent(former -> queue.add(0, former));
             if (queue.isEmpty()) {
                 throw LocksCommand.notHeld(name);
@@ -74,7 +79,8 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
                 print(holder, now, after);
                 return 0;
             }
-            // Other clients may go on renewing their lease, so waiting for them would never end.
+            // A holder without a pid is not a raftctl process. Such a client may keep renewing its
+            // lease, so a wait for it might never end.
             boolean waits = !force && holder.pid() != null && key.lease() != 0;
             globals()
                     .confirm(

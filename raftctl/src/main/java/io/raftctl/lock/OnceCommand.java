@@ -16,13 +16,14 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * {@code raftctl once} runs a command unless it is running or has recently succeeded on any
- * machine.
+ * {@code raftctl once} runs a scheduled job on only one of several machines. It skips the job if
+ * any machine is already running it or has recently run it successfully.
  */
 public final class OnceCommand extends JobVerb {
     /**
-     * The last success may be at most this far ahead of this machine's clock. A later time comes
-     * from a wrong clock, and trusting it would silently suppress runs.
+     * How far the recorded time of the last success may be ahead of this machine's clock. A time
+     * beyond this limit means that a clock is wrong. Trusting such a time would make raftctl skip
+     * runs without reporting an error.
      */
     private static final Duration MAX_CLOCK_DIFFERENCE = Duration.ofHours(1);
 
@@ -84,7 +85,7 @@ public final class OnceCommand extends JobVerb {
         }
     }
 
-    /** If the job has succeeded within the period, says so and returns true. */
+    /** If the job has succeeded within the period, prints a message and returns true. */
     private boolean skipIfDone(LockedJob job) {
         String key = LockNames.successKey(job.name());
         LockOwner last =
@@ -109,8 +110,9 @@ public final class OnceCommand extends JobVerb {
     }
 
     /**
-     * Retries the write only while the lock is held. The write itself has no fence, so the cluster
-     * accepts it even if the lock is lost meanwhile.
+     * Writes the time of this success to the cluster. The write is retried only while the lock is
+     * held. The cluster does not check the lock for this write, so it accepts the write even if the
+     * lock is lost in the meantime.
      */
     private void recordSuccess(LockedJob job, HeldLock lock) {
         Bytes value = job.self(clock.millis());

@@ -1,7 +1,8 @@
 /**
- * The verbs {@code lock}, {@code elect}, {@code once} and {@code locks}. The client library queues
- * for a lock and renews it. {@link io.raftctl.lock.LockedJob} ties the lifetime of a command to
- * that lock.
+ * The commands {@code raftctl lock}, {@code elect} and {@code once}, which run a user's command
+ * under a distributed lock, and {@code raftctl locks}, which lists and breaks locks. The client
+ * library acquires and renews each lock. {@link io.raftctl.lock.LockedJob} ensures that the user's
+ * command runs only while the lock is held.
  */
 @NullMarked
 package io.raftctl.lock;

@@ -3,7 +3,7 @@ package io.raftctl.log;
 import io.raftctl.cli.Globals;
 import io.raftctl.offline.StoppedNode.Contents;
 
-/** Tells the user about the defects that were found in a data directory. */
+/** Reports the defects that were found in a node's data directory. */
 final class DefectReport {
     private DefectReport() {}
 

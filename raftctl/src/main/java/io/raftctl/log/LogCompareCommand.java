@@ -92,8 +92,8 @@ final class LogCompareCommand extends Verb implements Callable<Integer> {
     }
 
     /**
-     * Compares the logs, and starts over if a node answers INVALID. That answer means that an entry
-     * has been removed from the log or is not on disk yet.
+     * Compares the logs, and starts over if a node answers INVALID. That answer means that the
+     * requested entry has been removed from the log or is not on disk yet.
      */
     private CompareDocument compare(
             ClusterProbe probe, List<String> running, List<ComparedOfflineLog> stopped) {

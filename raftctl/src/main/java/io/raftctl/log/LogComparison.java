@@ -91,7 +91,7 @@ final class LogComparison {
 
     /**
      * Uses binary search to find the indexes at which the term changes. If the entries at
-     * {@code from} and {@code to} have the same term, so do all entries between them.
+     * {@code from} and {@code to} have the same term, all entries between them have that term too.
      */
     private void addTermBoundaries(ComparedLog log, long from, long to) {
         if (log.at(from).term() == log.at(to).term()) {

@@ -51,7 +51,9 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    /** The room that the other columns leave in a line of 80 characters. */
+    /**
+     * The width of the WHAT column: the space that the other columns leave in an 80-character line.
+     */
     private static final int SUMMARY_WIDTH = 36;
 
     private static final int BATCH = 500;

@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Polls running nodes for their last log entries (the tail), which the dashboard shows.
  *
  * <p>A poll reads a node's log only if the node's status shows a change. The poll fetches only new
- * entries, in at most two requests, and leaves any further entries to the next poll. If a log was
- * truncated or has advanced too far, the reader discards the cached tail and fetches it afresh.
+ * entries, in at most two requests. Entries that do not fit are left for the next poll. If a log
+ * was truncated or has advanced too far, the reader discards the cached tail and fetches it afresh,
+ * which can take two more requests.
  */
 public final class LogTailReader {
     /** The number of entries kept per node. */

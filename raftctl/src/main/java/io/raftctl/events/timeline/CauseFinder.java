@@ -76,10 +76,10 @@ final class CauseFinder {
      * Returns true if the event happened before this election.
      *
      * <p>If the campaign's start time is known, the event's timestamp is compared with that time.
-     * Otherwise the event must precede every known vote for the winner. Preceding just one vote
-     * proves nothing, because a paused node may vote after the election is over. If the event and a
-     * vote come from the same node, their sequence numbers are compared instead of their
-     * timestamps.
+     * Otherwise the event must precede every known vote for the winner. It is not enough that the
+     * event precedes one of the votes, because a paused node may vote after the election is over.
+     * If the event and a vote come from the same node, their sequence numbers are compared instead
+     * of their timestamps.
      */
     private boolean precedes(@Nullable NodeEvent e) {
         if (e == null) {
@@ -173,8 +173,9 @@ final class CauseFinder {
         List<String> silent = before == null ? List.of() : before.silentVoters();
         List<String> votes = result == null ? List.of() : result.texts("votes");
         List<String> back = silent.stream().filter(votes::contains).sorted().toList();
-        // Say that the silent nodes "came back" only if the former leader also voted for the
-        // winner. Otherwise they may have been up all along, while the former leader was cut off.
+        // The silent nodes are the voters that had stopped answering the former leader. Say that
+        // they "came back" only if the former leader also voted for the winner. Otherwise they may
+        // have been up all along, while the former leader was cut off.
         boolean reunited = former != null && votes.contains(former) && !back.isEmpty();
         String lost = former + " lost its quorum";
         return new ElectionCause(
@@ -300,9 +301,9 @@ final class CauseFinder {
     }
 
     /**
-     * The last rule, which uses only the former leader's journal. The former leader learned of the
-     * winner only after the election, so its journal does not show which events preceded the
-     * election.
+     * Applies the last rule, which uses only the former leader's journal. The former leader learned
+     * of the winner only after the election. Its earlier events may therefore have happened before
+     * or after the election, so the explanation says "around the time when".
      */
     private @Nullable ElectionCause fromFormerLeaderAlone() {
         NodeEvent met = term.last(e -> e.is(EventTypes.LEADER_CHANGED)

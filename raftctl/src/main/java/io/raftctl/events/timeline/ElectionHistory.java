@@ -139,8 +139,9 @@ public final class ElectionHistory {
      *
      * <p>For each node, this method uses the vote event, or else the last pre-vote event. It
      * ignores a pre-vote that was refused for a stale term, because that request came too late to
-     * matter. If a node has neither event, the leader's own report of the election is used. The
-     * report lists each refusal as a node id and a reason, such as {@code n4 log_behind}.
+     * matter. If a node has neither a vote event nor a pre-vote event, the method uses the leader's
+     * own report of the election. The report lists each refusal as a node id and a reason, such as
+     * {@code n4 log_behind}.
      */
     private static List<Refusal> refusals(TermEvents term, String leader) {
         Map<String, NodeEvent> last = new LinkedHashMap<>();

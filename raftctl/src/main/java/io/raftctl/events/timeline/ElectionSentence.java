@@ -38,7 +38,7 @@ final class ElectionSentence {
     /**
      * Appends the nodes that voted for the leader.
      *
-     * @param all whether the list is complete, which it is if the leader itself reported it
+     * @param all whether the list is complete. A list that the leader itself reported is complete.
      */
     ElectionSentence votes(List<String> votes, boolean all) {
         if (votes.equals(List.of(leader))) {
@@ -94,8 +94,8 @@ final class ElectionSentence {
     }
 
     /**
-     * Appends the terms without a known leader, and their candidates. These terms start at
-     * {@code first} and end just before the new leader's term.
+     * Appends the terms that have no known leader, and the candidates of each such term. These
+     * terms start at {@code first} and end just before the new leader's term.
      */
     ElectionSentence between(long first, NavigableMap<Long, TermEvents> known) {
         JournalCoverage coverage = new JournalCoverage(known);

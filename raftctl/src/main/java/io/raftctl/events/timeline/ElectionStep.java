@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * One step on the way to a change of leader.
+ * One action of a node that contributed to a change of leader, such as a timeout or a vote. The
+ * steps are derived from the nodes' event journals, and show the user how the change happened.
  *
  * @param text what the node does, such as "votes for n4"
  */

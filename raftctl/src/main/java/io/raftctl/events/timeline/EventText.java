@@ -174,7 +174,7 @@ public final class EventText {
                 + duration(" for ", e, "silentMs");
     }
 
-    /** Describes a vote. Both the voter and the candidate record it. */
+    /** Describes a vote. Both the voter and the candidate record each vote in their journals. */
     private static String vote(NodeEvent e) {
         boolean received = e.says("candidate", e.node());
         if (e.flag("granted")) {

@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 record LeaderlessTime(@Nullable TermEvents before, TermEvents term, long electedMs) {
 
-    /** Returns the time from the end of the former leader to the election, or null if unknown. */
+    /**
+     * Returns the time from the end of the previous leadership to the election, or null if unknown.
+     */
     @Nullable
     Long millis(LeaderChange.Cause cause) {
         NodeEvent result = term.result();
@@ -48,8 +50,8 @@ record LeaderlessTime(@Nullable TermEvents before, TermEvents term, long elected
     }
 
     /**
-     * Returns how long before the election the winner or one of its voters last heard from a
-     * leader.
+     * Returns the time between the last contact with a leader and the election. Only contacts of
+     * the winner and of the nodes that voted for it count.
      */
     private @Nullable Long silence(NodeEvent result) {
         NodeEvent campaign = term.ofLeader(EventTypes.VOTE_REQUESTED);

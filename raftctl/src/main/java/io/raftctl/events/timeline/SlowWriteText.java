@@ -4,7 +4,10 @@ import io.raftd.text.Phrases;
 
 import java.util.Objects;
 
-/** Describes slow writes and their steps in words. */
+/**
+ * Explains in words why a write was slow. A write passes through several steps, such as the network
+ * and an fsync, and the text names the step that caused the delay.
+ */
 public final class SlowWriteText {
     private SlowWriteText() {}
 

@@ -83,7 +83,10 @@ final class TermEvents {
         return last(e -> e.is(type) && e.node().equals(leader));
     }
 
-    /** Returns the voters whose silence made the term's leader lose its quorum. */
+    /**
+     * Returns the voters that stopped answering the term's leader and so caused it to lose its
+     * quorum.
+     */
     List<String> silentVoters() {
         NodeEvent lost = ofLeader("quorum_lost");
         return lost == null ? List.of() : lost.texts("silent");
