@@ -43,8 +43,8 @@ final class CatchUp {
     private @Nullable Long bytesPerEntry;
 
     /**
-     * The remaining work at one moment, in bytes during a snapshot transfer and otherwise in
-     * entries.
+     * The remaining work at one moment. It is measured in bytes during a snapshot transfer, and in
+     * entries at other times.
      */
     private record Sample(long at, boolean snapshot, long left) {}
 

@@ -8,10 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The wording of a membership change.
+ * The text with which raftctl describes a membership change to the user, before and after the
+ * change is made.
  *
  * @param done what is true after the change, such as "n3 is no longer a member"
- * @param notes the effects that the number of voters does not show, one per line
+ * @param notes extra lines for the plan, which describe effects other than the new number of voters
  */
 record ChangeDescription(String done, List<String> notes) {
     ChangeDescription(String done) {

@@ -114,7 +114,7 @@ final class ChangeRequester implements Closeable {
                 .build();
     }
 
-    /** Counts the selected members, and how many of them are up. */
+    /** Returns how many members are selected, and how many of those members are up. */
     Quorum count(Predicate<NodeView> selected) {
         List<NodeView> nodes = view.members().stream().filter(selected).toList();
         return new Quorum(
@@ -179,8 +179,9 @@ final class ChangeRequester implements Closeable {
     }
 
     /**
-     * Makes the change. {@code --if-config} applies only to a command's first change, because
-     * afterwards the given configuration index is out of date.
+     * Makes the change. {@code --if-config} holds the configuration index that the user expects.
+     * That condition applies only to a command's first change, because the first change makes the
+     * index out of date.
      */
     MembersChanged request(ChangeMembers.Builder change) {
         MembersChanged done = send(conditional(change));

@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Suggests new endpoints if, after a membership change, none of the user's endpoints belongs to a
- * member any more.
+ * Suggests new endpoints after a membership change. The endpoints are the addresses that the user
+ * has configured for raftctl. The advice is needed if the change has left no member at any of these
+ * addresses.
  */
 final class EndpointAdvice {
     private EndpointAdvice() {}

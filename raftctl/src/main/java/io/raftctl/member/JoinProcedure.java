@@ -64,7 +64,8 @@ final class JoinProcedure implements Closeable {
 
     /**
      * Waits until all learners have caught up, then makes the final change. If the leader refuses
-     * the change and a learner has fallen behind again, waits and retries.
+     * the change and a learner has fallen behind again, this method waits for the learner and
+     * retries.
      *
      * @return the result of the final change. Its "before" field holds the quorum at the start of
      *     this procedure.

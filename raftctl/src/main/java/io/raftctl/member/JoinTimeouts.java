@@ -20,7 +20,7 @@ final class JoinTimeouts {
 
     /**
      * Creates a {@link JoinProcedure} that keeps waiting as long as the learners make progress. If
-     * {@code --timeout} is given, it limits the total time.
+     * {@code --timeout} is given, that option limits the total time.
      */
     JoinProcedure startJoin(Globals globals, ChangeRequester changes) {
         long deadline = System.nanoTime() + globals.timeout(NO_LIMIT).toNanos();

@@ -10,7 +10,10 @@ import io.raftd.client.view.NodeView;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl leader show} prints the current leader, provided that a quorum confirms it. */
+/**
+ * {@code raftctl leader show} prints the current leader, provided that a quorum confirms its
+ * leadership.
+ */
 final class LeaderShowCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {

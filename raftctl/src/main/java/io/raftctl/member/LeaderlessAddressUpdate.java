@@ -18,8 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reconnects a cluster that has no leader because its members moved and still dial each other's old
- * addresses.
+ * Reconnects the members of a cluster after they have moved to new addresses. Such a cluster has no
+ * leader, because the members still try to reach each other at the old addresses.
  *
  * <p>This class sends the new addresses to every reachable member. The members can then elect a
  * leader, which can commit the addresses to the configuration.
@@ -74,8 +74,9 @@ final class LeaderlessAddressUpdate implements Closeable {
     }
 
     /**
-     * Tells {@code to} the new address of {@code other}. If {@code to} rejects the request, it
-     * already reaches {@code other} or knows a leader, so the rejection is not fatal.
+     * Sends the new address of the member {@code other} to the member {@code to}. A rejection is
+     * not fatal. It means that the receiver can already reach the moved member, or already knows a
+     * leader.
      */
     private void announce(Place to, Place other) {
         MemberInfo member = MemberInfo.newBuilder()

@@ -23,7 +23,7 @@ final class MemberArguments {
 
     private MemberArguments() {}
 
-    /** Parses a typed address, and checks that a member can have it. */
+    /** Parses an address that the user typed, and checks that it is valid as a member's address. */
     static Endpoint address(String text) {
         return Endpoint.parseStored(Endpoint.parse(text).toString());
     }
@@ -56,7 +56,7 @@ final class MemberArguments {
     /**
      * Converts a node id, an address or {@code ID/DISK} to the {@link Name} to send to the leader.
      * The id of a removed member is accepted. If the leader did not answer, {@code view} may be out
-     * of date, so every valid id is accepted.
+     * of date, so any well-formed node id is accepted.
      */
     static Name of(ClusterView view, String text) {
         List<NodeView> found = view.allCalled(text);

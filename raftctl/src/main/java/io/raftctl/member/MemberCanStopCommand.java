@@ -96,7 +96,7 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
 
     /**
      * Returns whether the node is a voter whose process seems to be stopped. Returns false for a
-     * voter that was restarted on an empty disk: that voter also counts as unreachable, but its
+     * voter that was restarted on an empty disk. Such a voter also counts as unreachable, but its
      * process is already running.
      */
     private static boolean isStoppedVoter(ClusterView view, String id) {

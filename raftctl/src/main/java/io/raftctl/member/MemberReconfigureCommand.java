@@ -87,7 +87,8 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
 
     private static Map<String, Endpoint> parse(String list) {
         Map<String, Endpoint> wanted = new LinkedHashMap<>();
-        // An empty item may be an unset shell variable. Skipping it would remove a member.
+        // Reject an empty item, which may come from an unset shell variable. If the item were
+        // skipped, the voter that it was meant to name would be removed.
         for (String part : TypedText.strictItems(list)) {
             int equals = part.indexOf('=');
             if (equals < 0) {

@@ -33,8 +33,8 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
      * The node that takes the old voter's place.
      *
      * @param isLearner whether the successor is already a learner
-     * @param joining the successor's address and status, or null if the configuration already lists
-     *     the successor in addition to the old voter
+     * @param joining the successor's address and status, or null if the successor is already a
+     *     separate member of the cluster
      */
     private record Successor(
             Name name, boolean isLearner, @Nullable JoiningNode joining) {}

@@ -52,7 +52,10 @@ final class ReadLeaseTerms {
         return new Lease(duration.toMillis(), ppm);
     }
 
-    /** Formats a duration for a sentence. It is not rounded, because the drift is often tiny. */
+    /**
+     * Formats a duration for use in a message. The value is not rounded, because rounding would
+     * hide the small allowance for clock drift.
+     */
     static String duration(long ms) {
         return ms % 1000 == 0 ? Phrases.duration(ms) : ms + " ms";
     }

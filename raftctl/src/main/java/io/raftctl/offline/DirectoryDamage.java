@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 final class DirectoryDamage {
     private static final String REBUILD = "raftctl log rebuild --data-dir ";
 
-    /** Matches the reason of a defect in a log record, and captures its index and first clause. */
+    /**
+     * Matches the description of a defect in a log record. Group 1 is the record's index, and group
+     * 2 is the first clause of the explanation.
+     */
     private static final Pattern IN_RECORD = Pattern.compile("index (\\d+): ([^:;]*).*");
 
     private DirectoryDamage() {}
@@ -29,7 +32,7 @@ final class DirectoryDamage {
         return new DamageException(message, describe(defects), remedy(directory, defects));
     }
 
-    /** Advises a rebuild, unless some defect needs another remedy. */
+    /** Recommends {@code raftctl log rebuild}, unless a defect needs a different remedy. */
     private static String[] remedy(Path directory, List<Defect> defects) {
         for (Defect defect : defects) {
             String advice = String.valueOf(defect.failure().getMessage());

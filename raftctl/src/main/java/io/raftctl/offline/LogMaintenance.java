@@ -46,7 +46,8 @@ public final class LogMaintenance implements Closeable {
      * The plan of a rebuild.
      *
      * @param node the node's id, or null if the directory has no valid identity file
-     * @param inProgress whether an earlier rebuild has dropped the log, so that nothing is to do
+     * @param inProgress whether an earlier rebuild has already deleted the log, so that there is
+     *     nothing to do
      * @param dropped the files to delete
      * @param snapshotIndex the index of the newest valid snapshot. The new log starts after this
      *     index, or at index 1 if the value is null.

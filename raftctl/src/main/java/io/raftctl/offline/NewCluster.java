@@ -26,7 +26,10 @@ import java.util.UUID;
  * @param disk the voter's disk id
  */
 public record NewCluster(String id, String disk) {
-    /** How far above the snapshot's revision a new cluster starts by default. */
+    /**
+     * The default amount that is added to the snapshot's revision to get the revision at which the
+     * new cluster starts.
+     */
     public static final long DEFAULT_BUMP = KeyValueStore.SKIPPED_REVISIONS;
 
     /**
@@ -61,7 +64,8 @@ public record NewCluster(String id, String disk) {
      * are removed.
      *
      * @param verified the result of an earlier verification of the snapshot file
-     * @param bump how far above the snapshot's revision the cluster starts
+     * @param bump the amount to add to the snapshot's revision to get the cluster's starting
+     *     revision
      * @throws DamageException if the snapshot file has changed since that verification
      * @throws DirectoryException if the directory is not empty or cannot be written
      */

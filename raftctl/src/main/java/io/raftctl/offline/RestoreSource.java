@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 
-/** A verified snapshot file whose keys are read in batches, to restore a running cluster. */
+/**
+ * A verified snapshot file that is being restored into a running cluster. This class reads the
+ * file's keys in batches that can be sent to the cluster.
+ */
 public final class RestoreSource {
     private final RewindableFile file;
     private final Contents contents;
@@ -51,7 +54,7 @@ public final class RestoreSource {
         return contents;
     }
 
-    /** Returns the number of keys to restore, which excludes the keys with a lease. */
+    /** Returns the number of keys to restore, which excludes expiring keys (keys with a lease). */
     public long keys() {
         return totals.items();
     }

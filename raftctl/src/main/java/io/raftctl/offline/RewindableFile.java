@@ -14,8 +14,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * An open snapshot file that can be read more than once. A restore needs this, because it verifies
- * the whole file before it uses any key. Input from a pipe is copied to a temporary file.
+ * An open snapshot file that can be read more than once. A restore reads the file once to verify
+ * it, and then again to get the keys. Input from a pipe is copied to a temporary file.
  */
 public final class RewindableFile implements Closeable {
     private final InputFile input;

@@ -7,7 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The commands that start a recovered or restored cluster and add nodes to it.
+ * Builds the command lines that raftctl suggests to the user after a recovery or a restore. The
+ * commands start the new cluster and add nodes to it.
  *
  * @param address the address of the cluster's first voter
  */
@@ -28,8 +29,9 @@ public record StartAdvice(String address) {
     }
 
     /**
-     * Returns the steps, followed by a reminder if raftd needs more options to listen on the
-     * address. A data directory does not record those options.
+     * Returns the given steps. Unless the address is a loopback address, appends a reminder that
+     * raftd needs TLS options or {@code --insecure}. The suggested commands cannot include those
+     * options, because a data directory does not record them.
      */
     public String[] withReminder(List<String> steps) {
         List<String> lines = new ArrayList<>(steps);

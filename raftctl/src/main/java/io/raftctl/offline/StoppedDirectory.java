@@ -14,7 +14,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Shared validation and error handling for opening the data directory of a stopped node. */
+/**
+ * Helpers for the commands that open the data directory of a stopped node. They check the path, and
+ * convert storage errors into errors for the user.
+ */
 public final class StoppedDirectory {
     static final String NAME_DATA_DIRECTORY = "use the directory from raftd's --data option";
 
@@ -49,13 +52,16 @@ public final class StoppedDirectory {
         return unusable(code, directory, String.valueOf(e.getMessage()));
     }
 
-    /** Converts a message of the storage layer, which may end with advice. */
+    /**
+     * Builds an exception from an error message of the storage layer. Any advice at the end of the
+     * message becomes the steps that are suggested to the user.
+     */
     static DirectoryException unusable(ErrorCode code, Path directory, String message) {
         Advice advice = Advice.split(message);
         return new DirectoryException(code, advice.problem(), steps(directory, advice));
     }
 
-    /** Converts a message of the storage layer that reports damage. */
+    /** Builds an exception from a message in which the storage layer reports damage. */
     static DamageException damaged(Path directory, String message) {
         Advice advice = Advice.split(message);
         return new DamageException(
@@ -64,7 +70,10 @@ public final class StoppedDirectory {
                 steps(directory, advice));
     }
 
-    /** Inserts the directory's path, which the storage layer does not know, into its advice. */
+    /**
+     * Returns the steps of the advice, with the directory's real path in place of {@code DIR}. The
+     * storage layer writes that placeholder because it does not know the path.
+     */
     static String[] steps(Path directory, Advice advice) {
         return advice.steps().stream()
                 .map(step ->

@@ -51,8 +51,10 @@ public final class StoppedNode {
      *
      * @param node the node's id, or null if the directory has no valid identity file
      * @param snapshots the snapshot files, oldest first
-     * @param damage the error that describes why the node cannot start, or null if it can
-     * @param crashLeftovers torn writes and incomplete files, which the next start removes
+     * @param damage the error that describes why the node cannot start, or null if the node can
+     *     start
+     * @param crashLeftovers the incomplete writes and files that a crash left. The node removes
+     *     them at its next start.
      */
     public record Contents(
             @Nullable String node,

@@ -32,7 +32,7 @@ final class DisplayWidth {
         return columns;
     }
 
-    /** Returns the longest start of the text that fits into {@code columns}. */
+    /** Returns the longest prefix of the text that fits into {@code columns}. */
     static String prefix(String text, int columns) {
         int used = 0;
         for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {

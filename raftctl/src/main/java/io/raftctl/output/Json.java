@@ -54,7 +54,7 @@ public final class Json {
         return escapeControls(text.toString());
     }
 
-    /** Escapes the characters that JSON allows in a string but that can control a terminal. */
+    /** Escapes the terminal control characters that JSON would allow unescaped in a string. */
     private static String escapeControls(String json) {
         StringBuilder safe = new StringBuilder(json.length());
         for (int i = 0; i < json.length(); i++) {

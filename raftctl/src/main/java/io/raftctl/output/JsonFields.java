@@ -106,7 +106,8 @@ public final class JsonFields {
      * escapes of the parsed text.
      *
      * @param omitted the name of a top-level field to leave out
-     * @param order receives the keys of each object, and returns them in the order to write
+     * @param order a function that takes an object's keys and returns them in the order in which
+     *     they should be written
      */
     public String compact(String omitted, Function<Set<String>, List<String>> order) {
         JsonObject rest = object.deepCopy();

@@ -67,8 +67,9 @@ public final class Text {
     }
 
     /**
-     * Formats a time in UTC as {@code 03:20:07Z}. The result starts with the month and day unless
-     * the time is on the same day as {@code nowMs}. It includes the year if that differs too.
+     * Formats a time in UTC as {@code 03:20:07Z}. If the time is on a different day from
+     * {@code nowMs}, the result starts with the month and day. If the year differs too, the result
+     * also includes the year.
      */
     public static String clock(long epochMs, long nowMs) {
         String time = clockWithMillis(epochMs, nowMs);

@@ -2,7 +2,7 @@ package io.raftctl.output;
 
 /**
  * The ANSI colour of a word in text output. Colour only adds emphasis, so the word must be clear
- * without it.
+ * without colour.
  */
 public enum Tone {
     PLAIN(""),

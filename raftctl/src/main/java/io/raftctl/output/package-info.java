@@ -1,5 +1,5 @@
 /**
- * Formats the results of verbs as text tables or JSON. All I/O goes through
+ * Formats the results of raftctl commands as text tables or JSON. All I/O goes through
  * {@link io.raftctl.output.Output}, which owns standard output.
  */
 @NullMarked

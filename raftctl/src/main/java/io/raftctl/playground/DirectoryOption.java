@@ -49,7 +49,10 @@ public final class DirectoryOption {
         return Playground.in(path());
     }
 
-    /** Returns a playground command for the user to type. It repeats {@code --dir} if given. */
+    /**
+     * Returns a playground command for the user to type. The command includes {@code --dir} if the
+     * user gave that option.
+     */
     String command(String words) {
         return path == null ? "raftctl playground " + words : Playground.command(path(), words);
     }

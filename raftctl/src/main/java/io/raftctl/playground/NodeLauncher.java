@@ -167,8 +167,8 @@ public final class NodeLauncher {
 
     /**
      * Blocks until another command shuts down the local cluster. If this thread is interrupted, the
-     * method stops the nodes and throws. If a signal terminates the process, the method never
-     * returns.
+     * method stops the nodes and throws an exception. If a signal terminates the process, the
+     * method never returns.
      */
     public void awaitDown() {
         Path dir = playground.dir();

@@ -9,7 +9,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A network partition, given as groups of node ids. A node reaches only its own group. */
+/**
+ * A network partition, given as groups of node ids. A node can reach only the nodes in its own
+ * group.
+ */
 public record PartitionGroups(List<Set<String>> all) {
     /**
      * Parses arguments such as {@code n1,n2 n3}, one group per argument. The unlisted nodes form
@@ -22,7 +25,8 @@ public record PartitionGroups(List<Set<String>> all) {
         List<Set<String>> groups = new ArrayList<>();
         for (String word : words) {
             Set<String> group = new LinkedHashSet<>();
-            // A comma at the end comes from an unquoted "n1, n2", which was meant as one group.
+            // Reject a trailing comma. It appears when the user types "n1, n2" without quotes, and
+            // the shell splits the intended group into two arguments.
             for (String name : TypedText.strictItems(word)) {
                 if (name.isEmpty()) {
                     throw Failure.usage("group '" + word + "' has an empty node id")

@@ -178,7 +178,10 @@ public final class Playground {
         return new CaDirectory(dir.resolve("tls"), CaDirectory.DEFAULT_DAYS);
     }
 
-    /** Returns the certificate directory of a node or client, or null in a plain playground. */
+    /**
+     * Returns the certificate directory of a node or client, or null if the playground does not use
+     * TLS.
+     */
     @Nullable
     Path tlsDirectory(String name) {
         return Files.exists(ca().path()) ? ca().holder(name) : null;

@@ -33,7 +33,10 @@ public record RequestedLayout(int nodes, @Nullable Integer basePort) {
                 && (basePort == null || layout.ports().equals(consecutive(basePort)));
     }
 
-    /** Returns the error for an existing playground that has other nodes or ports. */
+    /**
+     * Returns the error for an existing playground whose node count or ports differ from the
+     * requested values.
+     */
     PlaygroundException mismatch(Path dir, PortLayout layout, String detail) {
         int count = layout.ports().size();
         String problem = count == nodes
@@ -51,7 +54,10 @@ public record RequestedLayout(int nodes, @Nullable Integer basePort) {
         return IntStream.range(base, base + nodes).boxed().toList();
     }
 
-    /** Fails if the port of an existing node is in use. Such a node cannot move to another port. */
+    /**
+     * Fails if another process is using the port of an existing node. The error does not suggest a
+     * different port for the node, because an existing node cannot change its port.
+     */
     static void checkFree(int port) {
         checkFree(port, "stop that process, or use another --dir with --base-port auto");
     }

@@ -144,7 +144,8 @@ final class UpOptions {
     }
 
     /**
-     * Returns the value of --tls that a client of the playground needs, or null if it needs none.
+     * Returns the value of --tls that a client of the playground needs, or null if the client can
+     * omit that option.
      */
     static @Nullable String tlsOption(Globals globals, Playground playground) {
         Path admin = playground.tlsDirectory(CaDirectory.ADMIN);

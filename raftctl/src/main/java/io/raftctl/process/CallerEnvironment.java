@@ -11,14 +11,24 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 
-/** Builds the environment of a command from the one in which the user started raftctl. */
+/**
+ * Builds the environment variables for a user's command that raftctl runs as a child process. The
+ * command inherits the environment in which the user started raftctl.
+ */
 final class CallerEnvironment {
-    /** The launcher saves its initial environment in Base64, in variables numbered from 1. */
+    /**
+     * The prefix of the variables in which raftctl's launcher script saves the user's original
+     * environment. The environment is encoded in Base64 and split across variables that are
+     * numbered from 1.
+     */
     private static final String SAVED = "RAFTCTL_ENVIRON_";
 
     private CallerEnvironment() {}
 
-    /** Returns the caller's variables, plus those that select the same cluster as the options. */
+    /**
+     * Returns the user's variables, plus variables that identify the cluster that this raftctl
+     * process uses. If the command calls raftctl, that call then reaches the same cluster.
+     */
     static Map<String, String> of(Globals globals) {
         Map<String, String> variables = restore(globals.console().environment());
         ClusterContext context = globals.context();
@@ -61,7 +71,11 @@ final class CallerEnvironment {
         return variables;
     }
 
-    /** Sets the environment. Unchanged values keep their bytes, which need not be UTF-8. */
+    /**
+     * Sets the builder's environment to these variables. A variable that already has the right
+     * value is left untouched, because setting it again would corrupt bytes that are not valid
+     * UTF-8.
+     */
     static void apply(Map<String, String> variables, ProcessBuilder builder) {
         Map<String, String> target = builder.environment();
         target.keySet().retainAll(variables.keySet());

@@ -19,21 +19,25 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user's command, which runs with the caller's streams, directory and environment. It can be run
+ * Runs a user's command as a child process. The command gets the standard streams, working
+ * directory and environment with which raftctl was started. One instance can run its command
  * repeatedly.
  */
 public final class ChildCommand {
     /** The default time between TERM and KILL. */
     public static final Duration GRACE = Duration.ofSeconds(5);
 
-    /** Marks the processes of a run. It holds one word for each enclosing run. */
+    /**
+     * The environment variable that identifies the processes of a run. Each run appends its own id,
+     * so the variable holds several ids if runs are nested.
+     */
     private static final String JOB = "RAFTCTL_JOB";
 
     /**
      * How a run has ended.
      *
      * @param status the command's exit code, or 128 plus the number of the signal that killed it
-     * @param signalled whether raftctl was told to stop, and has passed that signal on
+     * @param signalled whether raftctl received a stop signal and forwarded it to the command
      * @param expired whether the time limit was reached
      */
     public record Result(int status, boolean signalled, boolean expired) {}
@@ -80,7 +84,7 @@ public final class ChildCommand {
         }
     }
 
-    /** Returns the variables of the next run. The caller may change them. */
+    /** Returns the environment variables for the next run. The caller may change them. */
     public Map<String, String> environment() {
         return environment;
     }
@@ -91,7 +95,8 @@ public final class ChildCommand {
     }
 
     /**
-     * Runs the command on the caller's standard input. {@code limit} is polled and must not block.
+     * Runs the command with raftctl's standard input. {@code limit} returns the time that the
+     * command has left. It is called repeatedly and must not block.
      */
     public Result run(StopSignals signals, Supplier<@Nullable TimeLeft> limit) {
         return run(signals, globals.isScriptOnStdin() ? new byte[0] : null, limit);
@@ -99,7 +104,8 @@ public final class ChildCommand {
 
     private Result run(
             StopSignals signals, byte @Nullable [] input, Supplier<@Nullable TimeLeft> limit) {
-        // A new session has no controlling terminal, which programs such as sudo need.
+        // Run the command in a new Unix session, unless it reads from a terminal. A new session has
+        // no controlling terminal, and programs such as sudo need that terminal.
         boolean ownSession = input != null || !globals.console().isTerminal("STDIN");
         List<String> command = new ArrayList<>(ownSession ? List.of("setsid", "--") : List.of());
         command.addAll(words);
@@ -112,7 +118,8 @@ public final class ChildCommand {
         builder.environment().merge(JOB, job, (outer, inner) -> outer + " " + inner);
         try (GuardedRun run = new GuardedRun(job, grace, ownSession, limit, globals::say)) {
             Failure.checkInterrupted();
-            // This process may have been stopped while it started the guard.
+            // Check the time limit again. raftctl may have been suspended while it was starting the
+            // guard, the helper process that enforces the limit.
             TimeLeft left = limit.get();
             if (left != null && left.isOver()) {
                 return new Result(CommandExit.LOCK_LOST.exit(), false, true);
@@ -133,7 +140,8 @@ public final class ChildCommand {
     private static void feed(Process process, byte[] input) {
         Thread feeder = new Thread(
                 () -> {
-                    // A PrintStream tolerates a command that closes its input unread.
+                    // Use a PrintStream, because it does not throw if the command closes its input
+                    // before reading everything.
                     try (PrintStream pipe =
                             new PrintStream(process.getOutputStream(), false, UTF_8)) {
                         pipe.writeBytes(input);

@@ -13,7 +13,12 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One run of the script {@code guard.sh}, whose header describes the orders and reports. */
+/**
+ * Starts and controls a guard: a helper process that stops a user's command when a deadline passes
+ * or raftctl dies. The guard runs the script {@code guard.sh}. This class writes orders to the
+ * guard's standard input, and reads reports from its standard output. The comment at the top of the
+ * script describes both kinds of message.
+ */
 final class GuardProcess implements Closeable {
     private static final long TICK_MS = 10;
 
@@ -23,9 +28,9 @@ final class GuardProcess implements Closeable {
     private long termAt = Long.MIN_VALUE / 2;
     private boolean overSent;
 
-    /** Starts a guard, and waits until signals can no longer terminate it. */
+    /** Starts a guard, and waits until the guard reports that it now ignores INT, TERM and HUP. */
     GuardProcess(String job, Duration grace) throws IOException {
-        // The script travels in a variable, which keeps the command line short in ps.
+        // The script is passed in an environment variable, to keep the command line short in ps.
         ProcessBuilder builder = new ProcessBuilder(
                 "setsid",
                 "sh",
@@ -39,9 +44,11 @@ final class GuardProcess implements Closeable {
             builder.environment()
                     .put("GUARD", new String(Objects.requireNonNull(script).readAllBytes(), UTF_8));
         }
-        // The script often signals processes that have just exited.
+        // Discard the script's error messages. It often signals processes that have just exited,
+        // and those errors are harmless.
         process = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
-        // A write fails only if the guard has exited, which the caller learns from process().
+        // A PrintStream ignores write errors. That is safe, because a write fails only if the guard
+        // has exited, and the caller detects the exit through process().
         orders = new PrintStream(process.getOutputStream(), true, UTF_8);
         reports = process.inputReader(UTF_8);
         if (!"ready".equals(reports.readLine())) {
@@ -57,10 +64,14 @@ final class GuardProcess implements Closeable {
         orders.println("started " + pid + " " + session);
     }
 
-    /** Asks for the time that is left, passes it on if it has changed, and returns it. */
+    /**
+     * Gets the command's remaining time from {@code limit} and returns it. Also sends the deadline
+     * to the guard if the deadline has changed.
+     */
     @Nullable
     TimeLeft updateDeadline(Supplier<@Nullable TimeLeft> limit) {
-        // The clock is read first, so that a stall here cannot make the deadline later.
+        // The deadline is the current time plus the remaining time. Read the clock first, so that a
+        // pause between the two reads can only make the deadline earlier.
         long now = ProcFiles.uptime();
         TimeLeft left = limit.get();
         if (left != null) {
@@ -76,7 +87,8 @@ final class GuardProcess implements Closeable {
     }
 
     /**
-     * Sends a signal to the command's process tree. {@code exceptGroup} is a process group or "".
+     * Sends a signal to the command's process tree. {@code exceptGroup} is the id of a process
+     * group to skip, or "" to skip none.
      */
     void signal(String name, String exceptGroup) {
         orders.println("signal " + name + " " + exceptGroup);
@@ -92,7 +104,10 @@ final class GuardProcess implements Closeable {
         return reports.ready() ? reports.readLine() : null;
     }
 
-    /** Waits until the guard has stopped whatever still runs, so that a lock can be released. */
+    /**
+     * Waits until the guard has stopped all remaining processes of the command. After that, the
+     * caller can safely release any lock that the command ran under.
+     */
     @Override
     public void close() {
         orders.close();

@@ -10,11 +10,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Supervises one run of a command. It passes signals and deadlines to the guard (the shell process
- * that signals the command), and replaces a guard that is killed.
+ * Supervises one run of a user's command. A separate shell process, the guard, sends the signals
+ * that stop the command. This class tells the guard the current deadlines, and forwards the signals
+ * that raftctl receives. If the guard is killed, this class starts a new guard.
  */
 final class GuardedRun implements Closeable {
-    /** Bounds how long a command continues after the machine wakes from a suspension. */
+    /**
+     * The interval between checks of the deadline. If the deadline passes while the machine is
+     * suspended, this interval limits how long the command keeps running after the machine wakes
+     * up.
+     */
     private static final long POLL_MS = 25;
 
     private final String job;
@@ -67,7 +72,10 @@ final class GuardedRun implements Closeable {
         return new ChildCommand.Result(status, Thread.interrupted() || signalled, expired);
     }
 
-    /** Returns whether the guard has finished its work. */
+    /**
+     * Waits for the guard to exit. Returns true if the guard finished its work, and false if it
+     * died early.
+     */
     private boolean superviseUntilGuardExits(Process command, StopSignals signals)
             throws IOException {
         while (guard.process().isAlive()) {
@@ -94,8 +102,8 @@ final class GuardedRun implements Closeable {
 
     private void pass(String signal) {
         signalled = true;
-        // The terminal has already sent Ctrl-C to its foreground group. Many programs take a
-        // second INT as an order to skip their cleanup.
+        // Do not forward INT to the terminal's foreground process group, which already got that
+        // signal from Ctrl-C. Many programs skip their cleanup if they get a second INT.
         guard.signal(
                 signal, signal.equals("INT") && !ownSession ? ProcFiles.foregroundGroup() : "");
     }

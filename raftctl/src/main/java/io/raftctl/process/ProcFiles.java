@@ -7,11 +7,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** Reads the clock and this process's place in job control from {@code /proc}. */
+/**
+ * Reads the system's uptime, and this process's session and process group, from Linux's
+ * {@code /proc} file system.
+ */
 final class ProcFiles {
     private ProcFiles() {}
 
-    /** Returns the time since boot in hundredths of a second, including any suspension. */
+    /**
+     * Returns the time since boot in hundredths of a second, including any time that the machine
+     * was suspended.
+     */
     static long uptime() {
         String line = read("/proc/uptime");
         return Long.parseLong(line.substring(0, line.indexOf(' ')).replace(".", ""));
@@ -21,13 +27,19 @@ final class ProcFiles {
         return Long.parseLong(stat()[3]);
     }
 
-    /** Returns this process's group if it receives the terminal's Ctrl-C, otherwise "". */
+    /**
+     * Returns the id of this process's group if it is the terminal's foreground group, which
+     * receives Ctrl-C. Otherwise returns "".
+     */
     static String foregroundGroup() {
         String[] fields = stat();
         return fields[2].equals(fields[5]) ? fields[2] : "";
     }
 
-    /** Returns the state, parent, group, session, terminal, foreground group, and more. */
+    /**
+     * Returns the fields of {@code /proc/self/stat} after the program's name. The first six are the
+     * state, parent pid, process group, session, terminal and foreground process group.
+     */
     private static String[] stat() {
         String line = read("/proc/self/stat");
         return line.substring(line.lastIndexOf(')') + 2).split(" ", -1);

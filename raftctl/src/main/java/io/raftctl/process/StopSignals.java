@@ -8,8 +8,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Turns INT, TERM and HUP into interrupts of the thread that creates this object, and remembers the
- * last signal. An interrupt from elsewhere, such as Ctrl-C in the interactive shell, counts as INT.
+ * Handles the signals INT, TERM and HUP by interrupting the thread that created this object. The
+ * object remembers which signal came last. If the thread is interrupted in another way, such as by
+ * Ctrl-C in {@code raftctl shell}, the signal is taken to be INT.
  */
 public final class StopSignals implements Closeable {
     private enum Kind {
@@ -29,7 +30,8 @@ public final class StopSignals implements Closeable {
 
     public StopSignals() {
         Thread thread = Thread.currentThread();
-        // The interactive shell handles Ctrl-C itself, and must exit on the other signals.
+        // Install no handlers inside the interactive "raftctl shell". That shell handles Ctrl-C
+        // itself, and TERM or HUP must still terminate it.
         if (!(thread instanceof VerbThread)) {
             for (Kind kind : Kind.values()) {
                 previousHandlers.put(kind.name(), Signals.handle(kind.name(), () -> {
@@ -44,7 +46,7 @@ public final class StopSignals implements Closeable {
         return last.name();
     }
 
-    /** Returns the exit code of a process that the last signal has terminated. */
+    /** Returns the conventional exit code for the last signal: 128 plus the signal's number. */
     public int exit() {
         return 128 + last.number;
     }

@@ -2,7 +2,10 @@ package io.raftctl.process;
 
 import java.time.Duration;
 
-/** The time until a command gets TERM, and until it gets KILL. Zero or less means at once. */
+/**
+ * The time left until a running command is sent the signals TERM and KILL. A duration of zero or
+ * less means that the signal is due now.
+ */
 public record TimeLeft(Duration untilTerm, Duration untilKill) {
     /** Returns whether the command must stop. */
     public boolean isOver() {

@@ -2,8 +2,9 @@
  * Runs a user's command so that none of its processes outlives raftctl or a deadline.
  *
  * <p>{@link io.raftctl.process.ChildCommand} starts the command and a guard. The guard is a small
- * shell process that sends all signals. It knows the deadlines and notices the death of raftctl, so
- * it also works while raftctl is stopped and after a {@code kill -9}.
+ * shell process that sends all signals to the command. The guard knows the deadlines and notices
+ * when raftctl dies. It can therefore stop the command even if raftctl is suspended or has been
+ * killed with {@code kill -9}.
  */
 @NullMarked
 package io.raftctl.process;
