@@ -70,8 +70,8 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
     }
 
     /**
-     * Returns the next steps for the node that starts the new cluster. The commands that add
-     * another member are shown for only one member, as an example.
+     * Returns the next steps for the node that starts the new cluster. As an example, the steps
+     * show how to add one of the other members.
      */
     private List<String> startSteps() {
         List<MemberInfo> others = plan.others();

@@ -29,7 +29,10 @@ import java.util.stream.Stream;
 final class ChecksummedJson {
     private static final String CHECKSUM = "checksum";
 
-    /** The keys of each kind of object in surveys and plans, in the order of writing. */
+    /**
+     * The keys of each kind of object in surveys and plans, in the order in which raftctl writes
+     * them.
+     */
     private static final List<List<String>> KEY_ORDERS = Stream.of(
                     "schema kind clusterId parent node diskId address dataDir removed rebuilding"
                             + " term votedFor firstIndex lastIndex lastTerm lastTime"

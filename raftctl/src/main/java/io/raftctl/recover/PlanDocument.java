@@ -56,7 +56,10 @@ record PlanDocument(RecoveryPlan plan, String cluster, Path file) implements Doc
         return members.stream().map(MemberInfo::id).sorted().toList();
     }
 
-    /** Says why each voter is lost: it has no survey, or its directory is not fit to vote. */
+    /**
+     * Says why each lost voter cannot vote. Either no survey (summary) of its data directory was
+     * given, or the survey shows a problem such as damage.
+     */
     private String missing() {
         List<String> absent = ids(plan.absent());
         StringBuilder text = new StringBuilder();

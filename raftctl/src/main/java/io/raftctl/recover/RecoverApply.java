@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>For the chosen survivor, this class creates the new cluster's directory next to the old
  * directory. It then moves the old directory to a backup path and puts the new directory in its
  * place. For any other survivor, only the move to the backup path happens. No old data is deleted.
- * A second run resumes after a crash:
+ * If the command crashes, a second run continues from the state that it finds:
  *
  * <pre>
  *   DIR            DIR.new-1f6e0c4d    DIR.parent-7c9e6679    a second run
@@ -78,12 +78,13 @@ final class RecoverApply implements AutoCloseable {
         }
     }
 
-    /** The action that a directory needs. The names appear in JSON output. */
+    /** The action that a directory needs. The names of these constants appear in JSON output. */
     enum Step {
         /** Create the new cluster from the chosen survivor's directory. */
         FOUND,
         /**
-         * Move the new cluster's directory into place. An interrupted run has built that directory.
+         * Move the new cluster's directory into place. An earlier run built that directory, but was
+         * interrupted before this last move.
          */
         FINISH,
         /** Rename this directory as a backup, because another survivor was chosen. */
@@ -275,8 +276,8 @@ final class RecoverApply implements AutoCloseable {
     }
 
     /**
-     * Creates the new directory and moves it into place. The new directory stays locked meanwhile,
-     * to keep out a concurrent run.
+     * Creates the new directory and moves it into place. The new directory stays locked during this
+     * work, so that a concurrent run cannot use it.
      */
     private void create() throws IOException {
         try (DiskFiles into = DiskFiles.open(staging, nanos -> {})) {

@@ -62,8 +62,8 @@ final class RecoverPlanCommand extends Verb implements Callable<Integer>, Parser
     }
 
     /**
-     * Makes {@code -o} an option of its own instead of an alias of {@code --output}. In this
-     * command, {@code -o} takes either an output format or the name of the plan file.
+     * Declares {@code -o} as a separate option. Elsewhere it is an alias of {@code --output}. In
+     * this command, {@code -o} takes either an output format or the name of the plan file.
      */
     @Override
     public void adapt(CommandSpec spec) {

@@ -17,15 +17,16 @@ import java.util.Set;
  *
  * <p>Logs are ranked by last term, then by last index. A damaged log is ranked by its intact
  * prefix. The best log contains every committed entry that any survivor has, for two reasons.
- * First, the leader that wrote the best log's last entry had all entries committed in earlier terms
- * (Raft paper, 5.4.3). Second, if two logs end in the same term, one is a prefix of the other
- * (5.3).
+ * First, the best log's last entry was written by a leader, and a leader has every entry that was
+ * committed in an earlier term (Raft paper, 5.4.3). Second, if two logs end in the same term, the
+ * shorter log is a prefix of the longer log (5.3).
  *
  * @param ranked all survivors, the most up to date first
  * @param chosen the first survivor in {@code ranked} that passes {@link #isEligible}
  * @param halves the voter sets of the chosen survivor's newest configuration: the current set,
  *     followed by the old set if the configuration is joint
- * @param missing the voters that have no directory from which they could start and vote
+ * @param missing the voters that can no longer vote, because their data directories are lost or
+ *     unusable
  */
 record RecoveryPlan(
         List<Survivor> ranked, Survivor chosen, List<Half> halves, List<MemberInfo> missing) {
@@ -198,7 +199,8 @@ record RecoveryPlan(
     }
 
     /**
-     * Returns the missing voters for which no data directory was found, whether intact or damaged.
+     * Returns the missing voters that have no surviving data directory at all, not even a damaged
+     * directory.
      */
     List<MemberInfo> absent() {
         return missing.stream()

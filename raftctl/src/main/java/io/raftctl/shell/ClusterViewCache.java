@@ -36,7 +36,8 @@ final class ClusterViewCache implements Closeable {
     /** Starts the background thread, which calls {@code changed} after each probe. */
     ClusterViewCache(Globals globals, Runnable changed) {
         this.globals = globals;
-        // Report unusable certificate files now, because the background thread cannot.
+        // Report unusable certificate files now, because the background thread has no way to report
+        // an error.
         globals.tls().credentials();
         this.changed = changed;
         thread.setDaemon(true);
@@ -101,7 +102,10 @@ final class ClusterViewCache implements Closeable {
         }
     }
 
-    /** Treats a rejected certificate like no answer. The user's next command reports the reason. */
+    /**
+     * Probes the cluster. If access is denied, returns a view in which no node has answered. The
+     * user's next command will report the actual error.
+     */
     private static ClusterView viewOrNoAnswer(ClusterProbe probe) {
         try {
             return probe.tryView(ClusterProbe.MAX_LAG, PROBE_TIMEOUT);

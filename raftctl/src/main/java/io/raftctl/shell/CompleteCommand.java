@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
  * completion scripts. Each output line holds an id, a tab and a description. After an error or
  * timeout, the command prints nothing and still succeeds.
  *
- * <p>A user should wait at most 300 ms, and the JVM needs about 100 ms to start. The default time
- * limit is therefore 200 ms.
+ * <p>A user should wait at most 300 ms for a completion, and the JVM needs about 100 ms to start.
+ * The default time limit is therefore 200 ms.
  */
 public final class CompleteCommand extends Verb implements Callable<Integer> {
     /** Matches text that is safe to print on a terminal. */
@@ -89,9 +89,9 @@ public final class CompleteCommand extends Verb implements Callable<Integer> {
     }
 
     /**
-     * Returns a line for each matching cluster member. Querying the nodes may use only part of the
-     * time limit, so that the result can still be printed if a node does not answer. Invalid ids
-     * are dropped, because a hostile node could put shell code in an id.
+     * Returns a line for each matching cluster member. The query gets only 80% of the time limit.
+     * This leaves time to print the result even if a node does not answer. Invalid ids are dropped,
+     * because a hostile node could put shell code in an id.
      */
     private List<String> members(Predicate<NodeView> wanted) {
         Duration timeout = Quantities.fraction(budget, 4, 5);

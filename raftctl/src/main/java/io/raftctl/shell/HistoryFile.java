@@ -19,7 +19,7 @@ import java.util.Set;
  * several shells can share the file.
  */
 final class HistoryFile {
-    /** The number of commands to keep. The file is trimmed when it holds twice as many. */
+    /** The number of commands to keep. The file is trimmed when it holds twice that number. */
     static final int KEPT = 1000;
 
     private static final Set<PosixFilePermission> OWNER_ONLY =

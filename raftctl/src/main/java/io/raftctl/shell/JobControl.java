@@ -17,10 +17,10 @@ import org.jline.utils.Signals;
  * Handles Ctrl-C and Ctrl-Z for the interactive shell, and resets the terminal when the process
  * exits.
  *
- * <p>The process must not be suspended while the line editor is reading. Otherwise, when the
- * process resumed, reading would continue before the editor had restored its terminal settings, and
- * Ctrl-C would be ignored. For this reason, Ctrl-Z at the prompt only aborts the read.
- * {@link #stopIfAsked} suspends the process afterwards.
+ * <p>The process must not be suspended while the line editor is reading. On resume, the read would
+ * continue before the editor had restored its terminal settings, and Ctrl-C would be ignored. For
+ * this reason, Ctrl-Z at the prompt first aborts the read, and {@link #stopIfAsked} suspends the
+ * process afterwards.
  */
 final class JobControl {
     private static final String NO_BRACKETED_PASTE = "\033[?2004l";

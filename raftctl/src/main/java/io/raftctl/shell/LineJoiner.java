@@ -23,9 +23,9 @@ final class LineJoiner {
     record Line(int number, List<String> words, @Nullable Failure error) {}
 
     /**
-     * A further line of a command.
+     * The second or a later line of a command that spans several lines.
      *
-     * @param lineEnd the characters that ended the line before it
+     * @param lineEnd the characters that ended the previous line
      * @param quoted whether those characters are inside quotes
      */
     private record Continuation(String lineEnd, boolean quoted, String text) {}
@@ -33,8 +33,8 @@ final class LineJoiner {
     private final TextFile source;
 
     /**
-     * The line end (LF, CRLF or CR) after the latest command. It is taken as the line end of the
-     * whole file.
+     * The line end (LF, CRLF or CR) after the latest command. The whole file is assumed to use this
+     * kind of line end.
      */
     private String fileLineEnd = "\n";
 

@@ -13,10 +13,10 @@ interface LiveSuggestions {
     /** Returns a limited number of keys that start with the prefix. */
     List<String> keys(String prefix);
 
-    /** Returns the names of a limited number of locks that are held. */
+    /** Returns the names of held locks, up to a limit. */
     List<String> locks();
 
-    /** Returns the names of the user's contexts. */
+    /** Returns the names of the user's contexts (saved connection settings for clusters). */
     default List<String> contexts() {
         return List.of();
     }

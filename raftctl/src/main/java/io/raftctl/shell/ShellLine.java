@@ -29,7 +29,7 @@ record ShellLine(List<String> words, @Nullable Failure error) {
             error = Failure.usage(words.get(0) + " takes no arguments; its exit code is always 0")
                     .withNext(words.get(0));
         }
-        // Only the verb is checked, because a key or a value may contain a no-break space.
+        // Only the first word is checked, because a key or a value may contain a no-break space.
         if (error == null && !words.isEmpty() && words.get(0).contains("\u00a0")) {
             error = Failure.usage("the line has no-break spaces (U+00A0) between its words")
                     .withNext("replace them with ordinary spaces");

@@ -26,14 +26,18 @@ final class ShellPrompt {
         String cluster = view.clusterId() == null
                 ? "not-formed"
                 : view.clusterId().toString().substring(0, SHORT_ID_LENGTH);
-        // The id comes from a node, and JLine interprets % in a prompt.
+        // Escape the leader's id. It comes from a node and is not trusted, and JLine treats % in a
+        // prompt as a special character.
         String leader = view.leader() == null
                 ? "no-leader"
                 : TerminalText.escape(view.leader()).replace("%", "%%");
         return cluster + " " + leader + " " + health + "> ";
     }
 
-    /** Returns the start of the prompt: the context's name, if there is one. */
+    /**
+     * Returns the start of the prompt, which is the name of the selected context (a cluster's saved
+     * connection settings). Returns "" if no named context is selected.
+     */
     static String label(@Nullable ClusterContext context, boolean color) {
         if (context == null || context.name() == null) {
             return "";

@@ -1,5 +1,6 @@
 /**
- * The {@code raftctl shell} verb, and the verbs that provide completion for bash, zsh and fish.
+ * The command {@code raftctl shell}, and the commands that provide tab completion for bash, zsh and
+ * fish.
  *
  * <p>{@code InteractiveShell} reads commands from a terminal with JLine, and {@code ScriptRunner}
  * reads them from a script. Both run the commands through a {@code ShellSession}.

@@ -28,8 +28,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The backups of one cluster in a directory. A file's name has the cluster's id and the time. Other
- * files are never touched, so a new, empty cluster cannot displace the backups of a lost one.
+ * Names and prunes the backup files of one cluster in a directory. Each file's name contains the
+ * cluster's id and the time of the backup. This class never touches files with another cluster's id
+ * or with unrelated names. So if a cluster is lost and replaced by a new, empty cluster, the new
+ * cluster's backups do not cause the old backups to be deleted.
  */
 final class BackupDirectory {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
@@ -37,7 +39,10 @@ final class BackupDirectory {
             .withZone(ZoneOffset.UTC);
     private static final String TIME_PATTERN = "\\d{8}T\\d{6}\\.\\d{3}Z";
 
-    /** A temporary file that has not grown for this long belongs to a killed process. */
+    /**
+     * If a temporary file has not changed for this long, it is assumed to be left over from a
+     * killed process.
+     */
     private static final Duration ABANDONED = Duration.ofHours(1);
 
     private final Path directory;
@@ -76,9 +81,9 @@ final class BackupDirectory {
     }
 
     /**
-     * Deletes the oldest backups so that {@code keep} good ones remain, and returns the deleted
-     * files. Files that are newer than {@code saved} are ignored, so that two commands that share a
-     * directory cannot delete each other's backup.
+     * Deletes the oldest backups until {@code keep} intact backups remain, and returns the deleted
+     * files. {@code saved} is the backup that was just written. Newer files are ignored, so that
+     * two concurrent commands cannot delete each other's new backup.
      */
     List<Path> prune(Path saved, long keep, Consumer<String> warn) {
         List<Path> deleted = new ArrayList<>();

@@ -28,7 +28,10 @@ final class OfflineRestore {
     /** Addresses that a node can listen on but that peers cannot connect to. */
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::");
 
-    /** Well below 2^53, above which many JSON parsers round a revision. */
+    /**
+     * The largest value of {@code --bump-revision}. It keeps revisions well below 2^53, because
+     * many JSON parsers round larger numbers.
+     */
     private static final long MAX_BUMP = 1_000_000_000_000_000L;
 
     private OfflineRestore() {}
@@ -38,7 +41,7 @@ final class OfflineRestore {
      *
      * @param directory the data directory, which must be absent or empty
      * @param listen the address at which other nodes will reach the voter
-     * @param bump how far above the file's revision the cluster starts
+     * @param bump the amount to add to the file's revision to get the cluster's starting revision
      */
     record Arguments(
             SnapshotArgument file,
@@ -75,7 +78,11 @@ final class OfflineRestore {
                 bumpAdvice(args));
     }
 
-    /** Only the operator can know which clusters were created after the file was saved. */
+    /**
+     * Returns advice about {@code --bump-revision}. Lock tokens are revisions, so the new cluster
+     * must start above the revisions of any cluster that was created since the file was saved.
+     * raftctl cannot detect such clusters, so the operator must choose the value.
+     */
     private static String bumpAdvice(Arguments args) {
         return args.bump == NewCluster.DEFAULT_BUMP
                 ? "Restored or recovered before? Use --bump-revision, or lock tokens may repeat"

@@ -98,7 +98,8 @@ final class RemoteSnapshots {
      * the node has deleted the snapshot.
      */
     byte[] read(SnapshotInfo snapshot, long offset) {
-        // The time that the caller spent writing to a slow pipe is not a stall of the node.
+        // Restart the stall timeout. The caller may have spent a long time writing to a slow pipe,
+        // and that time must not count as a stall of the node.
         deadline.recordProgress();
         Outcome outcome = ask(Request.newBuilder()
                 .setSnapshotRead(SnapshotRead.newBuilder()

@@ -23,9 +23,9 @@ import java.util.UUID;
  * Sends the requests that restore a running cluster from a snapshot: a {@code Begin} request,
  * batches of keys, and a {@code Commit} request.
  *
- * <p>Every request can be retried, because the cluster detects duplicates by the restore's random
- * id and the batch number. The cluster stages the batches: it stores them, but does not apply them
- * until the {@code Commit} request. An earlier failure therefore changes no key.
+ * <p>Every request can be retried, because the cluster uses the restore's random id and the batch
+ * number to detect duplicates. The cluster stages the batches: it stores them, but does not apply
+ * them until the {@code Commit} request. A failure before the commit therefore changes no key.
  */
 final class RestoreSteps {
 

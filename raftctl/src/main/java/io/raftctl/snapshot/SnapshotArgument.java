@@ -9,7 +9,7 @@ import io.raftctl.offline.SnapshotFile;
 
 import java.nio.file.Path;
 
-/** The parameter that names a snapshot file to read. */
+/** The FILE parameter of the {@code raftctl snapshot} commands that read a snapshot file. */
 final class SnapshotArgument {
     private Path path = Path.of("");
 

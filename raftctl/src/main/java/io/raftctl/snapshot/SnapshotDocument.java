@@ -60,7 +60,7 @@ record SnapshotDocument(String file, Contents contents) implements Document {
 
     /**
      * Writes the JSON fields. The {@code source} field is always null. A snapshot file does not
-     * record which node wrote it, so that nodes with the same state write identical files.
+     * record which node wrote it, because nodes with the same state must write identical files.
      */
     @Override
     public void json(Json json) {

@@ -20,9 +20,10 @@ final class SnapshotNodeSelector {
     private SnapshotNodeSelector() {}
 
     /**
-     * Returns a cluster view that is known to be current: its leader's commit index covers all
-     * writes committed before this call. The method polls the nodes, performs a linearizable read,
-     * and polls again. It repeats these steps until both polls show the same leader and term.
+     * Returns a cluster view that is known to be current. In this view, the leader's commit index
+     * includes every write that was committed before this call. The method polls the nodes,
+     * performs a linearizable read, and polls again. It repeats these steps until both polls show
+     * the same leader and term.
      */
     static ClusterView confirmed(Globals globals, ClusterProbe probe, Deadline deadline) {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
@@ -86,9 +87,9 @@ final class SnapshotNodeSelector {
     }
 
     /**
-     * Returns the named node. If {@code name} is null, prefers a follower, to keep load off the
-     * leader. Among the fresh followers, the highest applied index wins. If no follower is fresh,
-     * returns the leader.
+     * Returns the named node. If {@code name} is null, this method prefers a follower, to keep load
+     * off the leader. It chooses the fresh follower with the highest applied index. If no follower
+     * is fresh, it returns the leader.
      */
     static NodeView orFollower(ClusterView view, @Nullable String name) {
         return name != null

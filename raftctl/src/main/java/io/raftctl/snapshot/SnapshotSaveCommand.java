@@ -226,7 +226,10 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    /** Adds a backup to a directory, reports it to the nodes, and deletes the oldest backups. */
+    /**
+     * Adds a backup to a directory, tells the nodes that a backup was made, and deletes the oldest
+     * backups.
+     */
     private void backUp(
             Path path, RemoteSnapshots snapshots, ClusterView view, ClusterProbe probe) {
         BackupDirectory directory =

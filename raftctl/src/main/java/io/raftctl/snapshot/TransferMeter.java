@@ -15,7 +15,9 @@ final class TransferMeter {
         this.activity = activity;
     }
 
-    /** Starts to measure the rate, when {@code done} bytes have been transferred. */
+    /**
+     * Starts measuring the transfer rate. {@code done} is the number of bytes transferred so far.
+     */
     void start(long done) {
         firstBytes = done;
         firstAt = System.nanoTime();

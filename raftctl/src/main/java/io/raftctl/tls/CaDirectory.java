@@ -36,19 +36,20 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The directory in which {@code raftctl tls} keeps a CA and everything that the CA has issued. A
- * holder is a node or a client that has a certificate.
+ * The directory in which {@code raftctl tls} keeps a certificate authority (CA) and everything that
+ * the CA has issued. A holder is a node or a client that has a certificate. A rotation replaces the
+ * CA with a new CA in three steps.
  *
  * <pre>
- *   ca.crt       the trusted CA; during a rotation the old CA and then the new one
+ *   ca.crt       the trusted CA; during a rotation, the old CA followed by the new CA
  *   ca.key       the key that signs new certificates
  *   next-ca.key  the new CA's key, between steps 1 and 2 of a rotation
  *   nodes.txt    one line ID=HOST:PORT for each node
  *   NAME/        ca.crt, tls.crt and tls.key of one holder
  * </pre>
  *
- * Only the owner can read the files. Each file is replaced atomically. A rotation step records its
- * completion with its last write, so an interrupted step can simply be repeated.
+ * Only the owner can read the files. Each file is replaced atomically. A rotation step counts as
+ * complete only after its last file operation, so an interrupted step can simply be repeated.
  *
  * @param days how long new certificates are valid
  */
@@ -64,7 +65,10 @@ public record CaDirectory(Path path, int days) {
     private static final FileAttribute<?> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
-    /** Creates the directory with a new CA, and certificates for the nodes and the first admin. */
+    /**
+     * Creates the directory and a new CA. Also issues certificates for the nodes and for the first
+     * admin client.
+     */
     public void create(Map<String, Endpoint> nodes) throws IOException {
         nodes.keySet().forEach(this::holder);
         if (nodes.containsKey(ADMIN)) {
@@ -195,7 +199,10 @@ public record CaDirectory(Path path, int days) {
         write(directory.resolve(TlsFiles.CERTIFICATE), Pem.encode(issued.chain()));
     }
 
-    /** Loads the CA with this key. Renews the CA if a new certificate would outlive it. */
+    /**
+     * Loads the CA whose key is in {@code keyFile}. Renews the CA's own certificate if it would
+     * expire before a newly issued certificate, or if it is not valid yet.
+     */
     private CertificateAuthority authority(String keyFile) throws IOException {
         List<X509Certificate> trusted = new ArrayList<>(trusted());
         for (int i = 0; i < trusted.size(); i++) {
@@ -207,8 +214,10 @@ public record CaDirectory(Path path, int days) {
                 if (Certificates.validUntil(certificate)
                                 .isBefore(Validity.days(days).until())
                         || Certificates.validFrom(certificate).isAfter(Instant.now())) {
-                    // Keep the earlier start, because nodes recheck an open connection as of its
-                    // handshake.
+                    // Do not move the start of the validity period forward. When a node rechecks
+                    // the certificate of an open connection, it compares the validity period with
+                    // the time of the connection's handshake. The CA must still be valid at that
+                    // time.
                     Validity fresh = caValidity();
                     Instant from = Collections.min(
                             List.of(fresh.from(), Certificates.validFrom(certificate)));
@@ -226,14 +235,18 @@ public record CaDirectory(Path path, int days) {
     }
 
     /**
-     * Returns the validity period for a CA, which is ten years longer than that of a new
-     * certificate. Issuing a certificate later therefore rarely requires renewing the CA.
+     * Returns the validity period for a CA, which is ten years longer than the period of a new
+     * certificate. The CA therefore rarely needs to be renewed when more certificates are issued
+     * later.
      */
     private Validity caValidity() {
         return Validity.days(days + DEFAULT_DAYS);
     }
 
-    /** Returns the next of the three steps of a rotation, which replaces the CA with a new one. */
+    /**
+     * Returns the number of the next step of a rotation. A rotation replaces the CA with a new CA
+     * in three steps.
+     */
     int nextRotationStep() throws IOException {
         return trusted().size() == 1 ? 1 : Files.exists(path.resolve(NEXT_KEY)) ? 2 : 3;
     }
@@ -246,7 +259,9 @@ public record CaDirectory(Path path, int days) {
         trust(List.of(old, next.certificate()));
     }
 
-    /** Step 2: gives every holder a certificate of the new CA, and discards the old CA's key. */
+    /**
+     * Step 2: gives every holder a certificate signed by the new CA, and discards the old CA's key.
+     */
     void switchToNewCa() throws IOException {
         renew(NEXT_KEY, holders());
         Files.move(path.resolve(NEXT_KEY), path.resolve(KEY), StandardCopyOption.ATOMIC_MOVE);

@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Prints certificates as a table or as JSON, and points out those that are not valid now. */
+/**
+ * Prints certificates as a table or as JSON, and warns about any certificate that has expired or is
+ * not valid yet.
+ */
 record CertificateTable(List<Row> rows, Instant now) implements Document {
     private static final List<Column<Row>> COLUMNS = List.of(
             Column.of("NAME", Row::name),

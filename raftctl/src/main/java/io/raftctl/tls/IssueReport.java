@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The result of a subcommand that writes certificates, with the commands that put them to use.
+ * The output of a {@code raftctl tls} subcommand that writes certificates. It includes the commands
+ * that the user should run next to install the certificates.
  *
- * @param written the directories of nodes and clients that have changed
+ * @param written the certificate directories that were written, one for each node or client
  */
 record IssueReport(String message, List<Path> written, List<String> next) implements Document {
     static final IssueReport UNCHANGED = new IssueReport("unchanged", List.of(), List.of());

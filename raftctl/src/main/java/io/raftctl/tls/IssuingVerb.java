@@ -11,7 +11,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/** The common part of the subcommands that write to a CA's directory: DIR, --days and errors. */
+/**
+ * The base class of the {@code raftctl tls} subcommands that issue certificates. It declares the
+ * DIR parameter (the directory of the certificate authority) and the {@code --days} option, and it
+ * reports errors.
+ */
 abstract class IssuingVerb extends Verb implements Callable<Integer> {
     private static final int MAX_DAYS = 36_500;
 

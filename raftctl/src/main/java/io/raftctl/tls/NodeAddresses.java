@@ -9,7 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Parses and formats lists such as {@code n1=10.0.0.1:7001,n2=10.0.0.2:7001}. */
+/**
+ * Parses and formats lists of node ids and addresses, such as
+ * {@code n1=10.0.0.1:7001,n2=10.0.0.2:7001}.
+ */
 final class NodeAddresses {
     private NodeAddresses() {}
 

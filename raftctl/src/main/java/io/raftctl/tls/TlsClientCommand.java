@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl tls client}: issues a client's certificate with a role and an optional prefix. */
+/**
+ * {@code raftctl tls client}: issues a certificate for a client. The certificate grants a role, and
+ * can restrict the client to keys with a given prefix.
+ */
 final class TlsClientCommand extends IssuingVerb {
     private static final int MAX_PREFIX = 256;
 

@@ -23,8 +23,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * {@code raftctl tls rotate-ca}: takes the next of the three steps that replace a CA. It first asks
- * the members whether they have completed the previous step.
+ * {@code raftctl tls rotate-ca}: replaces the cluster's certificate authority (CA). The replacement
+ * has three steps, and each run of the command performs one step. Before steps 2 and 3, the command
+ * asks the members whether they use the files from the previous step.
  */
 final class TlsRotateCaCommand extends IssuingVerb {
     private boolean force;
@@ -103,7 +104,10 @@ final class TlsRotateCaCommand extends IssuingVerb {
         return lagging;
     }
 
-    /** Refuses to give a removed node a certificate of the new CA. */
+    /**
+     * Fails if the CA's directory has a certificate for a node that is not a member. A removed node
+     * must not get a certificate from the new CA.
+     */
     private static void checkOnlyMembers(CaDirectory ca, ClusterView view) throws IOException {
         for (String id : ca.nodes().keySet()) {
             if (ca.has(id) && view.member(id) == null) {

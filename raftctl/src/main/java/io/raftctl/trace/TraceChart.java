@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Draws the steps of a write as bars on a common time axis, within 80 columns. */
 final class TraceChart {
-    /** The columns that the node ids and the bars share. */
+    /** The combined width of the NODE column and the bars, in characters. */
     private static final int SHARED_WIDTH = 46;
 
     private static final int MIN_BAR_WIDTH = 10;

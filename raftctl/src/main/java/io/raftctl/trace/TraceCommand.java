@@ -9,7 +9,8 @@ import io.raftd.protocol.wire.TraceRead;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@code raftctl trace}, which groups the subcommands that show the steps of a write.
+ * Implements {@code raftctl trace}, which groups the subcommands that show how long each step of a
+ * write took.
  */
 public final class TraceCommand extends VerbGroup {
     @Override

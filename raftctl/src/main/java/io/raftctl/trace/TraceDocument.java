@@ -11,10 +11,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of {@code raftctl trace}.
+ * The output of {@code raftctl trace}, which shows how long each step of one write took.
  *
- * @param revision the store's revision after the write, or null if another client wrote
- * @param trace the step times, or null if they are unknown
+ * @param revision the store's revision after the write, or null if this command did not make the
+ *     write
+ * @param trace the duration of each step, or null if they are unknown
  */
 record TraceDocument(@Nullable Long revision, @Nullable WriteTrace trace) implements Document {
     @Override

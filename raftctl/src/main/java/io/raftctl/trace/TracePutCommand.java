@@ -15,7 +15,10 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@code raftctl trace put}, which writes one key and shows the steps of that write. */
+/**
+ * Implements {@code raftctl trace put}, which writes one key and shows how long each step of that
+ * write took.
+ */
 final class TracePutCommand extends Verb implements Callable<Integer> {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
@@ -56,7 +59,7 @@ final class TracePutCommand extends Verb implements Callable<Integer> {
     }
 
     /**
-     * Returns the write's trace, or null. A missing trace is no failure, because the write has
+     * Returns the write's trace, or null. A missing trace is not an error, because the write has
      * taken effect.
      */
     private @Nullable WriteTrace fetch(ClusterClient client, Response written) {

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@code raftctl trace show}, which shows the steps of a recent write by any client. */
+/**
+ * Implements {@code raftctl trace show}, which shows how long each step of a recent write took. The
+ * write may come from any client.
+ */
 final class TraceShowCommand extends Verb implements Callable<Integer> {
     private @Nullable Long index;
 

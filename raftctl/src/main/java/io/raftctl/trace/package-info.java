@@ -1,4 +1,4 @@
-/** The verb {@code raftctl trace}, which shows where the time of a write goes. */
+/** The command {@code raftctl trace}, which shows how long each step of a write took. */
 @NullMarked
 package io.raftctl.trace;
 
