@@ -31,8 +31,8 @@ final class AppliedState {
     }
 
     /**
-     * Returns the last applied entry, or null if no entry has been applied since the node started
-     * or installed a snapshot.
+     * Returns the last applied entry. After the node starts or installs a snapshot, the result is
+     * null until the next entry is applied.
      */
     @Nullable
     Entry last() {

@@ -25,11 +25,12 @@ import org.jspecify.annotations.Nullable;
  * new cluster or waits to be added to an existing cluster.
  *
  * <p>All nodes in the {@code --bootstrap} list send greetings to each other. Only the first node in
- * the list may form the cluster. That node waits until every listed node has reported that it is
- * empty, has the same list and has heard from all the others. The first node then picks a random
- * cluster id and writes the first log entry (the genesis entry) to its own disk. That entry holds
- * each member's node id, address and disk id (the random id of its data directory). Any node that
- * has the entry passes it on, but only to empty nodes named in the entry.
+ * the list may form the cluster. That node waits until every listed node has reported three things:
+ * it is empty, it has the same list, and it has heard from all the others. The first node then
+ * picks a random cluster id and writes the first log entry (the genesis entry) to its own disk.
+ * That entry holds each member's node id, address and disk id (the random id of its data
+ * directory). Any node that has the entry sends it to the empty nodes that the entry names, and to
+ * no other empty node.
  *
  * <p>A node that is added later starts with an empty log. The leader notifies that node once the
  * new configuration is committed.

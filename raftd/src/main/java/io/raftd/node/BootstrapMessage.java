@@ -19,10 +19,10 @@ public sealed interface BootstrapMessage {
      * is not a member.
      *
      * @param cluster the sender's cluster id, or null if the sender is empty
-     * @param bootstrap if the sender is empty, its {@code --bootstrap} list as sorted
-     *     {@code id=address} strings
-     * @param heard if the sender is empty, the sender itself and the listed replicas that it has
-     *     heard from
+     * @param bootstrap the sender's {@code --bootstrap} list, as sorted {@code id=address} strings.
+     *     Only an empty sender fills in this list.
+     * @param heard the sender itself, and the nodes of the bootstrap list that the sender has heard
+     *     from. Only an empty sender fills in this list.
      */
     record Greeting(
             ReplicaId from,

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only one job runs at a time. Each job takes everything that is queued, so a single fsync
  * covers many writes. A job first does the reads, then does the writes, and finally compacts the
- * log. Reads come first, because a write that was queued after a read may truncate the entries to
- * be read.
+ * log. Reads come first, because a write can truncate the log and so remove entries that an earlier
+ * read has asked for.
  */
 final class DiskQueue {
     private final Ports ports;
@@ -30,8 +30,8 @@ final class DiskQueue {
     private record Read(long from, int maxBytes, Consumer<List<Entry>> then) {}
 
     /**
-     * Creates a queue. After each job that wrote, {@code persisted} is called with the id of the
-     * job's last write.
+     * Creates a queue. After each job that included writes, {@code persisted} is called with the id
+     * of the job's last write.
      */
     DiskQueue(Ports ports, LongConsumer persisted) {
         this.ports = ports;

@@ -15,9 +15,9 @@ import java.util.function.Supplier;
  * determines which kinds of entry the cluster may write. The level is raised only on demand,
  * because raising it prevents a rollback to an older version of raftd.
  *
- * <p>Such a command waits here until the new level is committed. The command is refused unless
- * every member has reported that it supports the level. This includes members that are down, and
- * learners.
+ * <p>A command that needs a higher level waits here until that level is committed. The level can be
+ * raised only if every member has reported that it supports the new level. This includes learners
+ * and members that are down. If any member has not reported such support, the command is refused.
  */
 final class FeatureLevelRaiser {
     private final Raft raft;

@@ -14,7 +14,7 @@ import java.util.Map;
  *
  * @param highest the highest level that all members support. The value is never below the cluster's
  *     current level.
- * @param heldBackBy the members whose maximum level is lower than another member's. If a member's
+ * @param heldBackBy the members that support fewer levels than some other member. If a member's
  *     maximum is below the cluster's current level, that member receives no entries.
  */
 public record FeatureLevelSupport(int highest, List<Laggard> heldBackBy) {

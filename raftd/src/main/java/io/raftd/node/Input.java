@@ -31,7 +31,8 @@ public sealed interface Input {
     /**
      * A command for the replicated state machine.
      *
-     * @param featureLevel the feature level that all members must support to apply the command
+     * @param featureLevel the feature level (the version of the log format) that all members must
+     *     support to apply the command
      */
     record Propose(byte[] command, int featureLevel, Reply<Result> reply) implements Request {
         /** Creates a proposal for a command that every version of raftd supports. */
@@ -60,8 +61,8 @@ public sealed interface Input {
     /**
      * Changes the membership. The reply is sent when the change is committed.
      *
-     * @param ifConfig the expected log index of the current configuration, or null to accept any
-     *     index
+     * @param ifConfig the log index that the current configuration must have for the change to be
+     *     made, or null to skip this check
      * @param dryRun whether to plan and check the change without making it
      * @param force whether to skip the check that a quorum is reachable
      */
@@ -74,9 +75,9 @@ public sealed interface Input {
             implements Request {}
 
     /**
-     * Takes a snapshot of the applied state, and replies with the newest snapshot. An existing
-     * snapshot is reused if its index is at least {@code enough}. A retry therefore does not take a
-     * second snapshot.
+     * Takes a snapshot of the applied state, and replies with the newest snapshot. The parameter
+     * {@code enough} is the lowest snapshot index that satisfies the client. An existing snapshot
+     * with at least that index is reused, so a retry does not take a second snapshot.
      */
     record TakeSnapshot(long enough, Reply<Snapshot> reply) implements Request {
         /** Requests a snapshot that includes everything applied so far. */
@@ -86,10 +87,10 @@ public sealed interface Input {
     }
 
     /**
-     * Reads {@code maxBytes} bytes of a stored snapshot, starting at {@code offset}. The reply is
-     * shorter if the snapshot ends first. Each request protects the snapshot from deletion for a
-     * while, unless too many snapshots are protected already. The request is refused with NOT_FOUND
-     * if the snapshot is gone.
+     * Reads {@code maxBytes} bytes of a stored snapshot, starting at {@code offset}. The reply has
+     * fewer bytes if the end of the snapshot is reached. Each request protects the snapshot from
+     * deletion for a while, unless too many snapshots are protected already. The request is refused
+     * with NOT_FOUND if the snapshot is gone.
      */
     record ReadSnapshot(long index, long term, long offset, int maxBytes, Reply<SnapshotPart> reply)
             implements Request {}

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 /**
  * Remembers two values that each cluster member reported in its last handshake: its highest feature
  * level (which kinds of entry it understands) and its size limit for the state machine. The values
- * are kept in memory only. They are unknown until the member's first handshake with this process,
- * and are kept if the member goes down.
+ * are kept in memory only. A member's values are unknown until its first handshake with this
+ * process. They are not forgotten when the member goes down.
  */
 final class MemberCapabilities {
     private final ReplicaId self;

@@ -17,8 +17,9 @@ public sealed interface MembershipChange {
      * Identifies a member.
      *
      * @param disk the id of the member's data directory, which distinguishes two members with the
-     *     same node id. If {@code disk} is null, the kind of change decides which of the two
-     *     members is meant.
+     *     same node id. Two such members exist while a learner waits to replace a voter that has
+     *     lost its disk. If {@code disk} is null, the kind of change determines which of the two is
+     *     meant.
      */
     record Name(String node, @Nullable UUID disk) {
         @Override
@@ -111,7 +112,8 @@ public sealed interface MembershipChange {
     }
 
     /**
-     * Sets the leader's read lease. Null turns the lease off, so a quorum must confirm each read.
+     * Sets the read lease, which lets the leader answer reads without asking a quorum. Null turns
+     * the read lease off, so that a quorum must confirm each read.
      */
     record SetLease(@Nullable ReadLease lease) implements MembershipChange {
         @Override

@@ -11,8 +11,9 @@ import java.util.List;
  * @param unchanged whether the cluster was already in the requested state
  * @param index the log index of the current configuration
  * @param configuration the current configuration, or the planned one after a dry run
- * @param before the quorum of the old configuration, as the leader saw it while planning
- * @param after the quorum of the planned configuration
+ * @param before how many voters the old configuration has, and how many of them the leader could
+ *     reach when it planned the change
+ * @param after the same two numbers for the planned configuration
  * @param checks one sentence for each safety check that passed
  */
 public record MembershipOutcome(

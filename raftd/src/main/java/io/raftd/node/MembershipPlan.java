@@ -17,7 +17,8 @@ sealed interface MembershipPlan {
     /**
      * The configuration to propose.
      *
-     * @param half the new voters and learners
+     * @param half the new voters and learners. They form the new half of the joint configuration if
+     *     the set of voters changes.
      * @param lease the read lease after the change, or null for none
      * @param checks one sentence for each safety check that passed
      */

@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>There is at least one voter.
- *   <li>Node ids and addresses are unique. The only exception is a voter that has lost its disk,
- *       which may have the same id and address as its replacement (a learner).
+ *   <li>Node ids and addresses are unique. There is one exception: if a voter has lost its disk,
+ *       the learner that will replace it may have the same id and address.
  *   <li>A new voter has answered recently and has nearly the whole log (4.2.1).
  *   <li>A removed replica never rejoins, because its disk may hold state that the cluster has since
  *       discarded.

@@ -37,9 +37,10 @@ import org.jspecify.annotations.Nullable;
  * Connects the Raft core to the disk, the network and the state machine.
  *
  * <p>The node has no thread of its own. An event loop queues inputs with {@link #offer} and then
- * calls {@link #turn}. A turn passes all queued inputs to the core and carries out the resulting
- * {@link Ready}. All methods run on the event loop, and none blocks. An exception from a turn is
- * fatal, and the node must not be used afterwards.
+ * calls {@link #turn}. A turn passes all queued inputs to the core. The core returns a
+ * {@link Ready}, which lists the messages to send and the entries to store and apply. The turn then
+ * carries out that work. All methods run on the event loop, and none blocks. An exception from a
+ * turn is fatal, and the node must not be used afterwards.
  */
 public final class Node {
     /**
@@ -77,8 +78,8 @@ public final class Node {
     private long now;
 
     /**
-     * Watches the work of a node, which has no clock to time that work itself. All calls run on the
-     * event loop.
+     * An observer that is notified of the steps of each turn, so that it can time them. The node
+     * cannot time the steps itself, because it reads no clock. All calls run on the event loop.
      */
     public interface TurnObserver {
         TurnObserver NONE = new TurnObserver() {};
@@ -94,7 +95,8 @@ public final class Node {
         default void beforeReady(Ready ready, long leaderTerm, Configuration configuration) {}
 
         /**
-         * Reports that the committed entries are applied, and that the messages are about to leave.
+         * Reports that the committed entries are applied, and that the messages are about to be
+         * sent.
          */
         default void afterReady(Ready ready) {}
     }
@@ -191,8 +193,8 @@ public final class Node {
     }
 
     /**
-     * Queues an input for the next turn, and returns whether it was queued. A command is not queued
-     * if the pending commands would then exceed their byte limit.
+     * Queues an input for the next turn, and returns whether it was queued. A command is rejected
+     * if it would take the total size of the pending commands over the limit.
      */
     public boolean offer(Input input) {
         if (input instanceof Input.Propose p) {

@@ -77,7 +77,8 @@ public record NodeStatus(
      *
      * @param digest the hash of the state after the entry at {@code digestIndex}
      * @param digestIndex the highest applied index that is a multiple of {@value Node#DIGEST_EVERY}
-     * @param clusterTimeMs the time on the clock with which leaders stamp log entries
+     * @param clusterTimeMs the cluster time. Leaders use this clock for the timestamps of log
+     *     entries.
      */
     public record MachineStatus(
             long digest, long digestIndex, long clusterTimeMs, StateSize size) {}
@@ -156,7 +157,7 @@ public record NodeStatus(
      * The heap usage and limits of the replicated state.
      *
      * @param bytes the estimated current size
-     * @param maxBytes the lowest size limit that any member has
+     * @param maxBytes the lowest of the members' size limits
      * @param twiceBytes the largest size at which two copies of the state fit into this node's heap
      */
     public record StateSize(long bytes, long maxBytes, long twiceBytes) {}

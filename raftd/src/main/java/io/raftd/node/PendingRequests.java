@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Requests are batched per turn (one iteration of the event loop). The commands of a turn are
  * proposed together, and each is answered when its entry is applied. Reads and membership changes
- * first wait for a read index, which confirms that the leader is still current. One read index
- * serves the whole batch.
+ * first wait for a read index. That is the leader's commit index at a time when the leader has
+ * confirmed that it still leads. All reads and membership changes of a turn share one read index.
  */
 final class PendingRequests {
     private final Raft raft;

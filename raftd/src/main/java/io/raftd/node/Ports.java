@@ -8,7 +8,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The interfaces through which a node reaches the outside world.
+ * The interfaces through which a node uses its disk, the network, its state machine and other
+ * threads. These are not network ports.
  *
  * @param machine the state machine, already loaded from the newest snapshot
  * @param disk the executor for calls to {@code storage}. It runs them one at a time, in order and

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state that was read from a data directory at start-up.
  *
- * @param self the node id and the directory's random disk id
- * @param cluster the cluster id, or null if there is none. Without a cluster, the hard state and
- *     the log are empty.
+ * @param self the node id and the disk id, which is the random id of the data directory
+ * @param cluster the cluster id, or null if there is none. Without a cluster, the log and the hard
+ *     state (term and vote) are empty.
  * @param snapshot the newest snapshot, or null. Its index is either in the log or immediately
  *     before the log's first entry.
  * @param rebuilding whether the node is rebuilding a lost log. Such a node may lack entries that it

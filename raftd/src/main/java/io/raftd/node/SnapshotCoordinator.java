@@ -21,12 +21,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Schedules a node's snapshot work on a background thread. The coordinator takes a snapshot when
  * the {@link SnapshotPolicy} or an operator asks. It also reads snapshots for peers and clients,
- * and installs snapshots from the leader. An I/O error aborts only the current attempt. The policy
- * or the leader triggers the next attempt.
+ * and installs snapshots from the leader. An I/O error aborts only the current attempt. The work is
+ * tried again when the policy or the leader next asks for it.
  *
- * <p>This node can apply an entry before storing it on disk, because the other nodes alone can
- * commit the entry. However, a snapshot is written only after its last entry is durable on this
- * node. Otherwise a crash could leave a snapshot whose term is newer than the node's stored term.
+ * <p>This node may apply an entry before the entry is on its own disk, because the other nodes can
+ * form a quorum and commit the entry without this node. However, a snapshot is written only after
+ * its last entry is durable on this node. Otherwise a crash could leave a snapshot whose term is
+ * newer than the node's stored term.
  */
 final class SnapshotCoordinator {
     /**
@@ -41,7 +42,7 @@ final class SnapshotCoordinator {
     private final SnapshotPolicy policy;
     private final SnapshotPins pins = new SnapshotPins();
 
-    /** The snapshot from which each peer last got a chunk. */
+    /** For each peer, the snapshot from which it last got a chunk. */
     private final Map<ReplicaId, Snapshot> sent = new HashMap<>();
 
     private List<TakeSnapshot> waiting = new ArrayList<>();

@@ -21,7 +21,7 @@ public interface SnapshotStore {
 
     /**
      * Reads {@code maxBytes} bytes of a stored snapshot, starting at {@code offset}. Returns fewer
-     * bytes if the snapshot ends first.
+     * bytes if the end of the snapshot is reached.
      *
      * @throws IOException if the snapshot was deleted or cannot be read
      */
@@ -52,7 +52,8 @@ public interface SnapshotStore {
      * its state. If verification fails, discards the bytes and returns null. The transfer then
      * restarts.
      *
-     * @param reader any state machine of the type that wrote the snapshot
+     * @param reader the state machine that parses the snapshot. It can be any instance of the class
+     *     that wrote the snapshot.
      */
     @Nullable
     StateMachine install(Snapshot snapshot, StateMachine reader) throws IOException;

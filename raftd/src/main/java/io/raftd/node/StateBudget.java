@@ -10,8 +10,9 @@ import java.util.function.BooleanSupplier;
  * @param chosen true if an operator set the limit, false if the limit is the default
  * @param twiceBytes the largest size at which two copies of the state fit into the heap. A second
  *     copy exists while a snapshot is written, installed or restored.
- * @param grace whether the default limit is currently doubled. The doubling leaves room for a state
- *     written by an older software version, which had no limit.
+ * @param grace whether the default limit is currently doubled. An older version of raftd had no
+ *     limit, so after an upgrade the state may already be too large. Doubling the limit leaves room
+ *     for such a state.
  */
 public record StateBudget(long maxBytes, boolean chosen, long twiceBytes, BooleanSupplier grace) {
     /** A budget that is never exhausted. */

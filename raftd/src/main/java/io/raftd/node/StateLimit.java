@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Limits the size of the replicated state, which consists of data and client sessions. Each member
  * has its own limit, and the lowest limit applies. The leader checks each command here before
- * proposing it. Commands that are proposed but not yet applied count with their full size.
+ * proposing it. The check adds the full size of all commands that are proposed but not yet applied.
  *
  * <ul>
  *   <li>A write that adds data must fit within the limit.
@@ -20,10 +20,11 @@ import org.jspecify.annotations.Nullable;
  *   <li>A write that removes data is accepted however large the state is.
  * </ul>
  *
- * <p>The state may have grown before the current limit applied, for example before a node with a
- * smaller heap joined. The leader assumes such a history if the data is more than 1/16 over the
- * limit, or if {@link StateBudget#grace} is true. The state may then grow to twice the limit.
- * However, a limit that an operator has set on the leader itself is never doubled.
+ * <p>The state may have become large before the current limit took effect, for example before a
+ * node with a smaller heap joined. The leader assumes that this has happened if the data is more
+ * than 1/16 over the limit, or during the grace period after an upgrade
+ * ({@link StateBudget#grace}). The state may then grow to twice the limit. However, a limit that an
+ * operator has set on the leader itself is never doubled.
  */
 final class StateLimit {
     /**
@@ -37,13 +38,19 @@ final class StateLimit {
     private final StateBudget own;
     private final LongSupplier others;
 
-    /** The unanswered commands that have a {@link StateMachine#overhead}, oldest first. */
+    /**
+     * The extra space reserved for unanswered commands, oldest first. A command needs such space if
+     * it can enlarge the state by more than a plain write (see {@link StateMachine#overhead}).
+     */
     private final ArrayDeque<Reservation> reservations = new ArrayDeque<>();
 
     private long reservedBytes;
     private long admitted;
 
-    /** The overhead of the command that was admitted as the given number. */
+    /**
+     * The extra bytes reserved for one command. Commands are numbered in the order in which they
+     * are admitted.
+     */
     private record Reservation(long number, long bytes) {}
 
     /**
@@ -141,7 +148,8 @@ final class StateLimit {
 
     /**
      * Estimates the size of the uncommitted entries that earlier leaders left behind. These entries
-     * are in the log's in-memory tail, so the size of that tail serves as the estimate.
+     * are among the newest entries of the log, which are kept in memory. The total size of those
+     * newest entries serves as the estimate.
      */
     private long inherited() {
         return isNewLeader() ? raft.backlog().tailBytes() : 0;

@@ -54,16 +54,18 @@ public interface StateMachine {
     long growth(byte[] command);
 
     /**
-     * Returns the most that a command can add to any state, beyond its own length and the cost of
-     * one plain write. The leader calls this for every command.
+     * Returns an upper bound on the extra bytes that a command can add to the state, whatever the
+     * state contains. The bound leaves out the command's own length and the fixed cost of one plain
+     * write, because the caller already counts both. The leader calls this for every command.
      */
     default long overhead(byte[] command) {
         return 0;
     }
 
     /**
-     * Returns a command that the leader should propose now on the machine's behalf, or null. The
-     * leader calls this often, once it has applied an entry of its own term.
+     * Returns a maintenance command that the leader should propose now, such as one that expires
+     * leases. Returns null if no such command is due. The leader calls this often, once it has
+     * applied an entry of its own term.
      *
      * @param nowMs the current cluster time
      * @param maxStateBytes the lowest size limit of any member

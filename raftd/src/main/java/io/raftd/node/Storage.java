@@ -25,9 +25,9 @@ public interface Storage extends AutoCloseable {
     void form(UUID cluster, @Nullable Entry genesis);
 
     /**
-     * Stores a batch of writes in the order of their ids, with one fsync of the log. If a write
-     * declares that the node has finished rebuilding a lost log, that declaration is stored after
-     * everything else. All writes are durable on return.
+     * Stores a batch of writes in the order of their ids, with one fsync of the log. A write may
+     * record that the node has finished rebuilding a lost log. That fact is stored after everything
+     * else in the batch. All writes are durable on return.
      */
     void persist(List<Write> writes);
 
@@ -73,8 +73,9 @@ public interface Storage extends AutoCloseable {
     boolean isFull();
 
     /**
-     * Returns how many bytes of new entries are certain to fit although {@link #isFull} is true.
-     * Returns Long.MAX_VALUE if the disk is not full. This method is thread-safe and never blocks.
+     * Returns how many more bytes of entries are certain to fit on a disk that {@link #isFull}
+     * reports as full. Returns Long.MAX_VALUE if the disk is not full. This method is thread-safe
+     * and never blocks.
      */
     long room();
 

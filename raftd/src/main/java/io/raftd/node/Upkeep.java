@@ -4,8 +4,8 @@ import io.raftd.node.StateMachine.Result;
 import io.raftd.raft.Raft;
 
 /**
- * Lets a leader propose the commands that the state machine asks for, such as the expiry of leases.
- * At most one such command is pending at a time.
+ * Proposes maintenance commands for the state machine while this node is the leader. An example is
+ * the command that removes expired leases. At most one such command is pending at a time.
  */
 final class Upkeep implements Reply<Result> {
     private final Raft raft;
@@ -36,7 +36,10 @@ final class Upkeep implements Reply<Result> {
         pending = false;
     }
 
-    /** The command stays due, so this leader or the next one proposes it again. */
+    /**
+     * Does not retry the command. The state machine will ask for the command again, on this leader
+     * or on the next leader.
+     */
     @Override
     public void refused(Refusal refusal) {
         pending = false;

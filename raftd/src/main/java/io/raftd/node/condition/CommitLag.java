@@ -3,19 +3,23 @@ package io.raftd.node.condition;
 import io.raftd.raft.Message;
 
 /**
- * Tracks how far a node's state is behind the cluster's commits.
+ * Tracks how far a node lags in applying the entries that the cluster has committed.
  *
- * <p>A busy follower is always some entries behind, and entries differ in size. So this class
- * judges by time: a node has caught up if it has applied all that was committed a moment ago.
+ * <p>A number of entries is a poor measure of this lag, because a busy follower always lags by some
+ * entries and entries differ in size. This class therefore measures the lag in time. A node has
+ * caught up if it has applied every entry that was committed a few seconds ago.
  */
 public final class CommitLag {
-    /** How far the state of a node that has caught up may be behind, in ns. */
+    /** The largest lag at which a node still counts as caught up, in ns. */
     static final long TOLERANCE = 5_000_000_000L;
 
     private long committed;
     private long applied;
 
-    /** The commit index at the time {@link #targetAt}, or -1 before the first leader is known. */
+    /**
+     * The index up to which the node must apply entries to stay caught up. This was the commit
+     * index at the time {@link #targetAt}. The value is -1 until the node first knows a leader.
+     */
     private long target = -1;
 
     private long targetAt;
@@ -27,7 +31,10 @@ public final class CommitLag {
         recentUntil = now;
     }
 
-    /** Learns the leader's commit index, which may be far beyond the end of this node's log. */
+    /**
+     * Takes the leader's commit index from a message. That index may be far beyond the end of this
+     * node's log.
+     */
     public void received(Message message) {
         if (message instanceof Message.AppendEntries append) {
             committed = Math.max(committed, append.commit());
@@ -36,7 +43,10 @@ public final class CommitLag {
         }
     }
 
-    /** Records the node's own indexes at the end of a turn in which it knows a leader. */
+    /**
+     * Records the node's own commit index and applied index. The node calls this after each
+     * iteration of its event loop, provided that it knows a leader.
+     */
     public void observe(long now, long commitIndex, long appliedIndex) {
         committed = Math.max(committed, commitIndex);
         applied = appliedIndex;

@@ -10,12 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The facts that monitoring needs in addition to a node's status.
+ * Health indicators of a node, for metrics and health checks. They supplement the node's general
+ * status.
  *
  * @param lag the number of entries that the leader has committed and this node has not applied
  * @param caughtUp whether the node knows a leader and keeps up with its commits
- * @param canLose how many more voters may fail; 0 unless this node leads
- * @param writesRefused whether this node leads and full disks block all writes
+ * @param canLose how many more voters can fail before the cluster loses its quorum. Only the leader
+ *     computes this number. Other nodes report 0.
+ * @param writesRefused whether this node is the leader and refuses all writes because disks are
+ *     full
  */
 public record NodeCondition(long lag, boolean caughtUp, int canLose, boolean writesRefused) {
     public static final NodeCondition WITHOUT_CLUSTER = new NodeCondition(0, false, 0, false);
@@ -29,7 +32,10 @@ public record NodeCondition(long lag, boolean caughtUp, int canLose, boolean wri
                 leads && !raft.diskSpace().blocking().isEmpty());
     }
 
-    /** Counts only on the voters that can acknowledge a write, as {@code raftctl status} does. */
+    /**
+     * Returns how many more voters can fail without loss of the quorum. As in
+     * {@code raftctl status}, a voter counts as working only if it can acknowledge a write.
+     */
     private static int canLose(Raft raft) {
         List<ReplicaId> usable = new ArrayList<>(List.of(raft.self()));
         for (PeerView peer : raft.peers()) {

@@ -1,4 +1,7 @@
-/** Derives from the Raft core whether a node has caught up, and how many voters may fail. */
+/**
+ * Computes a node's health indicators from the state of the Raft core: whether the node has caught
+ * up with the leader, and how many more voters can fail without loss of the quorum.
+ */
 @NullMarked
 package io.raftd.node.condition;
 

@@ -3,8 +3,8 @@ package io.raftd.node.journal;
 import java.io.IOException;
 
 /**
- * Stores a node's events for operators. The journal has a size limit and drops its oldest events
- * first. Consensus does not depend on it.
+ * Stores a node's events, such as elections, so that operators can read them later. The journal has
+ * a size limit and drops its oldest events first. Consensus does not depend on it.
  *
  * <p>Methods may block on the disk. Only one thread may call them at a time.
  */
@@ -16,8 +16,8 @@ public interface Journal extends AutoCloseable {
     void append(byte[] event) throws IOException;
 
     /**
-     * Returns the events after sequence number {@code after}, oldest first, up to about
-     * {@code maxBytes}.
+     * Returns the events whose sequence numbers are greater than {@code after}, oldest first. Their
+     * total size is limited to about {@code maxBytes}.
      */
     JournalPage read(long after, int maxBytes) throws IOException;
 

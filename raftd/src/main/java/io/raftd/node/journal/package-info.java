@@ -1,6 +1,6 @@
 /**
- * The interface of a node's event journal. Package {@code storage} implements it, and package
- * {@code server} uses it.
+ * Defines the interface of the event journal, which is a node's stored history of events such as
+ * elections. Package {@code storage} implements the interface, and package {@code server} uses it.
  */
 @NullMarked
 package io.raftd.node.journal;
