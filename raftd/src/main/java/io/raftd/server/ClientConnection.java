@@ -34,7 +34,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     static final long MAX_WAITING_BYTES = 8 << 20;
 
-    /** Watches pause while this many bytes are unsent. */
+    /** The connection's watches stop sending changes while at least this many bytes are unsent. */
     private static final long MAX_STREAMED_BYTES = 512 << 10;
 
     private static final ClientResponse TOO_MANY_UNSENT = ClientResponse.failed(
@@ -44,7 +44,10 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     private final Caller caller;
     private final ClientWatches watches;
 
-    /** The descriptions of unanswered requests that will be audited, by request id. */
+    /**
+     * Describes each unanswered request that will be recorded in the audit trail. The key is the
+     * request id.
+     */
     private final LongObjectMap<String> audited = new LongObjectHashMap<>();
 
     private final LongObjectMap<ClientRequest<?>> waiting = new LongObjectHashMap<>();
@@ -197,7 +200,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         return unsent < MAX_STREAMED_BYTES && service.hasRoom(unsent, (int) bytes);
     }
 
-    /** Sends a further response to a request that has been answered before. */
+    /** Sends one more response to a watch request, which gets a stream of responses. */
     void stream(long id, ClientResponse response) {
         write(response.frame(id));
     }
@@ -263,8 +266,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     }
 
     /**
-     * Fails the requests whose deadline has passed. Closes the connection if the client has not
-     * read its responses for too long.
+     * Sends an error for each request whose deadline has passed. Closes the connection if the
+     * client has not read its responses for too long.
      */
     void expire(long now, NodeStatus status) {
         check = null;
@@ -284,7 +287,10 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         }
     }
 
-    /** Ensures that the first sweep after the given time calls {@link #expire}. */
+    /**
+     * Ensures that {@link #expire} is called soon after the time {@code due}. The service makes the
+     * call during its periodic check for timeouts.
+     */
     void checkBy(long due) {
         if (context != null && (check == null || due - check.due() < 0)) {
             service.cancel(check);

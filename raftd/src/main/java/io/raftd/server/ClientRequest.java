@@ -55,7 +55,7 @@ final class ClientRequest<T> implements Reply<T> {
 
     /**
      * The origin, size and deadline of an incoming request. The times are System.nanoTime values.
-     * {@code meter} counts the answer.
+     * {@code meter} records the response in the node's metrics.
      */
     record Arrival(
             RequestOrigin connection,

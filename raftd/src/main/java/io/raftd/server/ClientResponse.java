@@ -39,7 +39,8 @@ record ClientResponse(Response.Builder header, byte[] body) {
      * Returns the size limit in bytes for one page of results. A page holds log entries, journal
      * events or a part of a snapshot.
      *
-     * @param asked the limit in the request, unsigned; 0 selects the default
+     * @param asked the limit that the client asked for, as an unsigned number. 0 selects the
+     *     default.
      */
     static int pageBytes(int asked) {
         int capped = asked < 0 ? MAX_PAGE_BYTES : Math.min(asked, MAX_PAGE_BYTES);
@@ -62,7 +63,10 @@ record ClientResponse(Response.Builder header, byte[] body) {
                         : header.setCode(ErrorCode.FAILED.number()).setPreciseCode(code.number()));
     }
 
-    /** Drops the items from the result of a transaction. The client still learns the outcome. */
+    /**
+     * Shortens the response to a transaction by dropping the results of the individual operations.
+     * The client still learns the transaction's outcome.
+     */
     ClientResponse shortened() {
         if (header.hasTxn()) {
             header.getTxnBuilder().clearResults().setResultsOmitted(true);

@@ -52,7 +52,10 @@ public final class ClientService implements AutoCloseable {
     private final Supplier<Welcome> welcome;
     private final RequestDispatcher requests;
     private final Set<ClientConnection> connections = new LinkedHashSet<>();
-    /** The connections that have a deadline, soonest first. A sweep skips all others. */
+    /**
+     * The scheduled timeout checks, soonest first. {@link #sweep} checks only the connections
+     * listed here for timeouts.
+     */
     private final TreeSet<Check> checks = new TreeSet<>();
 
     private final LocalRequests local = new LocalRequests(this);
@@ -64,7 +67,10 @@ public final class ClientService implements AutoCloseable {
     private long announcedConfiguration;
     private long checkNumber;
 
-    /** A System.nanoTime value from which on a connection needs {@link ClientConnection#expire}. */
+    /**
+     * A scheduled call of {@link ClientConnection#expire}. {@code due} is the earliest time for the
+     * call, as a System.nanoTime value.
+     */
     record Check(long due, long number, ClientConnection connection) implements Comparable<Check> {
         @Override
         public int compareTo(Check other) {
@@ -122,8 +128,9 @@ public final class ClientService implements AutoCloseable {
     }
 
     /**
-     * Fails overdue requests, and closes connections whose clients have stopped reading. If the
-     * cluster's configuration has changed, sends the new list of members to all clients.
+     * Sends an error for each overdue request, and closes connections whose clients have stopped
+     * reading. If the cluster's configuration has changed, sends the new list of members to all
+     * clients.
      */
     void sweep(long now) {
         List<ClientConnection> due = new ArrayList<>();

@@ -20,8 +20,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The watches of one client connection. Each watch sends any number of responses under the id of
- * its request.
+ * Manages the watches of one client connection. A watch streams the changes to a range of keys to
+ * the client. It can send any number of responses, which all carry the id of the request that
+ * opened the watch.
  */
 final class ClientWatches {
     private final ClientConnection connection;
@@ -55,9 +56,7 @@ final class ClientWatches {
         return ClientResponse.of(Response.newBuilder().setChanges(progress(watch)));
     }
 
-    /**
-     * Ends a watch if it is still open, and returns the response to the request that cancels it.
-     */
+    /** Ends a watch if it is still open. Returns the response to the client's cancel request. */
     ClientResponse cancel(long id) {
         Opened opened = open.remove(id);
         if (opened != null) {
@@ -68,7 +67,10 @@ final class ClientWatches {
         return ClientResponse.of(Response.newBuilder());
     }
 
-    /** Reports the progress of each watch that has been silent for its progress interval. */
+    /**
+     * Sends a progress report for each watch that has sent nothing for the interval that its client
+     * chose. The report names the revision up to which the client has been sent all changes.
+     */
     void reportProgress(long now, boolean hasLeader) {
         for (Opened opened : open.values()) {
             Sender sender = opened.sender;

@@ -24,8 +24,8 @@ import io.raftd.server.coordination.TxnDecoder;
 import java.util.List;
 
 /**
- * Handles the requests for transactions, leases and the history. The methods throw
- * IllegalArgumentException for an invalid request.
+ * Handles client requests for transactions, for leases, and for the history of changes to keys
+ * (which includes watches). The methods throw IllegalArgumentException for an invalid request.
  */
 record CoordinationRequests(RequestDispatcher dispatcher, StatusReport report) {
     void transaction(Arrival arrival, Request request) {
@@ -136,7 +136,9 @@ record CoordinationRequests(RequestDispatcher dispatcher, StatusReport report) {
             arrival.answer(
                     ClientResponse.written(new CommandResult.Written(totals.revision(), false, 0)));
         } else {
-            // Any command of the new level raises it, and this one has no other effect.
+            // The history starts when the cluster's feature level (the version of its log format)
+            // is raised. Proposing any CoordinationCommand raises the level. Expire is harmless,
+            // because it only revokes leases that are already overdue.
             dispatcher.propose(arrival, request, new CoordinationCommand.Expire());
         }
     }

@@ -10,7 +10,7 @@ import io.raftd.protocol.wire.Response;
 
 /**
  * Decodes the requests with which clients read this node's event journal, and encodes the
- * responses.
+ * responses. The journal is the node's stored history of events such as elections.
  */
 final class EventRequests {
 

@@ -41,7 +41,10 @@ public interface Gauges {
     @Nullable
     TlsStatus tls();
 
-    /** Returns the step times of a recent write, or null. The index 0 selects the latest write. */
+    /**
+     * Returns how long each step of a recent write took, or null if that is not known.
+     * {@code index} is the write's log index, or 0 for the latest write.
+     */
     @Nullable
     WriteTrace trace(long index);
 

@@ -12,15 +12,18 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Accepts requests from within this process, for the adapters of other protocols. The requests
- * share the limits, timeouts and metrics of those from connections. Use this class only on the
- * event loop.
+ * Accepts requests from code within this process. Adapters for other protocols, such as etcd's API,
+ * submit their requests here. These requests have the same limits, timeouts and metrics as requests
+ * that arrive on a client connection. Use this class only on the event loop.
  */
 public final class LocalRequests {
     private final ClientService service;
     private final Set<ClientRequest<?>> waiting = new LinkedHashSet<>();
 
-    /** Receives the one response to a request, either at once or during a turn of the node. */
+    /**
+     * Receives the one response to a request, either at once or in a later iteration of the event
+     * loop.
+     */
     public interface Receiver {
         void receive(Response response, byte[] body);
     }
@@ -29,7 +32,10 @@ public final class LocalRequests {
         this.service = service;
     }
 
-    /** Returns whether the caller may send a request. A denial is audited and counted. */
+    /**
+     * Returns whether the caller may send a request. A denial is recorded in the audit trail and in
+     * the metrics.
+     */
     public boolean authorize(Caller caller, Request request) {
         String refusal = Permissions.check(caller, request);
         if (refusal != null) {

@@ -51,8 +51,8 @@ final class MembershipRequests {
 
     /**
      * Makes this node connect to a peer at a new address, without changing the cluster's
-     * configuration. The request is refused if this node knows of a leader. With a leader, the
-     * operator can update the address through a normal membership change.
+     * configuration. The request is refused if this node knows of a leader. In that case, the
+     * operator can update the address through a normal membership change instead.
      */
     static ClientResponse moved(MemberInfo wire, NodeStatus now, PeerAddresses addresses) {
         ReplicaId replica = new ReplicaId(NodeId.parse(wire.getNode()), Uuids.uuid(wire.getDisk()));

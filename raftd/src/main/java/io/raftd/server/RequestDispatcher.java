@@ -49,7 +49,10 @@ public final class RequestDispatcher {
      */
     private static final Query BARRIER_QUERY = new Query.Get(new byte[1]);
 
-    /** How much larger than its limit for key and value the encoding of a transaction may be. */
+    /**
+     * An encoded transaction may exceed {@link #maxBytes}, the size limit for a key plus its value,
+     * by this many bytes.
+     */
     private static final int TRANSACTION_OVERHEAD = 64 << 10;
 
     static final Refusal BUSY =
@@ -89,7 +92,7 @@ public final class RequestDispatcher {
         return report.coordination().watches();
     }
 
-    /** Returns the meters that count the answers to all requests. */
+    /** Returns the metrics for each type of request. They count the responses. */
     public Map<RequestType, RequestMeter> meters() {
         return meters;
     }

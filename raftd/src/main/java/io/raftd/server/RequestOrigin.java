@@ -3,7 +3,8 @@ package io.raftd.server;
 import io.raftd.security.Caller;
 
 /**
- * The sender of requests, which receives their responses: a connection, or a part of this process.
+ * A source of requests, to which the node also sends the responses. The source is either a client
+ * connection or a component within this process.
  */
 interface RequestOrigin {
     Caller caller();
@@ -17,8 +18,8 @@ interface RequestOrigin {
     boolean await(ClientRequest<?> pending);
 
     /**
-     * Reports that the node is done with a request, even if the request has timed out or the client
-     * has disconnected.
+     * Reports that the node has finished a request. This method is called even if the request has
+     * timed out or the client has disconnected.
      */
     void ended(ClientRequest<?> pending);
 

@@ -43,7 +43,8 @@ final class RestoreRequests {
     /**
      * Returns an error message if the restore would not fit into the heap, otherwise null. During a
      * restore, every node holds both the current data and the data being restored. This check must
-     * run before the restore enters the Raft log, because every node must apply a committed entry.
+     * run before the restore enters the Raft log, because a node cannot refuse to apply an entry
+     * once it is committed.
      */
     static @Nullable String excess(io.raftd.protocol.wire.Restore wire, StateSize now) {
         long bytes = wire.getBegin().getBytes();

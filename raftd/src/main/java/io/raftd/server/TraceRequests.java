@@ -6,13 +6,15 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.TraceRead;
 import io.raftd.protocol.wire.WriteTrace;
 
-/** Answers the requests of {@code raftctl trace}. */
+/**
+ * Answers the requests of {@code raftctl trace}, which shows how long each step of a write took.
+ */
 final class TraceRequests {
     private TraceRequests() {}
 
     /**
-     * Adds a write's position in the log to its response. {@code now} must be taken right after the
-     * write was applied.
+     * Adds a write's position in the log to its response. {@code now} must be the node's status
+     * immediately after the write was applied.
      */
     static ClientResponse locate(ClientResponse written, NodeStatus now) {
         written.header()

@@ -18,7 +18,10 @@ import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 
-/** The services for leases and watches that all connections of a node share. */
+/**
+ * Holds two services that all client connections of a node share: the watches on keys, and the
+ * batching of lease renewals. Also reports statistics on keys, leases, locks and watches.
+ */
 public final class Coordination {
     private static final Query LOCKS = new Query.ReadOnly(Transaction.of(new TransactionOp.Range(
             KeyRange.prefix(LockKeys.PREFIX.getBytes(UTF_8)),

@@ -24,13 +24,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines the lease renewals of many clients into one log entry. The wait for a batch grows with
- * the number of leases, so a few leases are renewed without a noticeable delay. Use this class only
- * on the event loop.
+ * Combines the lease renewals of many clients into one log entry. Each batch waits a short time to
+ * collect renewals. This wait grows with the number of leases in the store, so the delay is
+ * negligible if the store has only a few leases. Use this class only on the event loop.
  */
 public final class RenewalBatcher {
     /**
-     * The maximum number of ids in one request. A batch is proposed as soon as it has this many.
+     * The maximum number of lease ids in one request. A batch that reaches this number of ids is
+     * proposed without further waiting.
      */
     public static final int MAX_IDS = 8192;
 
@@ -49,8 +50,11 @@ public final class RenewalBatcher {
         this.leases = leases;
     }
 
-    /** Renews leases with the next batch. The reply is a {@link Renewed} with only these leases. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the task reports through the replies
+    /**
+     * Adds the leases to the next batch of renewals. The reply is a {@link Renewed} that lists only
+     * these leases, not the whole batch.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // the task's result goes to the replies
     public void renew(List<Long> ids, Reply<Result> reply) {
         Batch batch = open == null ? new Batch() : open;
         if (open == null) {

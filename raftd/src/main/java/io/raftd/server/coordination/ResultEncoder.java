@@ -18,13 +18,16 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.TxnResult;
 import java.util.List;
 
-/** Converts the results of transactions, leases and the history to the wire format. */
+/**
+ * Converts results from the key-value store to the wire format of responses. It handles
+ * transactions, lease operations, and reads of the history of changes to keys.
+ */
 public final class ResultEncoder {
     private ResultEncoder() {}
 
     /**
-     * Converts a summary, which is all that is left of a transaction's result when the client
-     * retries.
+     * Converts the summary of a transaction. A client that retries a completed transaction gets
+     * only this summary, because the store does not keep the detailed results.
      */
     public static Response.Builder executed(Executed summary) {
         return Response.newBuilder().setTxn(summary(summary).setResultsOmitted(true));

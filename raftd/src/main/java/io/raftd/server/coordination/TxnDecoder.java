@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 
 /**
- * Converts a transaction from the wire format. The methods throw IllegalArgumentException for
- * invalid input.
+ * Converts a client's transaction from the wire format to the types of the key-value store. The
+ * methods throw IllegalArgumentException for invalid input.
  */
 public final class TxnDecoder {
     private TxnDecoder() {}
@@ -35,7 +35,10 @@ public final class TxnDecoder {
         return Txns.range(wire);
     }
 
-    /** Returns the largest size of the puts in any branch, by the given measure. */
+    /**
+     * Returns the size of the largest put in the transaction, including both branches and any
+     * nested transactions. The function {@code size} measures one put.
+     */
     public static int largestPut(Txn wire, ToIntFunction<Txn.Put> size) {
         int largest = 0;
         for (List<Txn.Op> branch : List.of(wire.getThenList(), wire.getOtherwiseList())) {
@@ -120,7 +123,10 @@ public final class TxnDecoder {
                 wire.getPrevious());
     }
 
-    /** Returns the exception for something that a newer client has asked for. */
+    /**
+     * Returns the exception for a request that uses a feature unknown to this version of raftd.
+     * Such a request comes from a newer client.
+     */
     public static IllegalArgumentException unsupported(String what) {
         return new IllegalArgumentException(
                 "this raftd does not support that " + what + "; next: upgrade raftd");

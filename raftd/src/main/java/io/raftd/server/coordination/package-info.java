@@ -1,4 +1,7 @@
-/** The parts of serving transactions, leases and watches that do not depend on a connection. */
+/**
+ * Helps the server to handle client requests for transactions, leases and watches. This package
+ * contains the code that is independent of any one client connection.
+ */
 @NullMarked
 package io.raftd.server.coordination;
 

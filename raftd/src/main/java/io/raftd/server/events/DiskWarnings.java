@@ -9,8 +9,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reports the disk problems that do not stop a node: a full disk and failed snapshots. The start
- * and the end of each problem go to the log and to the event journal, where {@code raftctl doctor}
- * finds them.
+ * and the end of each problem are written to the diagnostic log and to the event journal (the
+ * node's stored history of events). {@code raftctl doctor} reads them from the journal.
  */
 public final class DiskWarnings {
     private static final Logger log = LoggerFactory.getLogger(DiskWarnings.class);

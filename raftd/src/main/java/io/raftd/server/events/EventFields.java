@@ -40,8 +40,8 @@ final class EventFields {
      * Converts an event from the Raft core.
      *
      * @param self the replica on which the event occurred
-     * @param times how often the event has occurred in a row. It is recorded only for timeouts and
-     *     pre-votes.
+     * @param times how often the event has occurred in a row. This count is recorded only for
+     *     timeouts and pre-votes.
      */
     static JournalEvent.Builder of(Event source, ReplicaId self, long times) {
         EventFields fields;

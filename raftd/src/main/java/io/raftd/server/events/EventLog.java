@@ -10,7 +10,8 @@ import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * Writes the Raft core's main events to the diagnostic log, one line each. Minor events, such as
- * election timeouts, appear only in the event journal.
+ * election timeouts, appear only in the event journal, which is the node's stored history of
+ * events.
  */
 public final class EventLog implements Consumer<Event> {
     private static final Logger log = LoggerFactory.getLogger(EventLog.class);

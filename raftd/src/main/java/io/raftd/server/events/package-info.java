@@ -1,5 +1,6 @@
 /**
- * Records a node's events, such as elections and disk problems, in its journal and its log output.
+ * Records a node's events, such as elections and disk problems, in two places: the event journal on
+ * disk, and the diagnostic log.
  */
 @NullMarked
 package io.raftd.server.events;

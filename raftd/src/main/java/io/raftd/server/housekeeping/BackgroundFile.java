@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A small text file that a background thread replaces atomically. Only the latest text waits to be
- * written. The node works without the file, so a failure is only a warning.
+ * A small text file that a background thread replaces atomically. If the text changes several times
+ * before the thread runs, only the latest text is written. The node does not depend on the file, so
+ * a failed write only logs a warning.
  */
 final class BackgroundFile {
     private static final Logger log = LoggerFactory.getLogger(BackgroundFile.class);

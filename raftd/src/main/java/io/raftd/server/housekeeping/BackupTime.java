@@ -10,9 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers when a client last reported a good backup. Before the first report, it remembers when
- * the node began to expect backups. A file in the data directory keeps that time, so that a restart
- * does not hide missing backups.
+ * Tracks the time of the last backup, so that operators can be warned when backups are overdue.
+ * Clients report each successful backup to the node. Until the first report, this class instead
+ * holds the time at which the node began to expect backups. The time is stored in a file in the
+ * data directory, so that a restart does not reset it.
  */
 public final class BackupTime {
     private static final Logger log = LoggerFactory.getLogger(BackupTime.class);
@@ -52,14 +53,14 @@ public final class BackupTime {
         return line.startsWith(label) ? Long.parseLong(line.substring(label.length())) : 0;
     }
 
-    /** Records a good backup. */
+    /** Records a successful backup. */
     public void record(long nowMs) {
         madeMs = nowMs;
         awaitedMs = 0;
         file.set(MADE + nowMs + "\n");
     }
 
-    /** Sets the fields about backups. */
+    /** Fills in the backup fields of the node's status report. */
     public void describe(Status.Builder status) {
         status.setBackupTimeMs(madeMs)
                 .setBackupIntervalMs(interval.toMillis())

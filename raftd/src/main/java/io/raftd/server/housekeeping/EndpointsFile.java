@@ -12,14 +12,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The TOML file from which raftctl learns how to reach this node's cluster. Every user may read it,
- * so it holds only addresses and paths.
+ * Builds the endpoints file, a TOML file that the command-line tool raftctl reads to find this
+ * node's cluster. The file is readable by all users, so it holds only addresses and file paths.
  *
  * @param seeds the addresses to list until the node knows the members
- * @param tls the node's TLS settings, by their keys in the configuration file
+ * @param tls the paths of the node's TLS files. Each key of the map is the name of a setting.
  */
 public record EndpointsFile(Path path, List<String> seeds, Map<String, Path> tls) {
-    /** Returns the content. The node's own address is first, for {@code health --local}. */
+    /**
+     * Returns the content of the file. The node's own address comes first, because
+     * {@code raftctl health --local} checks only the first address.
+     */
     String text(NodeStatus status) {
         Configuration members = status.membership().configuration();
         Stream<String> others =

@@ -10,7 +10,13 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Does a node's chores for operators on a background thread. The event loop calls all methods. */
+/**
+ * Runs three tasks that help a node's operators. It records the time of the last backup. It updates
+ * the endpoints file, from which raftctl reads the cluster's addresses. It also collects
+ * diagnostics about this process for a support bundle (an archive for troubleshooting).
+ *
+ * <p>Call the methods only on the event loop. The slow work runs on a background thread.
+ */
 public final class Housekeeping {
     private final Options options;
 
@@ -23,22 +29,23 @@ public final class Housekeeping {
     private final @Nullable BackgroundFile endpoints;
 
     /**
-     * The requests that the running diagnosis will answer. The limit on pending requests applies.
+     * The requests that wait for the diagnostics now being collected. The node's overall limit on
+     * pending requests bounds the size of this list.
      */
     private final List<Consumer<Diagnostics>> waiting = new ArrayList<>();
 
     /**
-     * The settings of the chores.
+     * The settings of the housekeeping tasks.
      *
      * @param data the data directory
-     * @param backupInterval how often backups are expected, or zero if they are not
+     * @param backupInterval how often backups are expected, or zero if no backups are expected
      */
     public record Options(
             Path data, Duration backupInterval, @Nullable EndpointsFile endpoints) {}
 
     /**
-     * Blocks to read the time of the last backup from disk, so call this before the node starts to
-     * serve.
+     * Creates the tasks. This constructor blocks while it reads the time of the last backup from
+     * disk, so call it before the node starts to serve requests.
      */
     public Housekeeping(
             Options options, List<String> settings, Executor background, Executor loop) {
@@ -64,7 +71,10 @@ public final class Housekeeping {
         }
     }
 
-    /** Describes this process, and passes the result to {@code answer} on the event loop. */
+    /**
+     * Collects this process's settings, JVM details and thread dump, and passes them to
+     * {@code answer} on the event loop.
+     */
     public void diagnose(Consumer<Diagnostics> answer) {
         waiting.add(answer);
         if (waiting.size() == 1) {

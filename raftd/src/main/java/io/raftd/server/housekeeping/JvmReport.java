@@ -12,8 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Describes this JVM for a support bundle. The environment, system properties and JVM arguments can
- * hold passwords, so the report includes only what is known to be harmless.
+ * Describes this JVM for a support bundle, which is an archive of diagnostic data. The environment,
+ * system properties and JVM arguments can hold passwords, so the report includes only what is known
+ * to be harmless.
  */
 final class JvmReport {
     private static final List<String> PROPERTIES = List.of(
@@ -69,7 +70,8 @@ final class JvmReport {
     /** Returns a thread dump. It names threads, methods and the classes of locks, but no data. */
     static List<String> threads() {
         List<String> lines = new ArrayList<>();
-        // Listing the locks that each thread holds would pause the node for a walk of the heap.
+        // The dump omits the locks that each thread holds. To find them, the JVM would pause the
+        // node and scan the heap.
         for (ThreadInfo thread :
                 ManagementFactory.getThreadMXBean().dumpAllThreads(false, false, MAX_FRAMES)) {
             String owner = thread.getLockOwnerName();

@@ -1,6 +1,7 @@
 /**
- * What a node keeps for its operators, outside consensus: the time of the last backup, the
- * endpoints file, and the node's part of a support bundle.
+ * Maintains information for a node's operators: the time of the last backup, a file that lists the
+ * cluster's addresses for raftctl, and diagnostics about the process. Consensus does not depend on
+ * this package.
  */
 @NullMarked
 package io.raftd.server.housekeeping;
