@@ -11,9 +11,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that another cluster still counts this node as a member. The evidence is called a claim:
- * a HELLO from a peer of the other cluster, addressed to this node's id but to an old disk id. (A
- * disk id identifies a data directory.)
+ * Detects that another cluster still counts this node as a member. The evidence is a HELLO (the
+ * first frame of a connection) from a peer of the other cluster. Such a HELLO is addressed to this
+ * node's id, but names a data directory that this node no longer has. This class calls such a HELLO
+ * a claim.
  *
  * <p>Claims occur when the first node of a cluster restarts on an empty directory and bootstraps a
  * second cluster. Clients that know only the node's address would then write to the wrong cluster,

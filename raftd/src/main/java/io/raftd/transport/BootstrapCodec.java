@@ -19,9 +19,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts bootstrap messages, which help an empty node to form or join a cluster, to and from
- * frames of kind BIRTH. A frame's header is a {@link Birth}. Its body is either empty or the
- * cluster's first log entry.
+ * Converts bootstrap messages to and from frames of kind BIRTH. These messages help a node that has
+ * no data to form or join a cluster. A frame's header is the protobuf message {@link Birth}. The
+ * frame's body is either empty or holds the cluster's first log entry.
  */
 final class BootstrapCodec {
     private BootstrapCodec() {}

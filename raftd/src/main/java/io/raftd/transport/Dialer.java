@@ -30,8 +30,8 @@ final class Dialer {
 
     /**
      * A link drops messages while its write buffer is above the high water mark. The mark is higher
-     * than the number of unacknowledged bytes that a leader may have in flight. A link therefore
-     * drops only data that would be resent anyway.
+     * than the number of unacknowledged bytes that a leader may have in flight. Normal replication
+     * therefore stays below the mark, and a link drops only data that would be resent anyway.
      */
     private static final WriteBufferWaterMark MARKS = new WriteBufferWaterMark(8 << 20, 32 << 20);
 
@@ -86,7 +86,7 @@ final class Dialer {
         return sockets.loop();
     }
 
-    /** Returns the budget for incomplete frames received on outgoing connections. */
+    /** Returns the memory budget that all links share for buffering partly received frames. */
     ByteBudget budget() {
         return budget;
     }
@@ -139,8 +139,8 @@ final class Dialer {
     }
 
     /**
-     * Schedules an attempt for {@link #FIRST_DELAY_MS} after the last attempt, or for now if that
-     * time has passed.
+     * Schedules a connection attempt to run {@link #FIRST_DELAY_MS} after the last attempt. If that
+     * time has already passed, the attempt runs immediately.
      *
      * @param lastNs the {@code System.nanoTime()} of the last attempt
      */

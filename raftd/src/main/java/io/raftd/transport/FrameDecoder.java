@@ -13,15 +13,18 @@ import java.util.List;
 
 /**
  * Decodes a connection's bytes into {@link Frame}s. A frame is allocated only after all of its
- * bytes have arrived, so a bogus length field cannot exhaust memory. Input in another protocol is
- * rejected after its first four bytes. The header and body are copied out of Netty's buffers only
- * once.
+ * bytes have arrived, so a bogus length field cannot exhaust memory. If the other side speaks a
+ * different protocol, its input is rejected after the first four bytes. The header and body are
+ * copied out of Netty's buffers only once.
  */
 final class FrameDecoder extends ByteToMessageDecoder {
     /** The event sent to later handlers when bytes arrive but their frame is still incomplete. */
     static final Object UNFINISHED = "a frame is still coming in";
 
-    /** An incomplete frame counts against the budget once this many bytes have arrived. */
+    /**
+     * An incomplete frame counts against the memory budget once this many of its bytes have
+     * arrived.
+     */
     private static final int SMALL = 64 << 10;
 
     private FrameLimits limits;

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Encodes {@link Frame}s and Raft {@link Message}s into bytes. The bytes are buffered until the
  * next flush, so each iteration of the event loop needs only one write per connection. Callers
- * should pass Netty's void promise. With any other promise, the buffered bytes go to the next
- * handler at once.
+ * should pass Netty's void promise. A write with any other promise ends the buffering early: the
+ * buffered bytes go to the next handler at once.
  */
 final class FrameEncoder extends ChannelOutboundHandlerAdapter {
     private static final int INITIAL = 16 << 10;

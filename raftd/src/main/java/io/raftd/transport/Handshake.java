@@ -45,7 +45,10 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     private final Listener listener;
     private @Nullable Future<?> timeout;
 
-    /** The other side, or null until {@link ProtocolDetector} has authenticated it. */
+    /**
+     * The identity of the other side of the connection, or null until {@link ProtocolDetector} has
+     * authenticated that side.
+     */
     private @Nullable Caller caller;
 
     Handshake(Listener listener) {
@@ -93,7 +96,8 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         if (hello.getPurpose() != Hello.Purpose.CLIENT) {
             checkNodeIdentity(sender, hello);
         } else if (!hello.getNode().isEmpty()) {
-            // A member forwards writes. Its certificate has no role if another PKI has issued it.
+            // This client is a member that forwards writes. It is given the writer role here,
+            // because a certificate from an external certificate authority names no role.
             checkNodeIdentity(sender, hello);
             sender = sender.withRole(AccessRole.WRITER);
         }

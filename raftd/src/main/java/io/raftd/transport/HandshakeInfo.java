@@ -17,8 +17,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds this node's handshake messages, HELLO and WELCOME. Also decides whether to reject a peer
- * because it was removed from the cluster or runs too old a version.
+ * Builds this node's handshake messages, HELLO and WELCOME. Also decides whether a peer must be
+ * rejected. A peer is rejected if it was removed from the cluster or if its version of raftd is too
+ * old.
  *
  * @param status supplies the node's current status. The supplier is called on the event loop.
  * @param maxRequestBytes the maximum combined size of a key and its value

@@ -14,9 +14,9 @@ import io.raftd.raft.ReplicaId;
  * messages, and puts them in the local node's inbox. It also answers keepalives.
  *
  * <p>On a slow link, a large frame can take longer than an election timeout to arrive, and the
- * sender's keepalives are stuck behind that frame. Each node might then think that the other is
- * dead. So while a frame is arriving, this handler sends unsolicited keepalive replies, and tells
- * the local node that the sender is alive.
+ * sender's keepalives are stuck in the queue until that frame has been sent. Each node might then
+ * think that the other is dead. So while a frame is arriving, this handler sends unsolicited
+ * keepalive replies, and tells the local node that the sender is alive.
  */
 final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
     private final FrameKind kind;

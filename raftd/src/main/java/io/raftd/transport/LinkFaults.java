@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  *
  * <p>If both directions are blocked, even handshakes fail, so no information crosses the partition.
  * If one direction is blocked, only Raft messages are dropped. Handshakes and keepalives still
- * pass, because otherwise the connection would close and break the other direction too.
+ * pass. Without them the connection would close, which would block the other direction too.
  */
 public final class LinkFaults {
     private static final String CUT_OFF = "cut off by an injected fault";

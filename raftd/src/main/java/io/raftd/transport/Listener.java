@@ -30,7 +30,10 @@ import org.slf4j.LoggerFactory;
  * has accepted its first frame, the HELLO.
  */
 public final class Listener {
-    /** This errno has the same value on all Linux architectures that Netty supports natively. */
+    /**
+     * The errno for "address already in use". It has the same value on all Linux architectures that
+     * Netty supports natively.
+     */
     private static final int EADDRINUSE = 98;
 
     /** The upper limit for unidentified connections, however many files the process may open. */
@@ -78,8 +81,9 @@ public final class Listener {
     private final Set<Channel> clientsWithoutCluster = new LinkedHashSet<>();
 
     /**
-     * Creates a listener. When a replica connects, {@code links} is notified, because replies to
-     * that replica travel on a separate, outgoing connection.
+     * Creates a listener. The listener notifies {@code links} whenever a replica connects. This
+     * lets {@code links} open the separate, outgoing connection that carries the replies to that
+     * replica.
      */
     public Listener(
             Sockets sockets,
@@ -108,7 +112,10 @@ public final class Listener {
                 : String.valueOf(bindFailure.getMessage()).contains("already in use");
     }
 
-    /** Also accepts HTTP connections. They count as clients that sent no cluster id. */
+    /**
+     * Makes the listener accept HTTP connections too. An HTTP client sends no HELLO, so it is
+     * treated like a client whose HELLO has no cluster id.
+     */
     public void serveHttp(HttpClients receiver) {
         http = receiver;
     }

@@ -70,7 +70,10 @@ final class MessageCodec {
         return new Encoded(header, entries, chunk, bodyLength);
     }
 
-    /** Encodes an acknowledgement together with the follower's times. */
+    /**
+     * Encodes a follower's acknowledgement, and adds measurements of how long the follower took to
+     * store the entries.
+     */
     static Encoded encode(Message.AppendReply reply, FollowerTimes times) {
         AppendReply.Builder timed = toWire(reply)
                 .setTimedIndex(times.index())
@@ -109,7 +112,10 @@ final class MessageCodec {
         return decode(frame, from, to, AcknowledgementTimer.NONE);
     }
 
-    /** Decodes a frame, and reports it to {@code timer} if it is an acknowledgement. */
+    /**
+     * Decodes a frame. If the message is an acknowledgement, also passes the message and the
+     * follower's time measurements to {@code timer}.
+     */
     static Message decode(Frame frame, ReplicaId from, ReplicaId to, AcknowledgementTimer timer) {
         try {
             PeerMessage wire = PeerMessage.parseFrom(frame.header());

@@ -85,7 +85,10 @@ final class PeerLink implements ForwardingLink {
     /** Whether the next attempt skips TLS, because the peer has just answered without TLS. */
     private boolean tryPlain;
 
-    /** The receiver of responses, or null unless this link forwards requests. */
+    /**
+     * Receives the responses to the client requests that this link forwards. It is null if the link
+     * does not forward requests.
+     */
     private @Nullable Receiver receiver;
 
     /** If {@code target} is null, the link accepts any node that answers at the address. */
@@ -97,7 +100,10 @@ final class PeerLink implements ForwardingLink {
         this.name = target == null ? address : target.node() + " at " + address;
     }
 
-    /** Makes this link pass on responses. Call this before {@link #dial}. */
+    /**
+     * Makes this a link for forwarding client requests. The link passes each response to
+     * {@code responses}. Call this before {@link #dial}.
+     */
     PeerLink answeringTo(Receiver responses) {
         receiver = responses;
         return this;
@@ -142,9 +148,9 @@ final class PeerLink implements ForwardingLink {
 
     /**
      * Called when the peer has connected to this node, which shows that the peer is running. If a
-     * connection attempt is scheduled, its backoff is cut to the minimum delay. No extra attempt is
-     * made. Without these limits, two nodes whose connections keep failing could trigger each
-     * other's attempts in a busy loop.
+     * connection attempt is scheduled, its backoff is cut to the minimum delay. This method never
+     * starts an extra attempt, and never skips the minimum delay. Otherwise two nodes whose
+     * connections keep failing could trigger each other's attempts in a busy loop.
      */
     void peerConnected() {
         Future<?> next = waiting;
@@ -187,7 +193,8 @@ final class PeerLink implements ForwardingLink {
     }
 
     /**
-     * Returns the operating system's error text, without the prefix in which Netty names the call.
+     * Returns the operating system's error text, without the name of the system call, which Netty
+     * adds as a prefix.
      */
     private static String reason(Throwable cause) {
         if (cause instanceof ConnectTimeoutException) {
@@ -219,8 +226,9 @@ final class PeerLink implements ForwardingLink {
     }
 
     /**
-     * Handles a connection that the peer closed. If the connection had lasted until a
-     * {@link #tick}, this link reconnects at once to find out whether the peer is still running.
+     * Handles a connection that the peer closed. A connection counts as stable if it stayed open
+     * for at least one call of {@link #tick}. After losing a stable connection, this link
+     * reconnects at once to find out whether the peer is still running.
      */
     private void ended(String why) {
         boolean worked = ready != null;
@@ -411,7 +419,8 @@ final class PeerLink implements ForwardingLink {
             } else if (frame.kind() == FrameKind.WELCOME && ready == null) {
                 welcome(ctx.channel(), Welcome.parseFrom(frame.header()));
             } else if (receiver != null) {
-                // A client also gets a WELCOME whenever the members change.
+                // The peer also sends a new WELCOME whenever the membership changes. This link
+                // ignores such frames.
                 if (frame.kind() == FrameKind.RESPONSE) {
                     receiver.received(frame);
                 }

@@ -145,7 +145,11 @@ public final class PeerLinks implements Transport, AutoCloseable {
         dialer.inject(faults);
     }
 
-    /** Sets the source and the receiver of the times that travel with acknowledgements. */
+    /**
+     * Sets the timer for tracing writes. A follower's acknowledgement can include measurements of
+     * how long the follower took to store the entries. The timer supplies these measurements on a
+     * follower and receives them on the leader.
+     */
     public void timeWith(AcknowledgementTimer next) {
         timer = next;
     }
@@ -215,8 +219,8 @@ public final class PeerLinks implements Transport, AutoCloseable {
 
     /**
      * Overrides a peer's configured address. The override is rejected if the peer is still
-     * connected at its old address. Otherwise two processes with copies of the same data directory
-     * could act as that peer at the same time.
+     * connected at its old address. Without this check, two processes with copies of the same data
+     * directory could act as that peer at the same time.
      *
      * @return the reason why the override was rejected, or null on success
      */

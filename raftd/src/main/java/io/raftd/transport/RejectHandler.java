@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * subject to a rate limit.
  *
  * <p>After sending REFUSED, the handler reads and discards input for a short time. Closing the
- * socket with unread input would reset the connection, and the other side might never see the
+ * socket with unread input would reset the connection, and the other side might then never see the
  * reason.
  */
 @ChannelHandler.Sharable

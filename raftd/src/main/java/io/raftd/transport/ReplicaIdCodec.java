@@ -6,7 +6,10 @@ import io.raftd.protocol.NodeId;
 import io.raftd.protocol.Uuids;
 import io.raftd.raft.ReplicaId;
 
-/** Decodes a replica id from its two wire fields, the node id and the disk id. */
+/**
+ * Decodes a replica id from its two wire fields, the node id and the disk id (the random id of the
+ * node's data directory).
+ */
 final class ReplicaIdCodec {
     private ReplicaIdCodec() {}
 

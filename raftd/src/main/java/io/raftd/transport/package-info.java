@@ -22,9 +22,9 @@
  * the previous entry. The node closes the connection if a message is invalid.
  *
  * <p>A failed connection attempt is retried with a backoff of up to one election timeout. The
- * backoff ends early if the peer connects to this node. Two nodes are thus connected in both
- * directions as soon as one reaches the other. Because peers connect back immediately, a node
- * starts listening before it connects to them.
+ * backoff ends early if the peer connects to this node. So as soon as one node reaches another, the
+ * two are connected in both directions. Because peers connect back immediately, a node starts
+ * listening before it connects to them.
  */
 @NullMarked
 package io.raftd.transport;

@@ -20,9 +20,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells an HTTP client why its connection is refused. The client may be unauthenticated, so its
- * input never reaches an HTTP parser. A gRPC client gets the reason as the status of its first
- * call. If it got only a GOAWAY frame, the client would hide the reason and reconnect at once.
+ * Tells an HTTP client why its connection is refused. The client may be unauthenticated, so for
+ * safety its input is never passed to an HTTP parser.
+ *
+ * <p>A gRPC client gets the reason as the error status of its first call. Sending only an HTTP/2
+ * GOAWAY frame is not enough, because the client would hide the reason from its user and reconnect
+ * at once.
  */
 final class HttpRefusal extends ByteToMessageDecoder {
     enum Kind {
@@ -39,14 +42,17 @@ final class HttpRefusal extends ByteToMessageDecoder {
         }
     }
 
-    /** The time for the client to read the reason. */
+    /** How long the connection stays open so that the client can read the reason. */
     private static final long LINGER_MS = 2000;
 
     private final Kind kind;
     private final boolean http2;
     private final String reason;
 
-    /** The bytes before the next frame header that matters. */
+    /**
+     * The number of input bytes to skip before the next HTTP/2 frame header. Long.MAX_VALUE means
+     * that all further input is skipped.
+     */
     private long ignored = Long.MAX_VALUE;
 
     HttpRefusal(Kind kind, boolean http2, String reason) {

@@ -19,26 +19,33 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects the protocol of an accepted connection. The first byte shows whether the connection uses
  * TLS. This handler holds back all input until the other side is authenticated. The first four
- * bytes of plain text then show whether it speaks HTTP/1, HTTP/2 or raftd's own protocol.
+ * bytes of input (after decryption, if TLS is used) then show whether the other side speaks HTTP/1,
+ * HTTP/2 or raftd's own protocol.
  *
  * <p>For raftd's protocol, this handler passes the other side's identity, a {@link Caller}, to the
- * later handlers as an event. For HTTP, it replaces the later handlers. It then removes itself.
+ * later handlers as an event. For HTTP, this handler replaces the later handlers with HTTP
+ * handlers. In both cases it then removes itself from the pipeline.
  */
 public final class ProtocolDetector extends ByteToMessageDecoder {
     private static final byte TLS_HANDSHAKE = 0x16;
 
-    /** gRPC clients offer only h2. Clients that offer both versions, such as curl, want JSON. */
+    /**
+     * The protocols that the node accepts in a TLS handshake, preferred first. HTTP/1.1 comes
+     * before HTTP/2 (h2), because a client that offers both, such as curl, wants the JSON API. gRPC
+     * clients offer only h2, so they still get HTTP/2.
+     */
     private static final List<String> ALPN = List.of(TlsCredentials.ALPN, "http/1.1", "h2");
 
     private static final String HTTP2_START = "PRI ";
     private static final Set<String> HTTP_STARTS =
             Set.of(HTTP2_START, "GET ", "POST", "HEAD", "PUT ", "DELE", "OPTI", "PATC");
 
-    /** Decides whether the node takes another client. */
+    /** Decides whether the node accepts another HTTP client. */
     @FunctionalInterface
     public interface Gate {
         /**
-         * Counts the connection as a client and returns null, or returns the reason to refuse it.
+         * Returns the reason why the connection is refused, or null if it is accepted. An accepted
+         * connection counts towards the limit on clients.
          */
         @Nullable
         String admit(Channel channel);
@@ -58,7 +65,8 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
     /**
      * Creates a detector.
      *
-     * @param urgent whether this connection's TLS handshake may overtake others
+     * @param urgent whether this connection's TLS handshake may run before other handshakes that
+     *     are waiting
      * @param http the receiver of HTTP connections, or null if the node serves none
      */
     public ProtocolDetector(
@@ -96,7 +104,10 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
         }
     }
 
-    /** Leaves the input in the buffer. The TLS layer limits its size until authentication. */
+    /**
+     * Leaves the input in the buffer. Until the other side is authenticated, the TLS layer limits
+     * how much input can arrive.
+     */
     @Override
     protected void decode(ChannelHandlerContext ctx, ByteBuf held, List<Object> out) {
         if (discarding) {

@@ -14,9 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the number of accepted connections that have not finished their handshake. Above the
- * limit, the host with the most such connections loses its oldest one. A host that floods the node
- * therefore cannot displace the handshakes of other hosts. Use this class only on the event loop.
+ * Limits the number of accepted connections that have not finished their handshake. When the limit
+ * is exceeded, this class finds the remote host that has the most such connections, and closes the
+ * oldest of that host's connections. A host that floods the node therefore cannot displace the
+ * handshakes of other hosts. Use this class only on the event loop.
  */
 public final class UnidentifiedConnections {
     private static final Logger log = LoggerFactory.getLogger(UnidentifiedConnections.class);

@@ -1,4 +1,7 @@
-/** Handles an accepted connection until the protocol and the caller are known. */
+/**
+ * Handles the start of each incoming connection. This package detects the connection's protocol,
+ * authenticates the other side, and limits the number of unfinished handshakes.
+ */
 @NullMarked
 package io.raftd.transport.accept;
 

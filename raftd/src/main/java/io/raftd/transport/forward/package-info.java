@@ -1,6 +1,4 @@
-/**
- * The interface of the connections over which a follower passes its clients' writes to the leader.
- */
+/** Defines the interface that a follower uses to forward its clients' writes to the leader. */
 @NullMarked
 package io.raftd.transport.forward;
 
