@@ -8,11 +8,12 @@ import java.util.TreeMap;
 import org.tomlj.TomlTable;
 
 /**
- * The table {@code [backup]} of the configuration file. The node uses only the interval. It checks
- * the other keys for {@code raftctl snapshot save --config}, so that a mistake shows before the
- * first backup is due.
+ * Holds and validates the table {@code [backup]} of the configuration file. The node itself uses
+ * only the key {@code interval}. The other keys are read by {@code raftctl snapshot save --config},
+ * which makes the backups. The node validates those keys too, so that the operator sees a mistake
+ * before the first backup is due.
  *
- * @param interval how often backups are expected, or zero if they are not
+ * @param interval how often backups are expected, or zero if no backups are expected
  */
 record BackupTable(Map<String, Object> values, Duration interval) {
     static final BackupTable NONE = new BackupTable(Map.of(), Duration.ZERO);

@@ -27,12 +27,12 @@ import org.tomlj.TomlParseResult;
 import org.tomlj.TomlTable;
 
 /**
- * Reads raftd's TOML file, and checks the syntax, the keys and the type of each value. An error
- * message gives the line number and suggests a corrected line. {@link DaemonConfig} checks the
- * values themselves.
+ * Reads raftd's TOML configuration file, and checks the syntax, the keys and the type of each
+ * value. An error message gives the line number and suggests a corrected line. {@link DaemonConfig}
+ * checks the values themselves.
  */
 final class ConfigFile {
-    /** The name that stands for standard input. */
+    /** The file name that stands for standard input. */
     static final Path STDIN = Path.of("-");
 
     /** Matches {@code key = value # comment}, and also YAML's {@code key: value}. */
@@ -158,7 +158,7 @@ final class ConfigFile {
                 "no setting '" + key + "'", similar == null ? "raftd --help" : similar.key());
     }
 
-    /** Converts a TOML value to the text that the setting's flag would have. */
+    /** Converts a TOML value to text, in the form that the setting takes on the command line. */
     private static String text(Setting setting, Object value, String line) {
         if (value instanceof TomlArray array
                 && setting.isList()
@@ -181,8 +181,9 @@ final class ConfigFile {
     }
 
     /**
-     * Returns whether the setting accepts an unquoted number. A path never does. A node id does
-     * only in plain decimal form, because TOML would turn the id 0x10 into 16.
+     * Returns whether the setting accepts an unquoted number. A path must always be quoted. A node
+     * id may be unquoted only if it is a plain decimal number, because TOML would turn the id 0x10
+     * into 16.
      */
     private static boolean takesNumber(Setting setting, long number, String line) {
         return setting == Setting.ID
@@ -209,7 +210,10 @@ final class ConfigFile {
         return setting.key() + " = " + (bare ? value : '"' + value + '"');
     }
 
-    /** Explains a line that is not TOML. The parser's own message rarely names the cause. */
+    /**
+     * Returns the error for a line that is not valid TOML. The parser's own message rarely names
+     * the cause.
+     */
     private static InvalidInputException syntaxError(String line, TomlParseError error) {
         String reason = String.valueOf(error.getMessage());
         if (reason.contains("previously defined")) {

@@ -64,10 +64,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Assembles a running node from its parts, and shuts the parts down in order.
  *
- * <p>The event loop runs the sockets, the Raft core and the state machine. Four more threads handle
- * the Raft log, snapshots, background tasks and the event journal (the node's on-disk history of
- * events such as elections). This class is created and used on the event loop, unless a method says
- * otherwise.
+ * <p>The event loop runs the sockets, the Raft core and the state machine. The Raft log, snapshots,
+ * background tasks and the event journal each have a thread of their own. The event journal is the
+ * node's on-disk history of events such as elections. This class is created and used on the event
+ * loop, unless a method says otherwise.
  */
 final class Daemon {
     private static final Logger log = LoggerFactory.getLogger(Daemon.class);
@@ -127,7 +127,7 @@ final class Daemon {
      *
      * @param opened the opened data directory
      * @param events a second handle on the directory's files, used by the event journal's thread
-     * @param settings the settings as they were given, one per line
+     * @param settings the node's settings as text, one per line
      */
     record Start(DataDirectory.Opened opened, Files events, List<String> settings) {}
 
@@ -211,7 +211,10 @@ final class Daemon {
         notes = opened.notes();
     }
 
-    /** Connects the injected faults and a new tracer to the links, and returns that tracer. */
+    /**
+     * Creates and returns the tracer, which times the steps of each write. Also attaches the tracer
+     * and any injected faults to the links to the peers.
+     */
     private WriteTracer instrument(PeerLinks peers, ReplicaId self, Instruments instruments) {
         if (instruments.faults() != null) {
             peers.inject(instruments.faults().links());
@@ -268,7 +271,10 @@ final class Daemon {
                 this::answerOnLoop);
     }
 
-    /** Answers a client on the event loop, and requests the turn that flushes the answer. */
+    /**
+     * Answers a client on the event loop. Answers are flushed only after a turn (one round of the
+     * node's work), so this method also requests a turn.
+     */
     private void answerOnLoop(Runnable answer) {
         loop.execute(() -> {
             answer.run();
@@ -308,8 +314,8 @@ final class Daemon {
     }
 
     /**
-     * Handles a fatal error. Records the error in the event journal if it is a storage failure.
-     * Waits briefly for the journal to be written, and finally passes the error to {@code then}.
+     * Handles a fatal error. A storage failure is first recorded in the event journal. After a
+     * brief wait for the journal to be written, the error is passed to {@code then}.
      */
     private void fail(Throwable cause, Consumer<Throwable> then) {
         if (cause instanceof StorageFailure failure) {
@@ -380,7 +386,10 @@ final class Daemon {
         return node.status();
     }
 
-    /** Takes a sample for monitoring. The caller counts the fsyncs, because it opens the files. */
+    /**
+     * Returns the node's current status and counters for monitoring. The fsync durations are a
+     * parameter because the caller opens the data files and times their fsyncs.
+     */
     NodeSample sample(DurationBuckets fsyncs) {
         return new NodeSample(
                 report.status(),

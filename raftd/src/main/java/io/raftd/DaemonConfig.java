@@ -55,7 +55,7 @@ record DaemonConfig(
      * @param listen the address to bind
      * @param advertise the configured address at which other nodes reach this node
      * @param advertised whether {@code --advertise} was given
-     * @param metrics the address to bind for HTTP, or null
+     * @param metrics the address at which to serve metrics over HTTP, or null
      */
     record Addresses(
             Endpoint listen,
@@ -64,8 +64,8 @@ record DaemonConfig(
             @Nullable Endpoint metrics) {}
 
     /**
-     * The peers to contact if this node has no data yet and must form or join a cluster. At least
-     * one of the two lists is empty.
+     * The peers that this node contacts to form or join a cluster. They are needed only while this
+     * node has no data. At least one of the two lists is empty.
      *
      * @param bootstrap all nodes of a new cluster
      * @param join nodes of the existing cluster that this node is to join
@@ -150,11 +150,10 @@ record DaemonConfig(
     /**
      * Returns the address at which other nodes reach this node.
      *
-     * <p>Once this node belongs to a cluster, the address that {@code --bootstrap} lists for the
-     * node may be out of date. If {@code --listen} has the same host as that address but a
-     * different port, the node is assumed to have moved to the {@code --listen} port. An explicit
-     * {@code --advertise} always takes precedence, because the ports may differ on purpose (port
-     * forwarding).
+     * <p>After the cluster has formed, this node's address in {@code --bootstrap} may become out of
+     * date. If {@code --listen} names the same host but a different port, this method assumes that
+     * the node has moved, and returns the {@code --listen} address. An explicit {@code --advertise}
+     * always takes precedence, because the ports may differ on purpose (port forwarding).
      *
      * @param member whether this node already belongs to a cluster
      */
@@ -235,8 +234,8 @@ record DaemonConfig(
     }
 
     /**
-     * Allows fault injection only on the loopback interface, because it is meant for test clusters,
-     * which usually run without TLS.
+     * Returns whether fault injection is on. The feature is meant for test clusters, which usually
+     * run without TLS. It is therefore allowed only if the node listens on a loopback address.
      */
     private static boolean faultInjection(SettingValues options, Endpoint listen) {
         boolean on = options.isOn(Setting.ENABLE_FAULT_INJECTION);

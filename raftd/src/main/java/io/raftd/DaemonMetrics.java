@@ -32,7 +32,10 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
     private long leaderChanges;
     private int servedInTurn;
 
-    /** {@code fsyncs} holds the fsync durations of the log and the hard state, in ns. */
+    /**
+     * {@code fsyncs} holds the durations of fsyncs of the log and of the stored term and vote, in
+     * ns.
+     */
     DaemonMetrics(
             DataDirectory storage,
             PeerLinks links,
@@ -51,7 +54,10 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
         servedInTurn++;
     }
 
-    /** Adds the requests of the turn that has just ended to the rate, with one clock reading. */
+    /**
+     * Updates the request rate after a turn (one iteration of the event loop). The turn's requests
+     * are added all at once, so that the clock is read only once.
+     */
     void afterTurn() {
         if (servedInTurn > 0) {
             served.mark(System.nanoTime(), servedInTurn);

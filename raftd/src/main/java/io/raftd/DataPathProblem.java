@@ -49,8 +49,8 @@ final class DataPathProblem {
     }
 
     /**
-     * Returns the warning for a file that other users can read and whose permissions raftd cannot
-     * change.
+     * Returns the warning that other users can read a file and that raftd cannot change the file's
+     * permissions.
      */
     static String readable(Path data, Path file) {
         Account user = Account.owning(THIS_PROCESS);
@@ -63,7 +63,10 @@ final class DataPathProblem {
                         + "; next: chown -R " + user.name() + " " + data;
     }
 
-    /** A user. In a container, a user often has no name, and the uid then serves as the name. */
+    /**
+     * A user account of the operating system. In a container, a user often has no name, and the uid
+     * then serves as the name.
+     */
     private record Account(String name, String description) {
         static Account owning(Path place) {
             try {
@@ -84,7 +87,8 @@ final class DataPathProblem {
 
     /**
      * Returns an error message if {@code --data} holds unrelated files instead of a node's data.
-     * Otherwise returns null. The node's own pid file and ready file are allowed.
+     * Otherwise returns null. The files named by {@code --pid-file} and {@code --ready-file} do not
+     * count as unrelated.
      */
     static @Nullable String foreign(DaemonConfig config) throws IOException {
         Path data = config.data().toAbsolutePath();

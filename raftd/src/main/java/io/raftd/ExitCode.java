@@ -20,7 +20,7 @@ enum ExitCode {
     ADDRESS_IN_USE(67),
     /** The data directory belongs to a replica that the cluster has removed. */
     REMOVED(68),
-    /** A write or fsync of the log or the hard state failed. */
+    /** A write or fsync failed, either of the log or of the stored term and vote. */
     DISK_FAILED(69),
     INTERRUPTED(130),
     TERMINATED(143);

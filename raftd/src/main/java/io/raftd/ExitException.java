@@ -31,7 +31,10 @@ final class ExitException extends RuntimeException {
         return usage(String.valueOf(input.getMessage()), input.next());
     }
 
-    /** Converts a storage failure. The result names the data directory, also in its advice. */
+    /**
+     * Converts a storage failure to an ExitException. The path of the data directory is added to
+     * the message, and replaces the placeholder DIR in any suggested command.
+     */
     static ExitException of(StorageFailure failure, Path data) {
         String prefix =
                 failure.kind() == StorageFailure.Kind.IN_USE ? "" : "data directory " + data + ": ";

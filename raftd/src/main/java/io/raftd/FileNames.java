@@ -76,8 +76,8 @@ final class FileNames {
     /**
      * Parses the path of the data directory. When run without a UTF-8 locale, raftd 0.1.0 garbled
      * non-ASCII paths: given {@code /größe/d}, it stored the data in {@code /gr????e/d}. This
-     * method throws if the garbled path holds data and the correct path does not. Otherwise the
-     * node would start without its data.
+     * method throws an exception if the node's data is at the garbled path instead of the correct
+     * path. Without this check, the node would start without its data.
      */
     static Path data(String text) {
         Path data = parse(text).toAbsolutePath();

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * The network and disk faults that have been injected into this node for testing. They are kept in
  * memory only.
  *
- * @param fsyncDelayMs the delay added to each fsync of the log and the hard state
+ * @param fsyncDelayMs the delay added to each fsync of the log and of the stored term and vote
  */
 record InjectedFaults(LinkFaults links, AtomicLong fsyncDelayMs) implements FaultInjection {
     private static final Logger log = LoggerFactory.getLogger(InjectedFaults.class);

@@ -16,8 +16,8 @@ import org.slf4j.event.KeyValuePair;
 /** The line formats of the daemon's diagnostic log. */
 enum LogFormat {
     /**
-     * Writes {@code time level logger: message key=value...}, followed by the advice of an error
-     * and by any stack trace.
+     * Writes {@code time level logger: message key=value...}. If an error message suggests how to
+     * fix the problem, that suggestion goes on separate lines. Any stack trace comes last.
      */
     TEXT {
         @Override

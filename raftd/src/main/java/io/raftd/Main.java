@@ -29,8 +29,9 @@ public final class Main {
     }
 
     /**
-     * Keeps this release's classes available after an upgrade has replaced the jars. The search for
-     * a missing resource opens every jar, and the class loader never closes one.
+     * Opens every jar on the class path, so that this process can still load its classes after an
+     * upgrade has replaced the jars. Searching for a resource that does not exist makes the class
+     * loader open every jar. The class loader then keeps the jars open.
      */
     private static void openAllJars() {
         ClassLoader.getSystemResource("io/raftd/missing");

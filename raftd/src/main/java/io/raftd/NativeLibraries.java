@@ -9,8 +9,8 @@ import java.nio.file.Path;
 
 /**
  * Makes Netty unpack its native libraries under the data directory, because the system's temporary
- * directory may be mounted noexec. Netty deletes the libraries after loading them. If they cannot
- * be loaded, Netty works without them.
+ * directory may be mounted noexec. Netty deletes the libraries after loading them. If the libraries
+ * cannot be loaded, Netty works without them.
  */
 final class NativeLibraries {
     private static final String DIRECTORY = "native";

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Drives a {@link Node} on a Netty event loop. The node processes its inputs in batches, called
  * turns. A turn runs after the loop has read all available input, or when the node's timer expires.
- * The time passed to a turn is taken after all of the turn's inputs have been queued.
+ * Each turn is given the current time, which is read after all of the turn's inputs have been
+ * queued.
  */
 final class NodeLoop implements Inbox {
     private final EventLoop loop;

@@ -10,8 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Derives the connection limits from the process's limit on open files. Some descriptors are
- * reserved for the log, the peers and the JVM. Incoming connections share the rest.
+ * Derives the connection limits from the process's limit on open files. Some file descriptors are
+ * reserved for the Raft log, the connections to peers and the JVM. Incoming connections share the
+ * rest.
  *
  * @param clients the maximum number of client connections
  * @param unidentified the maximum number of connections that have not finished their handshake

@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Throttles snapshot I/O so that it does not slow down writes to the Raft log.
  *
- * <p>Writing a snapshot pauses after each MiB. If the log's disk thread was busy for a time t while
- * that MiB was written, the pause is {@value #WRITE_FACTOR} times t. Reading a snapshot pauses
- * between chunks in the same way, but only for {@value #READ_FACTOR} times t, because a peer or
- * client is waiting for the data. If the log is idle, snapshots are written and sent at full speed.
+ * <p>The thread that writes a snapshot pauses after each MiB. The pause depends on how long the
+ * log's disk thread was busy while that MiB was written: it lasts {@value #WRITE_FACTOR} times as
+ * long. The thread pauses in the same way between the chunks that it reads from a snapshot. For
+ * reads the factor is only {@value #READ_FACTOR}, because a peer or client is waiting for the data.
+ * If the log is idle, snapshots are written and sent at full speed.
  */
 final class PacedSnapshots implements SnapshotStore {
     private static final int STEP = 1 << 20;

@@ -21,8 +21,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out which raftd node listens at an address. The probe blocks, so a running node must not
- * use it.
+ * Finds out which raftd node listens at an address. The probe blocks the calling thread, so a node
+ * must not use it while serving requests.
  */
 final class PortProbe {
     private static final int TIMEOUT_MS = 2000;
@@ -38,7 +38,10 @@ final class PortProbe {
         }
     }
 
-    /** Explains a failure to bind. {@code node} is the result of {@link #node}. */
+    /**
+     * Returns the error message for an address that could not be bound. The parameter {@code node}
+     * is the id of the raftd node that listens there, or null if none was found.
+     */
     static String explain(
             Setting setting, Endpoint listen, Throwable cause, @Nullable String node) {
         if (node != null) {

@@ -40,7 +40,8 @@ import org.slf4j.event.Level;
 
 /**
  * Runs a node as a system service. It opens the data directory, starts and stops the node, handles
- * signals, and maintains the pid file and the ready file.
+ * signals, and maintains the pid file and the ready file (a file that shows that start-up is
+ * complete).
  */
 final class Service {
     private static final Logger log = LoggerFactory.getLogger(Service.class);
@@ -64,15 +65,18 @@ final class Service {
     /** The running node, or null until the port is bound. */
     private volatile @Nullable Daemon daemon;
 
-    /** Whether a SIGHUP has arrived. An early one is repeated once TLS is running. */
+    /**
+     * Whether a SIGHUP has arrived. A SIGHUP during start-up cannot reload the TLS files, so the
+     * reload is repeated once the node has started.
+     */
     private volatile boolean reloadRequested;
 
     /** The pid file, or null until the data directory is locked. */
     private @Nullable MarkerFile pid;
 
     /**
-     * Creates the service. On SIGHUP, the service calls {@code reread} to get the current settings,
-     * and compares them with {@code options}, the settings at startup.
+     * Creates the service. {@code options} holds the settings at start-up. On SIGHUP, the service
+     * calls {@code reread} to get the current settings, and compares the two sets.
      */
     Service(
             DaemonConfig config,
@@ -158,7 +162,11 @@ final class Service {
         return sockets;
     }
 
-    /** Starts the monitors before the log is read, so that no supervisor ends a long start. */
+    /**
+     * Starts the systemd notifier and the HTTP server for metrics and health checks. Both start
+     * before the Raft log is read, because reading can take a long time. Without a sign of life, a
+     * supervisor such as systemd might kill the process during that time.
+     */
     private void startMonitors(DiskFiles disk) {
         SystemdNotifier systemd = SystemdNotifier.start(
                 System.getenv(), disk::bytesRead, DaemonThreads.named("raftd-notify"));
@@ -251,8 +259,8 @@ final class Service {
 
     /**
      * Handles a stop signal. The first signal stops the node gracefully. A second signal ends the
-     * process at once. During start-up even the first signal ends the process at once, because
-     * nothing has been acknowledged yet.
+     * process at once. During start-up even the first signal ends the process at once, because the
+     * process has not acknowledged any request yet.
      */
     private void stop(ExitCode atOnce) {
         Daemon running = daemon;
@@ -275,7 +283,7 @@ final class Service {
 
     /**
      * Ends the process during start-up. This method is synchronized so that {@link #writePid}
-     * cannot write the pid file between the removal and the exit.
+     * cannot create the pid file after this method has removed it.
      */
     private synchronized void haltEarly() {
         removePid();

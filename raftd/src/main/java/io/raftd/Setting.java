@@ -8,7 +8,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The daemon's settings. Each has a flag, and a key of the same name in the configuration file. */
+/**
+ * The daemon's settings. Each setting can be given as a command-line flag, or under the same name
+ * in the configuration file.
+ */
 enum Setting {
     ID("NAME", null, "The name of this node in the cluster."),
     LISTEN(

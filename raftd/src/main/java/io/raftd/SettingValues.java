@@ -70,16 +70,16 @@ final class SettingValues {
     }
 
     /**
-     * Returns a warning for each environment variable that looks like a raftd setting but is
-     * unknown.
+     * Returns a warning for each environment variable that is named after a setting but that raftd
+     * ignores, such as {@code RAFTD_LISTEN}.
      */
     List<String> warnings() {
         return List.copyOf(warnings);
     }
 
     /**
-     * Returns the keys of the settings that differ from {@code running} and take effect only after
-     * a restart.
+     * Returns the keys of the changed settings that take effect only after a restart.
+     * {@code running} holds the settings with which the node was started.
      */
     List<String> needRestart(SettingValues running) {
         Stream<String> changed = Arrays.stream(Setting.values())
@@ -106,8 +106,8 @@ final class SettingValues {
     }
 
     /**
-     * Lists the values for a support bundle. No setting is a secret: a private key is only named by
-     * its path.
+     * Lists the settings for a support bundle, which is an archive of diagnostic data. The list
+     * reveals no secrets, because the setting for the private key holds only a file path.
      */
     List<String> describe() {
         List<String> lines = new ArrayList<>();
@@ -131,7 +131,9 @@ final class SettingValues {
         return text(setting) != null && choice(setting, List.of(true, false));
     }
 
-    /** Returns the choice that the value names, in any letter case. */
+    /**
+     * Returns the element of {@code choices} whose name equals the setting's value, ignoring case.
+     */
     <T> T choice(Setting setting, List<T> choices) {
         List<String> names = choices.stream()
                 .map(choice -> choice.toString().toLowerCase(Locale.ROOT))

@@ -36,7 +36,9 @@ import java.util.concurrent.TimeUnit;
 final class StartupCheck {
     private static final int PROBE_BYTES = 4096;
 
-    /** A system clock that shows an earlier time has presumably never been set. */
+    /**
+     * If the system clock shows a time before this one, the clock has presumably never been set.
+     */
     private static final Instant EARLIEST_PLAUSIBLE_TIME = Instant.parse("2024-01-01T00:00:00Z");
 
     private final DaemonConfig config;

@@ -68,7 +68,10 @@ record TlsConfig(NodeCertificate certificate, AccessPolicy policy, boolean accep
         }
     }
 
-    /** Returns the configured directory and files, by the keys of their settings. */
+    /**
+     * Returns the configured paths of the TLS directory and files. Each key of the map is the name
+     * of a setting, such as {@code cacert}.
+     */
     static Map<String, Path> paths(SettingValues options) {
         Map<String, Path> paths = new TreeMap<>();
         for (Setting setting : List.of(Setting.TLS, Setting.CACERT, Setting.CERT, Setting.KEY)) {

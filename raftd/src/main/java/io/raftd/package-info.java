@@ -1,4 +1,7 @@
-/** The daemon's entry point, and the only place that puts its parts together. */
+/**
+ * Contains the entry point of the raftd daemon. This package reads the configuration, and is the
+ * only package that assembles a running node from its parts.
+ */
 @NullMarked
 package io.raftd;
 

@@ -17,8 +17,8 @@ import org.openjdk.jmh.annotations.TearDown;
  * Benchmark state: a prefilled key-value store and a generator of puts for that store.
  *
  * <p>Each key has 16 bytes, and each value has 256 bytes. The puts cycle through the keys in a
- * fixed random order. They come from 64 client sessions in turn. The timestamp in the log entries
- * advances by 1 ms per 1,000 puts.
+ * fixed random order. They come from 64 client sessions, which take turns. The timestamp in the log
+ * entries advances by 1 ms per 1,000 puts.
  */
 @State(Scope.Thread)
 public class FilledStore {

@@ -19,7 +19,10 @@ import org.openjdk.jmh.infra.Blackhole;
 @Measurement(iterations = 5, time = 1)
 @Fork(1)
 public class KeyValueStoreBench {
-    /** Measures overwriting an existing key, including decoding and session tracking. */
+    /**
+     * Measures a put that overwrites an existing key. The time includes decoding the log entry and
+     * updating the client's session.
+     */
     @Benchmark
     @OperationsPerInvocation(PutEntries.COUNT)
     public void put(PutEntries puts, Blackhole hole) {

@@ -23,9 +23,9 @@ public class PutEntries {
     private KeyValueStore store;
 
     /**
-     * Encodes the next batch. A benchmark method must get its store from {@link #store}. If the
-     * method had a {@link FilledStore} parameter, JMH would pass it a different instance than
-     * {@code filled}.
+     * Encodes the next batch. A benchmark method must get its store from {@link #store}, not from a
+     * {@link FilledStore} parameter of its own. For such a parameter, JMH would create a second
+     * store, which these entries were not made for.
      */
     @Setup(Level.Invocation)
     public void encode(FilledStore filled) {

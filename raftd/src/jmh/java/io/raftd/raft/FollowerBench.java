@@ -27,9 +27,10 @@ import org.openjdk.jmh.infra.Blackhole;
  * completes the previous disk write, handles one AppendEntries, and produces the reply and the
  * committed entries.
  *
- * <p>The benchmark reuses the same {@value #LOG} entries. They therefore stay in the CPU cache,
- * where a real follower also finds the entries that it has just decoded. After the last entry, the
- * benchmark starts over with a new follower. Creating that follower is part of the measured time.
+ * <p>The benchmark reuses the same {@value #LOG} entries. They therefore stay in the CPU cache.
+ * This is realistic, because a real follower works on entries that it has just decoded. After the
+ * last entry, the benchmark starts over with a new follower. Creating that follower is part of the
+ * measured time.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

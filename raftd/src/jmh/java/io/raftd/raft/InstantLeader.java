@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 /**
  * Drives a leader's consensus core for benchmarks, one turn (event loop iteration) at a time. The
  * simulated disk and followers always respond by the next turn. The clock advances only 10
- * microseconds per turn, so few turns send a heartbeat, as in a real leader under load.
+ * microseconds per turn. As in a real leader under load, few turns therefore send a heartbeat.
  */
 final class InstantLeader {
     static final long TURN = 10_000;
@@ -52,7 +52,7 @@ final class InstantLeader {
         if (last.write() != null) {
             raft.persisted(last.write().id());
         }
-        // The core asks to read the first entry from disk. Without an answer, it would apply
+        // The core asks to read the first entry from disk. Without an answer, the core would apply
         // nothing and would keep all entries in memory.
         for (Fetch f : last.fetches()) {
             raft.fetched(f, List.of(ThreeVoters.GENESIS));

@@ -12,7 +12,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures encoding an {@link FsyncMark}. Every write to the log includes such a mark, which
+ * Measures encoding an {@link FsyncMark}. Every write to the log includes such a mark. The mark
  * records that the previous batch of entries is durable.
  */
 @State(Scope.Thread)

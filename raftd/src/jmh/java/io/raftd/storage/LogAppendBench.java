@@ -20,9 +20,9 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures sustained appends to a log that is stored in real files. The time includes filling file
- * space with zeros before use, starting new segments, and deleting full segments as compaction
- * would.
+ * Measures sustained appends to a log that is stored in real files. The time includes zeroing file
+ * space before it is used, and starting new segments (log files). It also includes deleting full
+ * segments, as log compaction does in a real node.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

@@ -112,7 +112,7 @@ public class FrameBench {
     }
 
     /**
-     * Measures writing and flushing frames through Netty, per frame. The headers are already
+     * Measures the time per frame to write and flush frames through Netty. The headers are already
      * encoded.
      */
     @Benchmark
@@ -131,8 +131,8 @@ public class FrameBench {
     }
 
     /**
-     * Measures splitting a buffer of received bytes into frames, per frame. The headers are not
-     * parsed.
+     * Measures the time per frame to split a buffer of received bytes into frames. The headers are
+     * not parsed.
      */
     @Benchmark
     @OperationsPerInvocation(FRAMES)
