@@ -5,11 +5,10 @@ package io.raftd.raft;
  * the disk and the peers are.
  *
  * @param undurableBytes the size of the entries that are not yet durable. A follower stops
- *     accepting entries when this size reaches {@link Settings#windowBytes}. On a leader, the
- *     caller of {@link Raft#propose} must enforce a limit.
+ *     accepting entries when this size reaches {@link Settings#windowBytes}. On a leader, the core
+ *     does not limit this size, so the caller of {@link Raft#propose} must enforce a limit.
  * @param tailBytes the size of the entries in memory. An entry can be evicted once it is durable
- *     and applied. Eviction keeps the size within {@link Settings#tailBytes}, as long as such
- *     entries exist.
+ *     and applied. The size exceeds {@link Settings#tailBytes} only while no entry can be evicted.
  * @param held the number of messages that are held back until the term and vote are durable. At
  *     most one message of each type is held for each peer.
  * @param fetches the number of pending reads from the log, at most one per replica

@@ -3,8 +3,9 @@ package io.raftd.raft;
 /** The immediate result of a request to change the cluster's membership. */
 public enum ChangeOutcome {
     /**
-     * The new configuration is in the log and in effect. The change is complete once the final,
-     * non-joint configuration is committed.
+     * The new configuration is in the log and in effect. A change of voters first goes through a
+     * joint configuration, which holds both the old and the new voters. The change is complete once
+     * the final configuration is committed.
      */
     STARTED,
     /** This node is not the leader. */
@@ -12,9 +13,10 @@ public enum ChangeOutcome {
     /** A leadership transfer is in progress. */
     HANDING_OVER,
     /**
-     * The leader has not yet committed an entry of its own term. Until it does, another node may
-     * hold a configuration from an earlier term that this leader has never seen and that could
-     * still be committed. See Ongaro's July 2015 correction to section 4.1 of his dissertation.
+     * The leader has not yet committed an entry of its own term. Until then, another node may hold
+     * a configuration from an earlier term that this leader has never seen. That configuration
+     * could still be committed. See Ongaro's July 2015 correction to section 4.1 of his
+     * dissertation.
      */
     NO_OWN_COMMIT,
     /** Another change is uncommitted or still in its joint phase. */

@@ -18,7 +18,8 @@ record ClusterTime(long ms, long updatedAt, long electionTimeout) {
     }
 
     /**
-     * Returns the estimate after a leader has reported its cluster time at local time {@code now}.
+     * Returns an updated estimate, given that a leader reported the cluster time {@code leaderMs}
+     * at the local time {@code now}.
      */
     ClusterTime updated(long leaderMs, long now) {
         return new ClusterTime(Math.max(at(now), leaderMs), now, electionTimeout);

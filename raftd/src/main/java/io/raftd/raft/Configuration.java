@@ -74,8 +74,8 @@ public record Configuration(
 
     /**
      * Returns the configuration that starts a membership change, with {@code next} as the new
-     * members. If the set of voters changes, the result is joint. Otherwise the change needs only
-     * this one step, and the result records the departing members as removed.
+     * members. If the set of voters changes, the result is joint. Otherwise the result is already
+     * the final configuration, and it lists the departing members as removed.
      */
     Configuration towards(Half next, @Nullable ReadLease nextLease) {
         return replicas(next.voters).equals(replicas(current.voters))
@@ -84,7 +84,8 @@ public record Configuration(
     }
 
     /**
-     * Returns the configuration that ends the joint phase and records departing members as removed.
+     * Returns the configuration that ends the joint phase. The result lists the departing members
+     * as removed.
      */
     Configuration left() {
         return old == null

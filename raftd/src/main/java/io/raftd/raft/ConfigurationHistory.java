@@ -5,7 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster configurations in the snapshot and the log, ordered by index.
+ * Tracks which cluster configuration (set of members) is in effect at each log index. The
+ * configurations come from the snapshot and the log.
  *
  * <p>A configuration takes effect as soon as it is appended, even before it is committed (Raft
  * dissertation 4.1). If its entry is truncated, the previous configuration applies again.

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * disk to the leader.
  *
  * <p>If the leader's disk is full, the leader transfers leadership to a voter that has space. If a
- * follower's disk is full, the leader stops sending it entries, provided that the other voters form
- * a quorum. The follower can then wait for space instead of failing on a write.
+ * follower's disk is full, the leader stops sending it entries, provided that the voters with free
+ * space form a quorum. The follower can then wait for space instead of failing on a write.
  */
 public final class DiskSpace {
     private final Raft raft;
@@ -59,7 +59,7 @@ public final class DiskSpace {
 
     /**
      * Returns whether the leader should send no entries to the peer. This is the case if the peer's
-     * disk is full and the other voters form a quorum.
+     * disk is full and the responsive voters with free space form a quorum.
      */
     boolean isSpared(ReplicaId peer) {
         return isFull(peer) && isQuorumWithRoom();

@@ -62,8 +62,8 @@ final class DivergenceDetector {
 
     /**
      * Returns whether to ignore a follower's reply because the logs have diverged. The symptom is
-     * an acknowledged index beyond the end of the leader's log. This can happen if the leader was
-     * restored from an older copy and then won the same term again.
+     * that the follower acknowledges an index beyond the end of the leader's log. This can happen
+     * if the leader was restored from an older copy and then won the same term again.
      */
     boolean excludes(AppendReply m) {
         return isKnown(m) || m.match() > raft.log().lastIndex() && report(m, m.match());

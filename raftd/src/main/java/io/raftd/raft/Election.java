@@ -116,9 +116,9 @@ final class Election {
 
     /**
      * Returns whether this replica is a voter in the current or the last committed configuration. A
-     * removed voter may thus campaign until its removal is committed. This is necessary because
-     * that voter might hold the only copy of the new configuration, and might then be the only
-     * replica that can win (4.2.2).
+     * removed voter may thus campaign until its removal is committed. That voter might hold the
+     * only copy of the new configuration. It might then be the only replica that can win an
+     * election (4.2.2).
      *
      * <p>A leader appends a configuration only after committing the previous one. So every
      * configuration before the newest is committed, even if the local commit index has not reached
@@ -247,7 +247,8 @@ final class Election {
      * Breaks the tie when two replicas request pre-votes at the same time and could split the vote.
      * Returns whether the sender has priority. The newer log has priority. If the logs are equal,
      * the higher replica id has priority. If the sender has priority, this replica postpones its
-     * own campaign. The delay is short, because the sender may be unable to win.
+     * own campaign. The delay is short, so that this replica can soon try again if the sender fails
+     * to win.
      *
      * @param m a pre-vote request that this replica has granted
      */
@@ -297,7 +298,8 @@ final class Election {
      *   <li>A replica refuses if it has recently heard from a leader (4.2.3), except in a
      *       leadership transfer.
      *   <li>A replica refuses if it has lost its log, even if it voted for this candidate before.
-     *   <li>A higher term is adopted only if the candidate is a member or has an up-to-date log.
+     *   <li>A replica adopts a candidate's higher term only if the candidate is a member or has an
+     *       up-to-date log.
      * </ul>
      */
     private VoteReason vote(RequestVote m) {

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Replicas are encoded as in {@link ConfigurationCodec}.
  *
  * @param votes the votes that the winner had counted, including its own
- * @param refusals the refusals received before the win. A refused pre-vote is included if that
- *     voter did not answer the real vote request.
+ * @param refusals the refusals received before the win. If a voter refused the pre-vote and did not
+ *     answer the real vote request, its refusal of the pre-vote is included.
  * @param hearing the winner's last contact with a leader before it campaigned
  * @param transfer whether the election was part of a leadership transfer
  * @param electionMs the time from the campaign's first request to the win

@@ -6,8 +6,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log entry, backed by its encoded record. The leader encodes and checksums the record once. All
- * nodes then store, send and verify exactly those bytes.
+ * A log entry, backed by its encoded record. The record is the entry's binary form. The leader
+ * encodes the record and computes its checksum once. All nodes then store, send and verify exactly
+ * those bytes.
  *
  * <pre>
  *   offset  bytes  field (big-endian)
@@ -83,7 +84,10 @@ public final class Entry {
         return encode(EntryType.CONFIGURATION, place, ConfigurationCodec.encode(configuration));
     }
 
-    /** Returns the value of the "previous CRC" field in a cluster's first record. */
+    /**
+     * Returns the seed of a cluster's checksum chain. The first record has no predecessor, so it
+     * stores this seed as the previous record's CRC.
+     */
     public static int chainSeed(UUID clusterId) {
         byte[] id = new byte[16];
         Binary.putLong(id, 0, clusterId.getMostSignificantBits());

@@ -95,7 +95,10 @@ public sealed interface Event {
         QUORUM_LOST,
         /** Another node had a higher term. */
         NEWER_TERM,
-        /** A higher term appeared after the leader had asked its transfer target to campaign. */
+        /**
+         * The leader was transferring leadership. It had asked its successor to campaign, and then
+         * saw a higher term.
+         */
         HANDED_OVER,
         /** The leader is no longer a voter. */
         REMOVED
@@ -166,8 +169,9 @@ public sealed interface Event {
     record Rebuilt(long term, long index) implements Event {}
 
     /**
-     * The configuration at {@code index} took effect. Either it was just added, or it applies again
-     * because a later configuration was truncated from the log.
+     * The configuration at {@code index} took effect. This happens when a configuration is added.
+     * It also happens when the newest configuration is truncated from the log, so that an earlier
+     * configuration applies again.
      */
     record ConfigurationChanged(long term, long index, Configuration configuration)
             implements Event {}

@@ -126,8 +126,8 @@ final class Leader implements Role {
     }
 
     /**
-     * Returns whether a quorum has responded within an election timeout. If not, the leader must
-     * step down (6.2).
+     * Returns whether a quorum has responded within the last election timeout. If not, the leader
+     * must step down (6.2).
      */
     boolean hearsQuorum() {
         return Majority.reached(raft.configuration(), this::isPresent);
@@ -208,8 +208,8 @@ final class Leader implements Role {
     }
 
     /**
-     * Does the work batched during one event loop iteration. It starts a round for waiting reads,
-     * sends entries, and advances any membership change or leadership transfer.
+     * Does the work that has accumulated during one iteration of the event loop. It starts a round
+     * for waiting reads, sends entries, and advances any membership change or leadership transfer.
      */
     void flush() {
         if (raft.configuration().isJoint() && hasCommittedMembers() && handover == null) {
@@ -289,7 +289,7 @@ final class Leader implements Role {
         p.sent(entries.get(entries.size() - 1).index(), bytes, raft.commit());
     }
 
-    /** Sends an AppendEntries without entries. Heartbeats, probes and rounds all use this. */
+    /** Sends an AppendEntries without entries, as a heartbeat or as a probe. */
     private void sendEmpty(ReplicaId peer, Progress p) {
         send(peer, p, List.of());
         p.sent(p.next() - 1, 0, raft.commit());
@@ -380,7 +380,8 @@ final class Leader implements Role {
 
     /**
      * Sends this leader's last index to a peer that has lost its log. The peer cannot have
-     * acknowledged a higher index in this term, so it needs to rebuild only that far.
+     * acknowledged a higher index in this term, so the peer needs to rebuild its log only up to the
+     * index that is sent.
      */
     boolean logLost(Message.LogLost m) {
         Progress p = peers.get(m.from());
@@ -426,7 +427,8 @@ final class Leader implements Role {
     }
 
     /**
-     * Returns whether an entry of this term is committed. If so, the commit index is current (6.4).
+     * Returns whether an entry of this term is committed. Until then, this leader's commit index
+     * may be stale (6.4).
      */
     boolean hasCommittedOwn() {
         return raft.commit() >= firstOwnIndex;

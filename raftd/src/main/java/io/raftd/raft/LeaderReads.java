@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * followers echo the number.
  *
  * <p>Normally a read waits for a new round to start and for a quorum to answer (Raft dissertation
- * 6.4). With a {@link ReadLease}, a recently answered round is enough. A voter that answers a round
- * promises not to elect another leader until the lease expires (6.4.1).
+ * 6.4). With a {@link ReadLease}, a voter that answers a round promises not to elect another leader
+ * for a fixed time (6.4.1). Once a quorum has answered, the leader can grant reads during that time
+ * without a new round.
  */
 final class LeaderReads {
     private final Raft raft;
@@ -40,7 +41,8 @@ final class LeaderReads {
      * A round that awaits a quorum.
      *
      * @param at the start of the round, in ns
-     * @param index the commit index at the start, which becomes the read index of the readers
+     * @param index the commit index at the start of the round. The log must be applied up to this
+     *     index before the round's reads are served.
      */
     record Round(long number, long at, long index, List<Reader> readers) {}
 
@@ -108,10 +110,12 @@ final class LeaderReads {
 
     /**
      * Returns whether the round renews the lease. The lease is a setting in the cluster
-     * configuration, and that configuration must be committed. In addition, a quorum of voters must
-     * have both answered the round and stored the configuration durably. Without a durable copy, a
-     * follower could restart, forget the lease and vote too early. The leader's own copy of the
-     * configuration need not be durable, because a restarted leader no longer uses the lease.
+     * configuration. A renewal has two conditions. First, that configuration must be committed.
+     * Second, a quorum of voters must have answered the round and stored the configuration durably.
+     *
+     * <p>Without a durable copy, a follower could restart, forget the lease and vote too early. The
+     * leader's own copy of the configuration need not be durable, because a restarted leader no
+     * longer uses the lease.
      */
     private boolean isRenewal(long number) {
         return raft.configuration().lease() != null
@@ -133,8 +137,9 @@ final class LeaderReads {
     }
 
     /**
-     * Gives up the lease for the rest of the term. The leader must do so when it sends a TimeoutNow
-     * (3.10). That message starts an election despite the lease, and may arrive arbitrarily late.
+     * Gives up the lease for the rest of the term. The leader must give it up when it sends a
+     * TimeoutNow to transfer leadership (3.10). That message starts an election despite the lease.
+     * The message may arrive arbitrarily late, so the lease is not safe again in this term.
      */
     void forgoLease() {
         leaseForgone = true;

@@ -9,7 +9,8 @@ import java.util.List;
  * @param firstIndex the index of the oldest entry, which is 1 until the log is compacted
  * @param previousTerm the term of the entry before {@code firstIndex}, or 0 if there was none
  * @param lastIndex the index of the newest entry
- * @param lastCrc the CRC that the next entry must store as its predecessor's CRC
+ * @param lastCrc the CRC of the newest entry. Every entry stores the CRC of its predecessor, so
+ *     this value is needed to append the next entry.
  * @param lastClusterTimeMs the newest entry's timestamp on the cluster's monotonic clock
  * @param terms the first index of each term, in ascending order
  * @param configurations the configuration entries, in ascending order

@@ -80,8 +80,9 @@ public sealed interface Message {
     /**
      * Replicates log entries (3.5). Without entries, the message serves as a heartbeat.
      *
-     * @param round the number of the leader's latest heartbeat round in this term. Followers echo
-     *     the number to confirm that the sender was still leader when the round began (6.4).
+     * @param round the number of the leader's latest heartbeat round in this term. A round is a
+     *     numbered heartbeat to all followers. Followers echo the number to confirm that the sender
+     *     was still the leader when the round began (6.4).
      * @param clusterTimeMs the leader's reading of the cluster's monotonic clock
      * @param acknowledged the highest index that the receiver is known to have acknowledged. If the
      *     receiver's log does not reach this index, the receiver has lost data.
@@ -294,7 +295,8 @@ public sealed interface Message {
 
     /**
      * Reports that a follower has lost its log, and asks for the leader's last index. The reply
-     * echoes the random {@code nonce}, so the follower can ignore replies about an earlier loss.
+     * echoes the random {@code nonce}, so the follower can recognize and ignore a late reply to a
+     * report of an earlier loss.
      */
     record LogLost(ReplicaId from, ReplicaId to, long term, long nonce) implements Message {
         @Override

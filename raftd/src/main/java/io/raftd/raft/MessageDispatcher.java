@@ -15,7 +15,8 @@ import io.raftd.raft.Role.PreCandidate;
  * returns false if the message was ignored or rejected.
  *
  * <p>If a message has a higher term, {@link Raft#step} adopts that term before calling this class.
- * The only exceptions are requests for votes and pre-votes, whose term may still be higher here.
+ * The only exceptions are requests for votes and pre-votes. When such a request reaches this class,
+ * its term may still be higher than the replica's term.
  */
 final class MessageDispatcher implements Message.Handler<Boolean> {
     private final Raft raft;

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The hard state (term and vote) must be durable before a node sends messages that depend on it
  * (Raft dissertation 3.8). The outbox therefore holds messages back while the hard state is being
- * written. If the term advances in the meantime, the held messages are dropped. Only the newest
- * message per type and peer is held, so a stalled disk cannot make the queue grow. Dropping is safe
- * because Raft tolerates message loss.
+ * written. If the term advances in the meantime, the held messages are dropped. For each peer, the
+ * outbox holds only the newest message of each type, so a stalled disk cannot make the queue grow.
+ * Dropping is safe because Raft tolerates message loss.
  */
 final class Outbox {
     private final ArrayDeque<Held> held = new ArrayDeque<>();

@@ -5,7 +5,8 @@ import io.raftd.raft.Progress.Installation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable copy of the leader's replication state for one peer.
+ * Describes how far the leader has replicated its log to one peer. This is an immutable copy of the
+ * leader's state, for use outside the consensus core.
  *
  * @param match the index up to which the peer's log is durable and matches the leader's
  * @param silence the time since the peer last responded, in ns

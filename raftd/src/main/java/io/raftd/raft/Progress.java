@@ -94,10 +94,12 @@ final class Progress {
     }
 
     /**
-     * Returns the highest index that the peer has acknowledged. If this replica has been leader
-     * before, the index starts at the highest committed index that the peer acknowledged then.
-     * Unlike {@link #match}, the index never decreases. The leader sends this index to the peer, so
-     * that the peer can detect entries missing from its own log.
+     * Returns the highest index that the peer has acknowledged. Unlike {@link #match}, this index
+     * never decreases. The leader sends this index to the peer, so that the peer can detect entries
+     * missing from its own log.
+     *
+     * <p>If this replica was also the leader in an earlier term, the initial value comes from that
+     * term. It is the highest committed index that the peer had acknowledged.
      */
     long acknowledged() {
         return acknowledged;
@@ -238,8 +240,9 @@ final class Progress {
      * during the fetch, there is no need to rest. If the log grew, the rest period lasts
      * {@value #REST_FACTOR} times as long as the fetch took.
      *
-     * <p>The peer must still catch up. The period therefore ends early once the log has gained one
-     * new entry for every {@value #CATCH_UP_FACTOR} entries fetched.
+     * <p>The peer must still catch up, so it must receive entries faster than the log grows. The
+     * rest period therefore ends early once the number of new entries in the log reaches the number
+     * of fetched entries divided by {@value #CATCH_UP_FACTOR}.
      */
     void fetched(int entries, long now, long lastIndex) {
         fetching = false;

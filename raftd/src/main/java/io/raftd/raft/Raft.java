@@ -46,7 +46,7 @@ public final class Raft {
     private @Nullable ReplicaId vote;
     private Role role;
     private @Nullable Snapshot snapshot;
-    /** The highest committed index that each peer had acknowledged at the last step-down. */
+    /** The highest committed index that each peer had acknowledged when this replica last led. */
     private Map<ReplicaId, Long> acknowledged = Map.of();
 
     /** The time of the last contact with a leader. A restart counts as contact (4.2.3). */
@@ -238,7 +238,7 @@ public final class Raft {
         }
     }
 
-    /** Drops entries covered by the snapshot, except recent ones and those that peers need. */
+    /** Drops the entries that the snapshot covers, unless they are recent or a peer needs them. */
     private void compact() {
         long index = snapshot == null ? 0 : snapshot.index();
         long first = index + 1 - settings.keptEntries();
@@ -278,8 +278,8 @@ public final class Raft {
 
     /**
      * Reports that the connection to {@code peer} was reset and a reconnect was refused. If the
-     * peer is the leader, an election starts early. Read leases disable this shortcut: the fault
-     * may lie in the network, and the leader may still be serving reads under its lease.
+     * peer is the leader, an election starts early. With a read lease there is no early election,
+     * because the leader may only be unreachable and still be serving reads under its lease.
      */
     public void gone(ReplicaId peer) {
         boolean isLeader = role instanceof Follower f && peer.equals(f.leader());
@@ -290,8 +290,8 @@ public final class Raft {
     }
 
     /**
-     * Reports that part of a message from {@code peer} has arrived. This counts as contact, because
-     * a large message on a slow link delays the heartbeats after it.
+     * Reports that part of a message from {@code peer} has arrived. This counts as a heartbeat,
+     * because a large message on a slow link delays the real heartbeats after it.
      */
     public void receiving(ReplicaId peer) {
         replication.receiving(peer);

@@ -60,8 +60,8 @@ final class RaftLog {
 
     /**
      * A pending write that makes the log durable up to {@code last}. Truncating the log lowers
-     * {@code last}. If {@code last} stayed unchanged, completing this write would wrongly mark the
-     * entries appended after the truncation as durable.
+     * {@code last}, because new entries will reuse the truncated indexes. Those entries are not
+     * part of this write, so its completion must not mark them as durable.
      */
     private record InFlight(long write, long last, long bytes) {}
 

@@ -11,10 +11,10 @@ import java.util.function.LongUnaryOperator;
  * stores and acknowledges entries as usual. But it neither votes nor campaigns until it has
  * recovered every entry that it may have acknowledged before the loss.
  *
- * <p>Rebuilding starts in two cases. In the first, an operator has discarded a damaged log and
- * thereby set the rebuilding flag on disk. In the second, the local log lacks an entry that,
- * according to the leader, this replica has acknowledged. The second case arises if the disk lost
- * fsynced data or the data directory was restored from an older copy.
+ * <p>Rebuilding starts in two cases. In the first case, an operator has discarded a damaged log.
+ * Doing so sets a flag on disk, the <i>rebuilding flag</i>. In the second case, the leader reports
+ * that this replica has acknowledged an entry, but the local log lacks that entry. The second case
+ * arises if the disk lost fsynced data or the data directory was restored from an older copy.
  *
  * <p>The replica reports the loss to each leader that it follows, and the leader replies with its
  * own last index, the <i>target</i>. Rebuilding is complete when the local log is durable and
@@ -23,18 +23,19 @@ import java.util.function.LongUnaryOperator;
  * <ul>
  *   <li>The replica kept its term, so it never acknowledged an entry from a term later than the
  *       leader's.
- *   <li>The leader has all entries committed in earlier terms, because each such entry was held by
- *       at least one replica that voted for the leader. If that voter was this replica, the vote
- *       was cast before the loss.
+ *   <li>The leader has all entries that were committed in earlier terms. For each such entry, at
+ *       least one replica held the entry when it voted for the leader. This is also true if that
+ *       voter was this replica, because it can only have voted before the loss.
  *   <li>Entries acknowledged in the leader's own term were in the leader's log before the leader
  *       learned of the loss.
  * </ul>
  *
  * <p>The leader's commit index would not be a safe target. An acknowledgement from before the loss
- * may still be in flight, and could commit further entries when it arrives. A reply about an
- * earlier loss is not safe either, because the replica may have acknowledged more entries since
- * then. A nonce therefore ties each reply to one loss (Liskov and Cowling, Viewstamped Replication
- * Revisited, 4.3).
+ * may still be in flight, and could commit further entries when it arrives.
+ *
+ * <p>A replica can lose its log more than once. The target for an earlier loss is not safe for a
+ * later loss, because the replica may have acknowledged more entries in between. A nonce therefore
+ * ties each reply to one loss (Liskov and Cowling, Viewstamped Replication Revisited, 4.3).
  */
 final class Rebuilding {
     private final Raft raft;

@@ -33,10 +33,10 @@ final class Replication {
     /**
      * Handles an AppendEntries and returns whether it was accepted.
      *
-     * <p>The leader gives its heartbeats round numbers, which start again in each term. A reply
-     * normally echoes the round. But the rejection of a message from an old term carries round 0.
-     * The reason is that the sender may since have become the leader of the current term. It would
-     * then mistake an echo of its old round for an answer to a current round.
+     * <p>The leader numbers its heartbeats. These round numbers start again in each term, and a
+     * reply normally echoes the number. But a reply that rejects a message from an old term carries
+     * round 0, because the sender may be the leader of the current term by now. That leader would
+     * mistake an echo of its old round for an answer to a current round.
      */
     boolean receive(AppendEntries m) {
         if (m.term() < raft.term()) {
@@ -100,9 +100,9 @@ final class Replication {
 
     /**
      * Treats a partly received message from the leader as a heartbeat. While the message is
-     * arriving, the follower replies once per heartbeat interval, so that the leader keeps its
-     * quorum on a slow link. These replies echo the round number of the last complete heartbeat, so
-     * they confirm no newer round.
+     * arriving, the follower replies once per heartbeat interval, so that a slow link does not make
+     * the leader step down for lack of replies. These replies echo the round number of the last
+     * complete heartbeat.
      */
     void receiving(ReplicaId peer) {
         if (raft.role() instanceof Follower f && peer.equals(f.leader())) {
@@ -251,8 +251,8 @@ final class Replication {
 
     /**
      * Returns the heartbeat round to echo in a reply. The leader uses the echo to confirm its
-     * leadership for reads. A replica that is rebuilding a lost log returns 0, because it may have
-     * forgotten a newer leader.
+     * leadership for reads. A replica that is rebuilding a lost log returns 0, which confirms
+     * nothing. Such a replica may have forgotten that a newer leader exists.
      */
     private long confirmedRound(Follower f) {
         return raft.isRebuilding() ? 0 : f.round;

@@ -49,7 +49,10 @@ sealed interface Role permits Role.Follower, Role.PreCandidate, Role.Candidate, 
         @Nullable
         Long reportAgainAt;
 
-        /** The context (request id) of the last ReadIndex request sent to the leader. */
+        /**
+         * The context (request id) of the last ReadIndex request sent to the leader. Such a request
+         * asks up to which index this follower must apply the log before it serves a read.
+         */
         private long asked = -1;
         /** When to retry the ReadIndex request, in ns. */
         private long askAgainAt;

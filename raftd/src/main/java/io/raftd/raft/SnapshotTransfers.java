@@ -32,7 +32,8 @@ final class SnapshotTransfers {
 
     /**
      * Starts sending the newest snapshot to a responsive peer whose next entry has been compacted
-     * away. A transfer in progress is replaced only if {@link #isOutdated} is true.
+     * away. If a transfer is already in progress, it continues, unless {@link #isOutdated} reports
+     * that its snapshot is too old.
      */
     void install(ReplicaId peer, Progress p) {
         Snapshot newest = raft.snapshot();
@@ -84,8 +85,9 @@ final class SnapshotTransfers {
     }
 
     /**
-     * Retries a stuck transfer, once per heartbeat. A transfer to an unresponsive peer is dropped
-     * only if {@link #isOutdated} is true. Any other transfer is kept, so that it can resume later.
+     * Retries a stuck transfer, once per heartbeat. A transfer is dropped if the peer is
+     * unresponsive and {@link #isOutdated} reports that the snapshot is too old. Any other transfer
+     * is kept, so that it can resume later.
      */
     void tick(ReplicaId peer, Progress p) {
         Installation i = p.installation();
@@ -166,9 +168,10 @@ final class SnapshotTransfers {
     }
 
     /**
-     * Returns the lowest index that compaction must keep for a peer, or {@code Long.MAX_VALUE} if
-     * there is none. Unresponsive peers are ignored, so that a dead peer cannot make the log grow.
-     * Peers that lag very far are ignored too, because a snapshot is cheaper for them.
+     * Returns the lowest index that any peer still needs, or {@code Long.MAX_VALUE} if there is
+     * none. Compaction must keep the entries from this index on. Unresponsive peers are ignored, so
+     * that a dead peer cannot make the log grow. Peers that lag very far are ignored too, because a
+     * snapshot is cheaper for them.
      */
     long oldestNeeded() {
         Snapshot newest = raft.snapshot();

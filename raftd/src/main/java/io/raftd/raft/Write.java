@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  *     is discarded before the entries are appended.
  * @param entries consecutive entries to append. If they overlap the stored log, storage first
  *     truncates the log from the index of the first new entry.
- * @param rebuilding true to record that the replica has lost acknowledged entries, false to record
- *     that it has them again, or null for no change
+ * @param rebuilding the new value of the stored rebuilding flag, or null for no change. The flag is
+ *     true while the replica lacks entries that it acknowledged earlier.
  */
 public record Write(
         long id,

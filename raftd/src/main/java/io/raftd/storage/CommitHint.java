@@ -6,8 +6,9 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * The file {@code commit}, which points to the last entry that this node knew to be committed. It
- * lets a restarted node apply its stored entries without waiting for a leader's commit index.
+ * Reads and writes the file {@code commit}, which identifies the last entry that this node knew to
+ * be committed. The file lets a restarted node apply its stored entries without waiting for a
+ * leader's commit index.
  *
  * <p>The file is only a hint. It lags behind the commit index and is never fsynced, so after a
  * crash it may be stale, torn or missing. The node trusts the hint only if the log has an entry

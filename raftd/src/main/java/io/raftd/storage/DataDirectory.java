@@ -300,8 +300,8 @@ public final class DataDirectory implements Storage {
 
     /**
      * Finishes resetting the log to a snapshot, after a crash that left the snapshot durable but
-     * the old log in place. The stored term may still be lower than the snapshot's term. The node
-     * then cannot have voted in the snapshot's term, so that term is stored with no vote.
+     * the old log in place. The stored term may still be lower than the snapshot's term. If so, the
+     * node never voted in the snapshot's term, and this method stores that term without a vote.
      */
     private static LogSummary finishReset(
             HardStateFile hardState, SegmentedLog log, SnapshotPoint point) {

@@ -14,7 +14,7 @@ import io.raftd.text.Advice;
  *     taken.
  */
 public record Defect(Kind kind, String file, long offset, String reason, boolean sealed) {
-    /** The advice for a node whose data cannot be fetched from the others. */
+    /** The advice for a node whose data cannot be fetched from the other nodes. */
     static final String WITHOUT_QUORUM =
             "if the other voters have no quorum, keep this data and run:"
                     + " raftctl recover survey --data-dir DIR";
@@ -29,7 +29,8 @@ public record Defect(Kind kind, String file, long offset, String reason, boolean
             "never restore an older copy: it lacks acknowledged writes";
 
     /**
-     * Advises moving the directory, not deleting it, because it may hold the last copy of the data.
+     * The advice for a node that must be replaced. The operator should move the directory rather
+     * than delete it, because the directory may hold the last copy of the data.
      */
     static final String REPLACE =
             "move the data directory away, start the node," + " then: raftctl member replace ID ID";
@@ -93,7 +94,8 @@ public record Defect(Kind kind, String file, long offset, String reason, boolean
     }
 
     /**
-     * Returns whether other nodes can supply the lost data. This holds for the log and snapshots.
+     * Returns whether other nodes can supply the lost data. They can supply only the log and
+     * snapshots.
      */
     boolean canBeRebuilt() {
         return file.startsWith(SegmentedLog.DIRECTORY)

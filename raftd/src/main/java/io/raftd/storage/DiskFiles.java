@@ -77,8 +77,9 @@ public final class DiskFiles implements Files {
         boolean resized;
 
         /**
-         * The file has at least this many bytes. Asking Linux for the size would slow down the next
-         * fsync: after each stat call, a write must update the file's modification time.
+         * A lower bound of the file's size, cached to avoid stat calls. After each stat call, Linux
+         * makes the next write update the file's modification time, which slows down the next
+         * fsync.
          */
         long knownSize;
 
@@ -299,8 +300,8 @@ public final class DiskFiles implements Files {
     }
 
     /**
-     * {@inheritDoc} This is false on copy-on-write and network file systems, because they allocate
-     * space on every write.
+     * {@inheritDoc} The result is false on copy-on-write and network file systems, because they
+     * allocate space on every write.
      */
     @Override
     public boolean reservesRoom() {
@@ -356,8 +357,8 @@ public final class DiskFiles implements Files {
 
     /**
      * Runs an operation that needs a file descriptor. A failure may mean that the process has no
-     * descriptors left. After each failure, this method therefore closes one file in {@code open}
-     * and retries.
+     * descriptors left. After each failure, this method therefore closes one of this instance's
+     * open files and retries.
      */
     private <T> T opening(Opening<T> opening) throws IOException {
         while (true) {

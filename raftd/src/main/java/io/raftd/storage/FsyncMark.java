@@ -6,9 +6,11 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mark between the records of a log segment. A mark is written only after all earlier bytes have
- * been fsynced. An invalid record before a mark is therefore corrupted data, not a torn write.
- * Marks are local to a node and are not part of the records' checksum chain.
+ * A mark that is stored between the records of a log segment and proves that the earlier records
+ * are durable. A mark is written only after all earlier bytes have been fsynced. If a mark follows
+ * an invalid record, that record was therefore corrupted later. It cannot be a torn write (a write
+ * that a crash interrupted). Marks are local to a node and are not part of the records' checksum
+ * chain.
  *
  * <pre>
  *   offset  bytes  field (big-endian)

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The file {@code hardstate}, which stores the node's term and vote in two copies.
  *
- * <p>Each copy is written and fsynced before the other is touched, so one copy is always intact.
- * Both copies are durable before the node acts on a change. So if one copy is corrupted later, the
- * other still holds the latest vote.
+ * <p>An update writes and fsyncs one copy before it touches the other copy, so a crash always
+ * leaves one copy intact. Both copies are durable before the node acts on a change. So if one copy
+ * is corrupted later, the other still holds the latest vote.
  *
  * <pre>
  *   offset  bytes  field (big-endian); each copy takes {@value #COPY} bytes
@@ -58,10 +58,12 @@ final class HardStateFile {
     }
 
     /**
-     * Opens the file and takes the state from the newest valid copy. Then rewrites both copies,
-     * because after a process crash they may exist only in the page cache. The chosen copy is
-     * rewritten last, so that it stays intact until the other copy is durable. Adds a message to
-     * {@code notes} if one copy was invalid. Throws StorageFailure if both were invalid.
+     * Opens the file and takes the state from the newest valid copy. Adds a message to
+     * {@code notes} if one copy was invalid. Throws StorageFailure if both copies were invalid.
+     *
+     * <p>This method also rewrites and fsyncs both copies, because after a process crash they may
+     * exist only in the page cache. The newest valid copy is rewritten last, so that it stays
+     * intact until the other copy is durable.
      */
     static HardStateFile open(FailStopFiles disk, Identity identity, List<String> notes) {
         byte[] bytes = disk.readAll(NAME, 2 * COPY);

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param removed whether the cluster has removed this replica, which makes the directory unusable
  * @param rebuilding whether the log may lack entries that this replica acknowledged. Such a replica
  *     does not vote.
- * @param parent null unless {@link RestoredCluster} created the directory
+ * @param parent the cluster from whose data {@link RestoredCluster} created this directory, or null
+ *     if the directory was not created by a restore
  */
 public record Identity(
         int format,

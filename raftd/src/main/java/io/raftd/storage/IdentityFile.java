@@ -3,9 +3,10 @@ package io.raftd.storage;
 import java.util.function.UnaryOperator;
 
 /**
- * Holds the {@link Identity} of an open data directory, and lets only one thread at a time update
- * the identity file. Both the log thread and the snapshot thread make updates. Each thread passes
- * its own {@link FailStopFiles}.
+ * Holds the {@link Identity} of an open data directory and stores changes in the identity file.
+ * That file says which node and cluster the directory belongs to. This class lets only one thread
+ * at a time update the file. Both the log thread and the snapshot thread make updates. Each thread
+ * passes its own {@link FailStopFiles}.
  */
 final class IdentityFile {
     private Identity identity;

@@ -189,8 +189,9 @@ public record LogRebuild(
     }
 
     /**
-     * Returns the newest intact snapshot, or null if there is none. Deletes any newer, damaged
-     * snapshots, so call this only for a rebuilding replica.
+     * Returns the newest intact snapshot, or null if there is none. Deletes any newer snapshots
+     * that are damaged. Their data is lost, so call this only for a replica that is already marked
+     * as rebuilding.
      */
     static @Nullable Snapshot newestIntact(FailStopFiles disk, UUID cluster, List<String> notes) {
         SnapshotScan scan = new SnapshotScan(disk, cluster);
@@ -212,8 +213,8 @@ public record LogRebuild(
 
     /**
      * Reads the log of a replica that is marked as rebuilding. If the log is damaged or its start
-     * is missing, deletes the log and returns null. Deleting is safe, because the mark already says
-     * that entries may be missing.
+     * is missing, deletes the log and returns null. Deleting is safe, because a replica that is
+     * marked as rebuilding does not vote until it has fetched the missing entries.
      */
     static @Nullable LogRecovery usable(
             FailStopFiles disk,

@@ -40,8 +40,8 @@ final class LogRecovery implements LogVisitor {
     private long lastMarkOffset;
 
     /**
-     * The index in the {@link CommitHint}, a file that records the last entry known to be
-     * committed. This field is 0 if the log lacks that entry.
+     * The index of the last entry known to be committed, according to the {@link CommitHint} file.
+     * This field is 0 if the log lacks that entry.
      */
     private long committed;
 
@@ -136,8 +136,9 @@ final class LogRecovery implements LogVisitor {
     /**
      * Removes torn writes and leftover files, and makes the recovered log durable.
      *
-     * <p>The leftovers may include old segments that a new segment replaces. The directory is
-     * fsynced first, so that the new segment is durable before the old segments are deleted.
+     * <p>After an interrupted log reset, the leftover files include the old segments, which a new
+     * segment has replaced. The directory is fsynced first, so that the new segment is durable
+     * before the old segments are deleted.
      *
      * <p>The last fsync mark and the records after it are rewritten unchanged. After a failed
      * fsync, these bytes may exist only in the page cache, in pages that the kernel considers

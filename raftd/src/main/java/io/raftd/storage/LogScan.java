@@ -69,9 +69,9 @@ final class LogScan {
     }
 
     /**
-     * Detects an interrupted log reset. A reset creates a segment with the reset flag and then
-     * deletes all older segments. If older segments remain, this method reports them as leftovers
-     * and removes them from the list.
+     * Detects an interrupted log reset. A reset replaces the whole log with an empty log. It
+     * creates a segment whose header has the reset flag, and then deletes all older segments. If
+     * older segments remain, this method reports them as leftovers and removes them from the list.
      */
     private void skipObsolete(List<String> segments) {
         if (segments.size() < 2) {

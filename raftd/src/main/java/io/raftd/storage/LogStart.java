@@ -31,7 +31,7 @@ record LogStart(@Nullable UUID cluster, @Nullable SnapshotPoint snapshot, long l
 
     /**
      * Returns the values expected in the header of the oldest segment, which starts at index
-     * {@code first}. Returns null if there is nothing to compare the header with.
+     * {@code first}. Returns null if the expected values are unknown.
      */
     @Nullable
     Slot start(long first) {

@@ -3,12 +3,13 @@ package io.raftd.storage;
 import java.util.List;
 
 /**
- * The disk usage of the log.
+ * The disk usage of a node's Raft log, which is stored in files called segments.
  *
  * @param sealed the complete segments, oldest first
  * @param active the segment that receives appends
  * @param freeBytes the free space on the disk
- * @param full whether the last attempt to preallocate space failed
+ * @param full whether the disk is full, meaning that the log could not secure space for further
+ *     entries
  * @param reserved the number of bytes that can be appended even if the disk is full
  */
 public record LogUsage(

@@ -13,7 +13,10 @@ public interface LogVisitor {
     /** Receives a valid record. The entry's buffer is reused after this call returns. */
     void record(Entry entry, long position);
 
-    /** Receives a valid fsync mark. Such a mark proves that the preceding records were durable. */
+    /**
+     * Receives a valid fsync mark. The log writes such a mark after an fsync, so the mark proves
+     * that the preceding records were durable.
+     */
     void mark(FsyncMark mark, long position);
 
     /**

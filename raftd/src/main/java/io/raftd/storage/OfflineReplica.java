@@ -235,8 +235,8 @@ public record OfflineReplica(
 
         /**
          * Returns whether this range continues from the snapshot. If the range contains the
-         * snapshot's last entry, comparing terms is enough. The log scan has already checked that
-         * entry's checksum against the snapshot.
+         * snapshot's last entry, this method compares only the terms, because the log scan has
+         * already checked that entry's checksum against the snapshot.
          */
         boolean continuesFrom(@Nullable SnapshotPoint snapshot) {
             if (last == null) {

@@ -19,14 +19,15 @@ import java.util.function.Supplier;
  * Creates the data directory of a new one-voter cluster that starts from another cluster's state.
  *
  * <p>The new cluster keeps the log index, the term, the client sessions and the cluster's clock.
- * The membership is new. The chain of log checksums gets a new seed from the new cluster id, so the
- * new log cannot pass for a continuation of the old log.
+ * The membership is new. Each log entry's checksum depends on the previous entry's checksum. This
+ * chain restarts from the new cluster id, so the new log cannot be mistaken for a continuation of
+ * the old log.
  *
  * @param self the only voter, with a disk id that has never been in a cluster
  * @param address the address at which other nodes reach the voter
  * @param cluster a new cluster id
  * @param parent the cluster that the state comes from
- * @param from the position of the state in the parent's log
+ * @param from the position in the parent cluster's log at which the state was taken
  */
 public record RestoredCluster(
         ReplicaId self, String address, UUID cluster, UUID parent, SnapshotPoint from) {

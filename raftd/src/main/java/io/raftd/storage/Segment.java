@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The in-memory metadata of one log file. It includes a sparse index of record offsets, with one
- * slot every {@value #SLOT_BYTES} bytes.
+ * The in-memory metadata of one log file. To find records quickly, it remembers the position of one
+ * record about every {@value #SLOT_BYTES} bytes. Each remembered position is a {@link Slot}.
  */
 final class Segment {
     private static final int SLOT_BYTES = 64 << 10;
@@ -60,8 +60,8 @@ final class Segment {
     }
 
     /**
-     * Records the file size. Once all writes are done, the size is at least {@link #tail}, and the
-     * bytes after the tail are zero.
+     * Records the file size, including preallocated space. Once all writes are done, the size is at
+     * least {@link #tail}, and the bytes after the tail are zero.
      */
     void allocate(long bytes) {
         allocated = bytes;
@@ -119,8 +119,8 @@ final class Segment {
     }
 
     /**
-     * Returns the term of the last record. For an empty segment, uses the record before the
-     * segment.
+     * Returns the term of the last record. If the segment is empty, returns the term of the record
+     * just before the segment.
      */
     long term() {
         return term;

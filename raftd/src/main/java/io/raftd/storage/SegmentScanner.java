@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads one log segment in order. A segment holds records and {@link FsyncMark}s. For each record
- * or mark, the scanner verifies the checksum and the link to the previous record.
+ * or mark, the scanner verifies the checksum. It also checks that the record or mark contains the
+ * checksum of the previous record.
  */
 final class SegmentScanner {
     private static final int BUFFER = 256 << 10;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Appending a batch of records takes one write and one fsync. A batch starts with an
  * {@link FsyncMark}, which proves that the earlier records are durable. The mark is omitted if the
- * log already ends with such a proof.
+ * log already ends with a mark or with the header of a new segment.
  *
  * <p>The log preallocates space by writing zeros, a fixed number of bytes (one step) at a time. The
  * fsync of a batch then has no file metadata to write. When another step does not fit on the disk,
@@ -52,8 +52,8 @@ final class SegmentedLog {
     private final ByteBuffer batch = ByteBuffer.allocateDirect(BATCH);
 
     /**
-     * Whether a mark or a segment header follows the last record. Either proves that the record is
-     * durable.
+     * Whether a mark or a segment header follows the last record. Both are written only after that
+     * record is durable.
      */
     private boolean endsWithMark;
 
@@ -301,9 +301,9 @@ final class SegmentedLog {
      *   <li>Delete the older segments, in any order.
      * </ol>
      *
-     * <p>A crash before step 2 leaves a prefix of the old log. No entry up to the snapshot's index
-     * is lost. A crash after step 2 leaves the new log, because the reset flag makes recovery
-     * ignore older segments.
+     * <p>A crash before step 2 leaves a prefix of the old log, because step 1 deletes only entries
+     * after the snapshot's index. A crash after step 2 leaves the new log, because the reset flag
+     * makes recovery ignore older segments.
      */
     void reset(SnapshotPoint snapshot) {
         Slot start = LogStart.after(snapshot);
@@ -412,8 +412,8 @@ final class SegmentedLog {
      * Preallocates one step if fewer than {@code enough} preallocated bytes are left. Returns
      * whether space was added.
      *
-     * <p>Some file systems do not reserve space when zeros are written. On those, the log counts as
-     * full while the disk has fewer than {@link #ahead} bytes free.
+     * <p>Some file systems do not reserve space when zeros are written. On those file systems, the
+     * log counts as full while the disk has fewer than {@link #ahead} bytes free.
      */
     private boolean keepAhead(long enough) {
         Segment segment = active();

@@ -9,8 +9,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
 /**
- * Wraps {@link Files} and delays each file fsync, to inject the fault of a slow disk. Instances
- * returned by {@link #forAnotherThread} are not delayed.
+ * Wraps {@link Files} and delays each file fsync, to simulate a slow disk. Instances returned by
+ * {@link #forAnotherThread} are not delayed.
  *
  * @param delayMs the delay added to each file fsync; any thread may change it
  * @param fsynced receives the duration of each file fsync in nanoseconds, including the delay

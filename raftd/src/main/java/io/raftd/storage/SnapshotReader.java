@@ -36,14 +36,15 @@ public final class SnapshotReader {
     private boolean ended;
 
     /**
-     * The original exception from the state stream. A parser may catch it and throw a different
-     * exception.
+     * The exception that the state stream threw, or null. It is kept because a parser may catch it
+     * and throw a different exception, which would hide the real cause.
      */
     private @Nullable IOException failure;
 
-    /** The number of bytes read. {@link #offset} is the start of the current block or trailer. */
+    /** The number of bytes read from the file. */
     private long position;
 
+    /** The file offset at which the current block or the trailer starts. */
     private long offset;
 
     /** Parses a whole state. Throws an IOException with the reason if the state is invalid. */
@@ -233,7 +234,10 @@ public final class SnapshotReader {
         ended = true;
     }
 
-    /** Reads the {@link SectorPadding}, if there is one. Nothing else may follow the trailer. */
+    /**
+     * Reads the optional {@link SectorPadding}, a suffix that etcd's clients require in a
+     * downloaded snapshot. Nothing else may follow the trailer.
+     */
     private void skipPadding() throws IOException {
         byte[] rest = in.readNBytes(SectorPadding.MAX_BYTES + 1);
         if (rest.length > 0 && !Arrays.equals(rest, SectorPadding.append(sha, position))) {

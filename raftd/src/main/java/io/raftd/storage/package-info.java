@@ -30,7 +30,8 @@
  *
  * <pre>
  *   lock, .raftd                    locked while a process uses the directory
- *   .state-limited                  empty; the default state limit applies (see UpgradeGrace)
+ *   .state-limited                  empty; ends the grace period in which an upgraded node's
+ *                                   state may exceed its size limit (see UpgradeGrace)
  *   identity                        the directory's format, node id, disk id, cluster id and parent
  *                                   cluster; whether the replica is removed or rebuilding
  *   hardstate                       the term and vote, in two copies
@@ -79,9 +80,9 @@
  *
  * <p>A batch holds all entries that were waiting for the disk. It takes one write and one fsync.
  * The write goes into space that was zeroed and fsynced earlier, so the fsync has no metadata to
- * write. The log writes real zeros instead of reserving unwritten extents, which an fsync would
- * have to convert. Large batches skip this preallocation, because writing every byte twice would
- * cost more than it saves.
+ * write. The log writes real zeros instead of calling fallocate. Space from fallocate is marked as
+ * unwritten, and each fsync would have to update that metadata. Large batches skip this
+ * preallocation, because writing every byte twice would cost more than it saves.
  *
  * <p>Preallocation also keeps a few megabytes available for pending writes when the disk fills up.
  * This does not work on copy-on-write and network file systems, which allocate new space for every
@@ -113,8 +114,9 @@
  *   <li>Otherwise, if the segment is sealed, the invalid bytes are damage.
  *   <li>If a valid mark of the same segment follows, the invalid bytes are a damaged record or a
  *       damaged mark.
- *   <li>Otherwise they are a torn write. Two kinds of damage are mistaken for a torn write: flipped
- *       bits in a batch that no mark follows yet, and the loss of all marks after some point.
+ *   <li>Otherwise they are a torn write. Recovery mistakes two kinds of damage for a torn write.
+ *       The first kind is flipped bits in the last batch, before a mark has been written after that
+ *       batch. The second kind is damage that also destroys all later marks.
  * </ul>
  *
  * <p>A mark contains its segment's random nonce, so a client cannot forge a mark inside a value.
@@ -167,8 +169,9 @@
  *
  * A running node keeps this invariant by publishing the snapshot first. It then deletes the covered
  * segments, oldest first, with a directory fsync after each. It deletes an old snapshot only after
- * publishing a newer snapshot. Recovery trusts the oldest segment's header to describe the
- * preceding entry, unless it can check the header against the snapshot.
+ * publishing a newer snapshot. The oldest segment's header describes the entry just before that
+ * segment. Recovery checks this description against the snapshot where possible, and otherwise
+ * trusts the header.
  *
  * <p>A snapshot can be durable before the log on disk reaches index S. This happens with a snapshot
  * from another node. It can also happen with a local snapshot, because a node applies entries as
@@ -177,8 +180,8 @@
  * committed entry in that log.
  *
  * <p>Recovery <em>resets</em> an obsolete log to an empty log that starts after S. A running node
- * does the same when the Raft core asks for it. No intermediate state of a reset may look like
- * damage, and no damage may look like an intermediate state. The steps are:
+ * does the same when the Raft core asks for it. Recovery must always be able to distinguish an
+ * interrupted reset from damage. The steps are:
  *
  * <ol>
  *   <li>Delete the segments that start after S + 1, newest first, with a directory fsync after
@@ -206,9 +209,10 @@
  *   <li>the identity, which is renamed into place and names the cluster that the state came from
  * </ol>
  *
- * <p>Until the identity exists, the directory either counts as empty or is rejected like any
- * directory that has lost its identity. The new cluster has its own id, from which the checksum
- * chain restarts. It therefore accepts no record, snapshot or member of the old cluster.
+ * <p>Until the identity exists, a node cannot use the partly written data. If the directory holds
+ * no data yet, it counts as empty. Otherwise a node rejects it, like any directory that has lost
+ * its identity. The new cluster has its own id, from which the checksum chain restarts. It
+ * therefore accepts no record, snapshot or member of the old cluster.
  *
  * <p>{@link OfflineReplica} reads an old directory up to its last entry, or up to the first damage
  * in its log, and replays the entries into a state machine. The replay follows the rules of
@@ -225,8 +229,8 @@
  *
  * <p>Snapshots use their own thread and their own {@link io.raftd.storage.Files}. A failure there
  * aborts only that attempt, and the log keeps working. A partly written snapshot is deleted. A
- * partly received snapshot is kept, unless the disk is full. A file never gets a snapshot's name
- * unless its fsync succeeded, and nothing relies on that name until the directory is fsynced.
+ * partly received snapshot is kept, unless the disk is full. A file gets a snapshot's name only
+ * after its fsync has succeeded. Nothing relies on that name until the directory is fsynced.
  */
 @NullMarked
 package io.raftd.storage;

@@ -47,7 +47,8 @@ public final class DirectoryLayout {
 
     /**
      * Returns the files that raftd did not create. Such files suggest that the directory was chosen
-     * by mistake. Returns an empty list once the directory has an identity file.
+     * by mistake. Returns an empty list if the directory has an identity file, because a node
+     * already uses such a directory.
      */
     public static List<String> foreign(Path directory) throws IOException {
         if (!Files.exists(directory)) {

@@ -27,7 +27,10 @@ import java.util.Set;
 public final class DirectoryLock implements Closeable {
     public static final String FILE = "lock";
 
-    /** The second lock file. Listings and wildcards omit it, so it is unlikely to be deleted. */
+    /**
+     * The second lock file. Directory listings and shell wildcards omit this hidden file, so it is
+     * unlikely to be deleted.
+     */
     static final String HIDDEN = ".raftd";
 
     private final List<FileChannel> held = new ArrayList<>();

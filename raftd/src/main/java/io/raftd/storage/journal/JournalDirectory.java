@@ -11,9 +11,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores a node's event journal as rotating files in the node's data directory. The first append
- * reads the newest file to find where the events end. After a failure, the next append reads the
- * file again.
+ * Stores a node's event journal as rotating files in the node's data directory. The journal records
+ * the node's decisions for operators.
+ *
+ * <p>Before the first event is appended, this class reads the newest file to find where the stored
+ * events end. After a failed append, it reads the file again before it appends the next event.
  */
 public final class JournalDirectory implements Journal {
     private final Files files;

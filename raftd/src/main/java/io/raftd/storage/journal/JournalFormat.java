@@ -52,8 +52,8 @@ final class JournalFormat {
      */
     record Contents(List<Item> items, long lastSeq, int end, int size, int skipped, int unknown) {
         /**
-         * Returns the highest sequence number that the file could hold, assuming that the
-         * unreadable bytes at its end were records.
+         * Returns the highest sequence number that may have been used in this file. The result
+         * allows for records that may have been in the unreadable bytes at the end of the file.
          */
         long highestSeq() {
             return lastSeq + (size - end + RECORD_HEADER - 1) / RECORD_HEADER;

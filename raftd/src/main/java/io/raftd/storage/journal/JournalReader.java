@@ -31,10 +31,12 @@ public final class JournalReader {
     }
 
     /**
-     * Returns one page of the events with sequence numbers above {@code after}. Damage in a file is
-     * reported only if {@code after} is below the file's first sequence number, so that later pages
-     * do not repeat the report. An incomplete record at the end of the newest file is not reported,
-     * because the node may still be writing it.
+     * Returns one page of the events with sequence numbers above {@code after}.
+     *
+     * <p>A page reports damage in a file only if {@code after} is below the file's first sequence
+     * number. Later pages from the same file therefore do not repeat the report. An incomplete
+     * record at the end of the newest file is not reported, because the node may still be writing
+     * it.
      */
     public JournalPage page(long after, int maxBytes) throws IOException {
         List<Long> all = firstSeqs();

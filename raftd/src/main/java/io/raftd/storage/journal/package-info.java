@@ -1,7 +1,7 @@
 /**
- * The event journal, which records a node's decisions and their reasons on disk for operators. The
- * node does not depend on the journal. The journal is never fsynced. After a journal error, the
- * node reports the error and keeps running.
+ * The event journal, in which a node stores its decisions and the reasons for them. Operators read
+ * the journal to find out what happened. The node does not depend on the journal. The journal is
+ * never fsynced. After a journal error, the node reports the error and keeps running.
  *
  * <pre>
  *   DIR/events/00000000000000000001.events     at most eight files of 1 MiB, each named after the
@@ -14,7 +14,7 @@
  * full, the writer starts a new file, and deletes the oldest if there are already eight.
  *
  * <ul>
- *   <li>Sequence numbers only grow, even across restarts. The writer skips any number that an
+ *   <li>Sequence numbers keep increasing, even across restarts. The writer skips any number that an
  *       unreadable record might have used. Numbers can be reused only after a power loss, which may
  *       lose the end of a file or a whole file.
  *   <li>Killing the process loses no written record.
