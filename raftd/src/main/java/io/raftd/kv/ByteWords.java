@@ -11,7 +11,10 @@ final class ByteWords {
 
     private ByteWords() {}
 
-    /** Returns the eight bytes at offset {@code at}, big-endian and zero-padded past the end. */
+    /**
+     * Returns the eight bytes at offset {@code at} as a big-endian number. Bytes past the end of
+     * the array count as zero.
+     */
     static long at(byte[] bytes, int at) {
         if (bytes.length - at >= Long.BYTES) {
             return (long) LONG.get(bytes, at);

@@ -6,12 +6,16 @@ import io.raftd.kv.Items.Cell;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The most recent changes, oldest first. The history is part of the replicated state. It holds
- * every change from the revision {@link #oldest} on, and drops whole revisions to stay within its
- * limit.
+ * The most recent changes to the keys of the store, oldest first. The store uses this history for
+ * watches and for reads at an old revision. A revision is the number that the store assigns to a
+ * write. All changes of one write share a revision.
+ *
+ * <p>The history is part of the replicated state. It holds every change whose revision is at least
+ * {@link #oldest}. To stay within its size limit, the history drops all changes of the oldest
+ * revision at once.
  */
 final class ChangeHistory {
-    /** The initial limit, and the highest limit that a leader sets. */
+    /** The initial size limit of the history. A leader never sets a higher limit. */
     static final long MAX_BYTES = 64 << 20;
 
     /** The hash seed: "history" in ASCII. */
@@ -30,7 +34,14 @@ final class ChangeHistory {
     private long bytes;
     private long digest;
 
-    /** A change that shares its cells with the store. Its revision is the one that clients see. */
+    /**
+     * One change in the history. A cell holds a key's value and metadata. The cells are shared with
+     * the store instead of being copied.
+     *
+     * @param revision the revision of the change, as clients see it
+     * @param before the key's cell before the change, or null if the key did not exist
+     * @param after the key's cell after the change, or null if the key was deleted
+     */
     record Kept(
             byte[] key,
             long revision,
@@ -60,13 +71,16 @@ final class ChangeHistory {
         }
     }
 
-    /** Creates an empty history. A limit of 0 stands for a store that keeps no history yet. */
+    /** Creates an empty history. A limit of 0 means that the store does not keep a history yet. */
     ChangeHistory(long limit, long oldest) {
         this.limit = limit;
         this.oldest = oldest;
     }
 
-    /** Returns an independent copy. Only the references are copied, which take at most 2 MiB. */
+    /**
+     * Returns an independent copy. The copy shares the immutable changes. Only the array of
+     * references is copied, and that array takes at most 2 MiB.
+     */
     ChangeHistory fork() {
         ChangeHistory fork = new ChangeHistory(limit, oldest);
         fork.ring = ring.clone();
@@ -105,7 +119,10 @@ final class ChangeHistory {
         return requireNonNull(ring[(head + position) & (ring.length - 1)]);
     }
 
-    /** Returns the position of the first change at or after the revision, or {@link #size}. */
+    /**
+     * Returns the position of the first change at or after the given revision. Returns
+     * {@link #size} if there is no such change.
+     */
     int positionOf(long revision) {
         int low = 0;
         int high = size;

@@ -1,8 +1,8 @@
 package io.raftd.kv;
 
 /**
- * A write to the key-value store. A command owns its arrays, and nobody may modify them. The
- * constructors throw IllegalArgumentException if the key is empty or too long.
+ * A write to the key-value store. A command does not copy its byte arrays, so nobody may modify
+ * them afterwards. The constructors throw IllegalArgumentException if the key is empty or too long.
  */
 public sealed interface Command
         permits Command.Put,
@@ -88,7 +88,8 @@ public sealed interface Command
         record Value(byte[] value) implements Expect {}
 
         /**
-         * The key was last modified at this revision. Revision 0 means that the key does not exist.
+         * The key was last modified at this revision. The revision is the store's counter of
+         * writes. Revision 0 means that the key does not exist.
          */
         record Revision(long revision) implements Expect {
             public Revision {

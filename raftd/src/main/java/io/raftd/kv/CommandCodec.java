@@ -19,8 +19,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Encodes and decodes a {@link Proposal} as the payload of a COMMAND log entry. Old logs must stay
- * readable, so a format change needs a new kind or version. Numbers are big-endian. Sizes in
+ * Encodes and decodes a {@link Proposal} as the payload of a COMMAND log entry. A proposal is a
+ * command together with a stamp that identifies the client's session. Old logs must stay readable,
+ * so a format change needs a new command kind or a new version. Numbers are big-endian. Sizes in
  * parentheses are in bytes.
  *
  * <pre>

@@ -16,8 +16,8 @@ public sealed interface CommandResult extends StateMachine.Result
                 TransactionResult,
                 Declined {
     /**
-     * Returns what a session keeps for answering a retry. It is small and never contains a stored
-     * value.
+     * Returns the form of this result that the store caches, so that it can answer a client's
+     * retry. The cached form is small and never contains a key's value.
      */
     default CommandResult cached() {
         return this;
@@ -30,7 +30,8 @@ public sealed interface CommandResult extends StateMachine.Result
      * @param existed whether the key existed before the command. For the abort step of a restore,
      *     true means that the restore was in progress. For other restore steps, true means that the
      *     step had already been applied.
-     * @param value the new value after an increment, the id after the grant of a lease, otherwise 0
+     * @param value the new value if the command was an increment, or the lease id if the command
+     *     granted a lease. It is 0 for all other commands.
      */
     record Written(long revision, boolean existed, long value) implements CommandResult {}
 
@@ -86,7 +87,7 @@ public sealed interface CommandResult extends StateMachine.Result
         public static final int NONE_FAILED = -1;
     }
 
-    /** The leases that were renewed. */
+    /** The result of a lease renewal. It lists the leases that were renewed. */
     record Renewed(long revision, List<QueryResult.LeaseInfo> leases) implements CommandResult {
         @Override
         public CommandResult cached() {

@@ -5,11 +5,12 @@ import io.raftd.keys.KeyRange;
 import java.util.Arrays;
 
 /**
- * A condition of a {@link Transaction}. It must hold for every key in the range. The order of the
- * enum constants is part of the log format.
+ * A condition that a {@link Transaction} checks to choose which operations to run. It compares one
+ * property of a key, the {@code target}, with an operand. The condition must hold for every key in
+ * the range {@code keys}. The order of the enum constants is part of the log format.
  *
- * @param number the operand, unless the target is the value
- * @param value the operand if the target is the value
+ * @param number the operand for every target except {@link Target#VALUE}
+ * @param value the operand for the target {@link Target#VALUE}
  */
 public record Comparison(
         KeyRange keys, Target target, Relation relation, long number, byte[] value) {
@@ -41,7 +42,10 @@ public record Comparison(
                 });
     }
 
-    /** A missing key has no value to compare, and all of its numbers are 0. */
+    /**
+     * Returns whether the condition holds if the range contains no key. A comparison of values then
+     * fails. Every other property counts as 0.
+     */
     boolean holdsWithoutKeys() {
         return target != Target.VALUE && accepts(Long.compare(0, number));
     }

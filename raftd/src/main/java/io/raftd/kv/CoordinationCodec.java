@@ -21,22 +21,27 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Encodes and decodes a {@link CoordinationCommand} as the body of a proposal (see
- * {@link CommandCodec}). An enum constant is stored as its position, in one byte.
+ * Encodes and decodes a {@link CoordinationCommand} for storage in a log entry. Such a command is a
+ * transaction, or an operation on leases or on the history of changes. The encoded command is the
+ * body of a proposal, whose other fields {@link CommandCodec} describes.
+ *
+ * <p>Sizes in parentheses are in bytes. The field {@code bytes} is a four-byte length followed by
+ * that many bytes. An enum constant is stored as its ordinal, in one byte.
  *
  * <pre>
  *   body        = 1 transaction
- *               | 2 bytes token(8) bytes            fenced: the lock's key, and a whole proposal
+ *               | 2 bytes token(8) bytes            fenced (runs only while a lock is held): the
+ *                                                   lock's key, its token, and a whole proposal
  *               | 3 id(8) ttl in ms(8)              grant
  *               | 4 count(4) id(8)*                 renew
- *               | 5 id(8) bytes                     revoke, with the prefix
+ *               | 5 id(8) bytes                     revoke; bytes is the permitted key prefix
  *               | 6                                 expire
  *               | 7 revision(8)                     compact
  *               | 8 size(8)                         limit history
  *   transaction = count(4) comparison* count(4) operation* count(4) operation*
  *   comparison  = range target(1) relation(1) number(8) bytes
  *   operation   = 1 transaction
- *               | 2 range revision(8) limit(8) detail(1) count(1)
+ *               | 2 range revision(8) limit(8) detail(1) count(1)             read
  *               | 3 bytes (0 | 1 bytes) expiry(1) operand(8) previous(1)      put
  *               | 4 range previous(1)                                         delete
  *   range       = bytes bytes
@@ -58,7 +63,7 @@ final class CoordinationCodec {
 
     private CoordinationCodec() {}
 
-    /** Returns the bytes written to {@code head}, followed by the command. */
+    /** Returns the bytes that {@code head} already holds, followed by the encoded command. */
     static byte[] encode(ByteBuffer head, CoordinationCommand command) {
         ByteBuffer out = command.visit(new Output(head)).out;
         byte[] encoded = new byte[out.position()];

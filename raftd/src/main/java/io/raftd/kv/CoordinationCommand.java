@@ -3,9 +3,12 @@ package io.raftd.kv;
 import java.util.List;
 
 /**
- * A command that needs feature level {@value #LEVEL}: a transaction, or a change to leases or to
- * the history. The constructors throw IllegalArgumentException for arguments that are out of
- * bounds.
+ * A command to the key-value store that runs a transaction, manages leases, or manages the history
+ * of changes. A lease is a timer that deletes its keys when it expires.
+ *
+ * <p>These commands require the cluster to be at feature level {@value #LEVEL}. The feature level
+ * is a version number that determines which commands the log may contain. The constructors throw
+ * IllegalArgumentException for arguments that are out of bounds.
  */
 public sealed interface CoordinationCommand extends Command
         permits Transaction,
@@ -18,7 +21,7 @@ public sealed interface CoordinationCommand extends Command
                 CoordinationCommand.LimitHistory {
     int LEVEL = 2;
 
-    /** The longest time to live of a lease, as in etcd. */
+    /** The maximum time to live (TTL) of a lease. etcd has the same limit. */
     long MAX_TTL_MS = 9_000_000_000_000L;
 
     <R> R visit(Visitor<R> visitor);
@@ -47,7 +50,10 @@ public sealed interface CoordinationCommand extends Command
         R limitHistory(LimitHistory limit);
     }
 
-    /** Runs a command only if a lock's key exists and was created at revision {@code token}. */
+    /**
+     * Runs a command only if the client still holds a lock. The client holds the lock if the lock's
+     * key exists and was created at revision {@code token}.
+     */
     record Fenced(byte[] key, long token, Command command) implements CoordinationCommand {
         public Fenced {
             Command.checkKey(key);
@@ -59,7 +65,7 @@ public sealed interface CoordinationCommand extends Command
         }
     }
 
-    /** Creates a lease. If the id is 0, the store chooses one. */
+    /** Creates a lease. If the id is 0, the store chooses an id. */
     record Grant(long id, long ttlMs) implements CoordinationCommand {
         public Grant {
             checkTtl(ttlMs);
@@ -71,7 +77,7 @@ public sealed interface CoordinationCommand extends Command
         }
     }
 
-    /** Gives leases their full time to live again. Unknown ids are ignored. */
+    /** Restarts the timers of the given leases, each with its full TTL. Unknown ids are ignored. */
     record Renew(List<Long> ids) implements CoordinationCommand {
         @Override
         public <R> R visit(Visitor<R> visitor) {
@@ -79,7 +85,11 @@ public sealed interface CoordinationCommand extends Command
         }
     }
 
-    /** Deletes a lease and its keys, if each key or its lock's name starts with the prefix. */
+    /**
+     * Deletes a lease and its keys. The command is declined unless every key of the lease matches
+     * {@code prefix}. A key matches if it starts with the prefix, or if it belongs to a lock whose
+     * name starts with the prefix.
+     */
     record Revoke(long id, byte[] prefix) implements CoordinationCommand {
         @Override
         public <R> R visit(Visitor<R> visitor) {
@@ -88,8 +98,9 @@ public sealed interface CoordinationCommand extends Command
     }
 
     /**
-     * Revokes the leases that are overdue when the entry is applied. The command names no lease, so
-     * it cannot revoke one that was renewed in the meantime.
+     * Revokes the leases whose deadline has passed when this command is applied. The command does
+     * not name the leases, because a client may renew a lease after the leader has proposed the
+     * command.
      */
     record Expire() implements CoordinationCommand {
         @Override
@@ -98,7 +109,7 @@ public sealed interface CoordinationCommand extends Command
         }
     }
 
-    /** Drops the changes before a revision from the history. */
+    /** Removes all changes that are older than the given revision from the history. */
     record Compact(long revision) implements CoordinationCommand {
         @Override
         public <R> R visit(Visitor<R> visitor) {

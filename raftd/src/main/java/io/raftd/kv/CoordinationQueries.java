@@ -8,11 +8,14 @@ import io.raftd.kv.QueryResult.LeaseInfo;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Answers the queries about the history and about leases. */
+/**
+ * Answers read-only queries about the key-value store's history of changes, its leases and its
+ * counters. A lease is a timer that deletes its keys when it expires.
+ */
 record CoordinationQueries(Items items) {
     /**
-     * A page of changes ends after about this many have been examined, so that it is quick to
-     * build.
+     * The approximate number of changes to examine for one page of results. The limit keeps a query
+     * fast even if few changes match.
      */
     private static final int EXAMINED_PER_PAGE = 8192;
 
@@ -48,8 +51,9 @@ record CoordinationQueries(Items items) {
     }
 
     /**
-     * Ends a page before a revision that does not fit. A revision that is too large even for an
-     * empty page counts as compacted.
+     * Ends a page just before {@code revision}, because the changes of that revision do not fit on
+     * the page. If they would not fit even on an empty page, they can never be returned. The query
+     * is then declined with COMPACTED, as if the history no longer held that revision.
      */
     private QueryResult endBefore(long revision, List<Change> found) {
         found.removeIf(change -> change.revision() == revision);
@@ -59,7 +63,10 @@ record CoordinationQueries(Items items) {
                         found, revision - 1, items.revision(), items.oldestRevision());
     }
 
-    /** Describes leases as they are {@code elapsedMs} after the last entry. */
+    /**
+     * Describes the requested leases. {@code elapsedMs} is the time since the last applied log
+     * entry, and is used to compute how long each lease has left.
+     */
     QueryResult leases(Query.Leases query, long elapsedMs) {
         LeaseTable table = items.leases();
         long nowMs = table.clockMs() + Math.max(0, Math.min(elapsedMs, table.tickMs()));

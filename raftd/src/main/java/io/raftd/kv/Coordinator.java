@@ -16,9 +16,15 @@ import io.raftd.kv.QueryResult.LeaseInfo;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Executes a {@link CoordinationCommand} on the store's items. */
+/**
+ * Executes a {@link CoordinationCommand} on the key-value store. Such a command runs a transaction,
+ * manages leases (timers that delete keys), or manages the history of changes.
+ */
 record Coordinator(Items items) implements CoordinationCommand.Visitor<CommandResult> {
-    /** The maximum number of leases that one entry expires. All replicas must agree on it. */
+    /**
+     * The maximum number of expired leases that one {@code Expire} command removes. The number must
+     * be the same on all replicas, because it affects the replicated state.
+     */
     static final int EXPIRED_PER_ENTRY = 256;
 
     @Override

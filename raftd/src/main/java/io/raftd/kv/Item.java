@@ -1,12 +1,14 @@
 package io.raftd.kv;
 
 /**
- * A key with its value and metadata, as returned by a query.
+ * A key with its value and metadata, as returned by a query to the key-value store. The store's
+ * revision is a counter that grows with each write.
  *
  * @param createRevision the store's revision after the write that created the key
  * @param modRevision the store's revision after the last write to the key
  * @param version the number of writes to the key, counting its creation as 1
- * @param lease the id of the lease with which the key expires, or 0
+ * @param lease the id of the key's lease, or 0 if the key has no lease. A lease is a timer that
+ *     deletes its keys when it expires.
  */
 public record Item(
         byte[] key, byte[] value, long createRevision, long modRevision, long version, long lease) {

@@ -33,9 +33,10 @@ import org.jspecify.annotations.Nullable;
  * Holds the store's items (keys with their values), and executes commands and queries. Every write
  * that changes a key increments the store's revision.
  *
- * <p>A restore first collects ("stages") a new set of items. Committing the restore replaces all
- * current items at once. Stored revisions are relative to the last restore, so the commit does not
- * have to update or rehash any item. Clients see the stored revision plus {@link #base}.
+ * <p>A restore first collects ("stages") a new set of items. Committing the restore replaces the
+ * current items at once, except for keys that have a lease. Each item stores its revisions relative
+ * to the last restore, so the commit does not have to update or rehash the staged items. Clients
+ * see the stored revision plus {@link #base}.
  */
 final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler<CommandResult> {
     /** The hash seed of an item: "item" in ASCII. */
@@ -88,7 +89,10 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
         this.staging = staging;
     }
 
-    /** Returns an independent copy in O(1). */
+    /**
+     * Returns an independent copy. The copy shares the items, so its cost does not depend on their
+     * number.
+     */
     Items fork() {
         return new Items(
                         cells.fork(),
@@ -122,19 +126,25 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
         listener = changes;
     }
 
-    /** Returns whether the store has reached {@link CoordinationCommand#LEVEL}. */
+    /**
+     * Returns whether the store keeps leases and a history of changes. It keeps them once the
+     * cluster has reached the feature level {@link CoordinationCommand#LEVEL}.
+     */
     boolean keepsHistory() {
         return history.limit() > 0;
     }
 
-    /** Returns the first revision from which on all changes are known. */
+    /**
+     * Returns the revision at which the history starts. The history holds all changes of this
+     * revision and of later revisions.
+     */
     long oldestRevision() {
         return keepsHistory() ? history.oldest() : revision() + 1;
     }
 
     /**
-     * Starts to keep leases and a history. This takes one revision, so that an empty store is at
-     * revision 1, as in etcd.
+     * Starts to keep leases and a history. This step increments the revision, so that an empty
+     * store is at revision 1, as in etcd.
      */
     void raiseLevel(long term) {
         revision++;
@@ -143,7 +153,10 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
                 new ChangeHistory(ChangeHistory.MAX_BYTES, revision() == 1 ? 0 : revision()));
     }
 
-    /** Skips revisions, forgets the history and any restore in progress, and renews all leases. */
+    /**
+     * Prepares this state for use in a new cluster. Advances the revision by {@code skipped},
+     * discards the history and any restore in progress, and renews all leases.
+     */
     void restart(long skipped) {
         revision += skipped;
         staging = null;
@@ -189,7 +202,7 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
         return cells;
     }
 
-    /** Returns the sum of the hashes of all parts. */
+    /** Returns the sum of the hashes of the items, leases, history and restores. */
     long digest() {
         return digest
                 + (keepsHistory() ? leases.digest() + history.digest() : 0)
@@ -317,7 +330,10 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
         return new Written(revision(), cell.version > 1, number);
     }
 
-    /** Writes a key in the current revision. The lease must exist, or be 0. */
+    /**
+     * Writes a key in the current revision. {@code lease} is the id of an existing lease, or 0 for
+     * no lease.
+     */
     Cell store(byte[] key, byte[] value, long lease) {
         beginRevision();
         return cells.update(key, old -> {
@@ -344,7 +360,7 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
         changing = true;
     }
 
-    /** Ends the current revision, so that the next change takes a new one. */
+    /** Ends the current revision, so that the next change starts a new revision. */
     void endRevision() {
         changing = false;
         history.trim();
@@ -458,8 +474,10 @@ final class Items implements Command.Handler<CommandResult>, RestoreStep.Handler
     }
 
     /**
-     * Carries the keys with a lease over a restore, which has moved the base up by {@code shift}.
-     * Clients see the same revisions as before, so locks keep their holders and tokens.
+     * Copies the keys that have a lease from the replaced items into the restored items. The
+     * restore has raised {@link #base} by {@code shift}, so this method lowers the stored revisions
+     * of these keys by the same amount. Clients thus see the same revisions as before. Locks depend
+     * on these revisions, and therefore keep their holders and fencing tokens.
      */
     private void keepExpiringKeys(OrderedMap<Cell> replaced, long shift) {
         leases.keys().forEach((link, key) -> {

@@ -46,14 +46,18 @@ public final class KeyValueStore implements StateMachine {
         this.clusterTimeMs = clusterTimeMs;
     }
 
-    /** Returns an independent copy in O(1). The copy may be handed to another thread. */
+    /**
+     * Returns an independent copy, whose cost does not depend on the number of keys. The copy may
+     * be handed to another thread.
+     */
     public KeyValueStore fork() {
         return new KeyValueStore(items.fork(), sessions.fork(), appliedIndex, clusterTimeMs);
     }
 
     /**
-     * Sets the listener that sees each change while it is applied, and returns this store. The
-     * listener must not use the store. Stores from {@link #read} inherit it.
+     * Sets a listener and returns this store. The listener is called for each change to a key,
+     * while the change is being applied. The listener must not use the store. A store that
+     * {@link #read} returns has the same listener.
      */
     public KeyValueStore listen(Consumer<Change> listener) {
         items.listen(listener);
@@ -61,10 +65,12 @@ public final class KeyValueStore implements StateMachine {
     }
 
     /**
-     * Returns the state with which a new cluster continues from this one. The old cluster may have
-     * gone on after this state, so the copy skips the revisions that it may have given out as
-     * fencing tokens or watch positions. The copy has no history, and its leases have their full
-     * ttl.
+     * Returns a copy of this store to serve as the initial state of a new cluster. The copy has no
+     * history of changes, and each of its leases restarts with its full time to live.
+     *
+     * <p>The old cluster may have accepted more writes after it reached this state. Its clients may
+     * still use the revisions of those writes as fencing tokens or watch positions. The copy's
+     * revision therefore jumps ahead, so that the new cluster does not reuse those revisions.
      */
     public KeyValueStore forNewCluster() {
         return forNewCluster(SKIPPED_REVISIONS);
@@ -141,8 +147,10 @@ public final class KeyValueStore implements StateMachine {
     }
 
     /**
-     * Asks to expire leases when they are due, and to keep the history at an eighth of the state's
-     * limit.
+     * Returns a maintenance command for the leader to propose, or null if none is needed. One such
+     * command sets the size limit of the history to an eighth of {@code maxStateBytes}, but to at
+     * most {@link ChangeHistory#MAX_BYTES}. The other command advances the leases' clock and
+     * removes the expired leases.
      */
     @Override
     public byte @Nullable [] upkeep(long nowMs, long maxStateBytes) {

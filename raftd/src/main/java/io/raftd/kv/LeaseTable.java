@@ -6,11 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store's leases, their deadlines and their keys.
+ * The leases of the key-value store, with their deadlines and their keys. A lease is a timer. When
+ * it expires, the store deletes the keys that are linked to it.
  *
- * <p>Deadlines are on the table's own clock, which counts only the cluster time between two entries
- * of the same term. Cluster time is the timestamp that leaders put on log entries. It can jump
- * ahead when the leader changes, and such a jump must not end a lease before its holder expects it.
+ * <p>Leaders stamp each log entry with the cluster time. That time can jump ahead when the leader
+ * changes, and such a jump must not make a lease expire early. The table therefore measures
+ * deadlines on its own clock. This clock advances by the cluster time between two consecutive
+ * entries, but only if both entries have the same term.
  */
 final class LeaseTable {
     /** The approximate heap size of a lease. */
@@ -36,10 +38,13 @@ final class LeaseTable {
     private long digest;
     private long linkBytes;
 
-    /** A statistic that is not part of the replicated state. */
+    /** The number of leases that have expired. This count is not part of the replicated state. */
     private long expired;
 
-    /** A lease. An {@code implicit} lease was created by a put, and ends with its last key. */
+    /**
+     * A lease. An {@code implicit} lease was created by a write that gave a key a time to live.
+     * Such a lease is removed as soon as it has no keys left.
+     */
     record Granted(long id, long ttlMs, long deadlineMs, boolean implicit) {
         long hash() {
             return new StateHash(LEASE_TAG)
@@ -51,7 +56,7 @@ final class LeaseTable {
         }
     }
 
-    /** Creates an empty table, as of an entry of the given term. */
+    /** Creates an empty table. {@code term} is the term of the last applied log entry. */
     LeaseTable(long term, long clockMs) {
         this.term = term;
         this.clockMs = clockMs;
@@ -96,15 +101,23 @@ final class LeaseTable {
         return digest + new StateHash(LEASE_TAG).add(term).add(clockMs).end();
     }
 
-    /** Accounts for an entry that was created {@code elapsedMs} after the previous entry. */
+    /**
+     * Advances the clock for a log entry that was created {@code elapsedMs} after the previous
+     * entry.
+     */
     void advance(long entryTerm, long elapsedMs) {
         clockMs += entryTerm == term ? elapsedMs : 0;
         term = entryTerm;
     }
 
     /**
-     * Returns how long after the last entry the leader must write another. A change of leader loses
-     * the time since the last entry, so an idle leader writes entries before the next deadline too.
+     * Returns the time in ms from the last log entry until the leader must write another entry.
+     * Returns {@code Long.MAX_VALUE} if there are no leases.
+     *
+     * <p>The leader must write an entry at the next deadline, so that the lease expires. An idle
+     * leader also writes entries before that deadline. If the leader changes, the clock does not
+     * count the time since the last entry, so leases expire later by that time. Frequent entries
+     * keep this delay short.
      */
     long tickMs() {
         Granted next = nextToExpire();
@@ -121,7 +134,9 @@ final class LeaseTable {
     }
 
     /**
-     * Removes and returns the lease that is most overdue, or returns null. Its keys stay linked.
+     * Removes and returns the expired lease with the earliest deadline. Returns null if no lease
+     * has expired. The lease's keys stay linked to its id, so that the caller can find and delete
+     * them.
      */
     @Nullable
     Granted pollOverdue() {

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * order.
  *
  * <p>The map is a copy-on-write B+tree. Each map has an owner token, and marks every node that it
- * creates with this token. A map changes a node in place only if their tokens match. Otherwise the
- * map copies the node first. Forking gives both maps new tokens, so shared nodes never change.
+ * creates with this token. A map changes a node in place only if the node has the map's current
+ * token. Otherwise the map copies the node first. Forking gives both maps new tokens, so shared
+ * nodes never change.
  *
  * <p>A map is not thread-safe, but different threads may use different forks. Keys and values are
  * never copied, so callers must not modify a key after inserting it.
@@ -245,8 +246,8 @@ final class OrderedMap<V> {
         private int count;
 
         /**
-         * The length of the common prefix of this node's keys. The keys may share more bytes than
-         * this.
+         * The length of a prefix that all keys in this node share. It need not be the longest such
+         * prefix.
          */
         private int skip;
 
@@ -293,7 +294,8 @@ final class OrderedMap<V> {
         }
 
         Node<V> ownChild(int i) {
-            // Even storing the same reference would make the garbage collector scan this array.
+            // Write to the array only if the child changes. Any write makes the garbage collector
+            // scan the array, even if the stored reference stays the same.
             if (child(i).owner != owner) {
                 slots[i] = child(i).ownedBy(owner);
             }

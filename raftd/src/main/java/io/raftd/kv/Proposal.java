@@ -5,7 +5,10 @@ package io.raftd.kv;
  * recognize a retry of the command. {@link CommandCodec} defines the encoding.
  */
 public record Proposal(SessionStamp stamp, Command command) {
-    /** Returns whether the store deduplicates the command. */
+    /**
+     * Returns whether the command belongs to a client session. If so, the store executes the
+     * command at most once, even if the client retries it.
+     */
     public boolean hasSession() {
         return !(command instanceof CoordinationCommand && stamp.equals(SessionStamp.NONE));
     }

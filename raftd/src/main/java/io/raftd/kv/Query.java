@@ -47,14 +47,18 @@ public sealed interface Query extends StateMachine.Query {
     }
 
     /**
-     * Reads one page of the history. The result is a {@link QueryResult.Changes} or
-     * {@link Declined}.
+     * Reads one page of the store's history of changes to keys. The result is a
+     * {@link QueryResult.Changes} or {@link Declined}.
      *
-     * @param from the first revision, or 0 for the oldest that is kept
-     * @param previous whether the previous items count towards the size of the page
+     * @param from the first revision to read, or 0 to start at the oldest revision in the history.
+     *     A revision is the number that the store assigns to a write.
+     * @param previous whether the size of a change includes the key's state before the change
      */
     record Changes(KeyRange keys, long from, boolean previous) implements Query {
-        /** The maximum size of a page, and thus of the matching changes of one revision. */
+        /**
+         * The maximum size of a page. A revision is never split across pages, so this also limits
+         * the size of the changes that can be read from one revision.
+         */
         public static final int MAX_BYTES = 16 << 20;
     }
 
@@ -62,8 +66,9 @@ public sealed interface Query extends StateMachine.Query {
      * Describes one lease, or all leases if the id is 0. The result is a
      * {@link QueryResult.Leases}.
      *
-     * @param keys which of their keys to list, or null for none
-     * @param clusterTimeMs the current cluster time
+     * @param keys selects which of each lease's keys to list. If it is null, no keys are listed.
+     * @param clusterTimeMs the current time on the clock that timestamps log entries. It is used to
+     *     compute how long each lease has left.
      */
     record Leases(long id, @Nullable KeyRange keys, long clusterTimeMs) implements Query {}
 

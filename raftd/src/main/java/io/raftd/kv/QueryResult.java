@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a {@link Query} to the key-value store. Its arrays are shared with the store and
- * must not be modified. They stay valid after later writes.
+ * The result of a {@link Query} to the key-value store. The byte arrays in a result are shared with
+ * the store and must not be modified. Later writes to the store do not change these arrays.
  */
 public sealed interface QueryResult extends StateMachine.Answer
         permits QueryResult.Got,
@@ -16,7 +16,7 @@ public sealed interface QueryResult extends StateMachine.Answer
                 QueryResult.Totals,
                 TransactionResult,
                 Declined {
-    /** Returns the store's revision at the time of the query. */
+    /** Returns the store's revision (its counter of writes) at the time of the query. */
     long revision();
 
     /**
@@ -35,24 +35,33 @@ public sealed interface QueryResult extends StateMachine.Answer
     record Page(List<Item> items, boolean more, long revision, long keys) implements QueryResult {}
 
     /**
-     * The changes of whole revisions, in order.
+     * The result of a {@link Query.Changes}: one page of changes to keys, oldest first. The changes
+     * of one revision are never split across pages.
      *
      * @param through the last revision that the page covers
-     * @param oldest the oldest revision that is kept
+     * @param oldest the oldest revision in the store's history of changes
      */
     record Changes(List<Change> changes, long through, long revision, long oldest)
             implements QueryResult {}
 
-    /** Some leases. {@code more} says that the size limit cut off leases or keys. */
+    /**
+     * The result of a {@link Query.Leases}.
+     *
+     * @param more whether the result reached its size limit, so that leases or keys may be missing
+     */
     record Leases(List<LeaseInfo> leases, boolean more, long revision) implements QueryResult {}
 
-    /** A lease with the requested keys. */
+    /**
+     * Describes one lease, which is a timer that deletes its keys when it expires.
+     *
+     * @param keys the lease's keys that the query asked for
+     */
     record LeaseInfo(long id, long ttlMs, long remainingMs, List<byte[]> keys) {}
 
     /**
-     * The store's counters.
+     * The result of a {@link Query.Totals}: the store's counters.
      *
-     * @param oldest the oldest revision that is kept
+     * @param oldest the oldest revision in the store's history of changes
      * @param expiredLeases the number of leases that have expired since the store was loaded
      */
     record Totals(
@@ -64,7 +73,10 @@ public sealed interface QueryResult extends StateMachine.Answer
             long leases,
             long expiredLeases)
             implements QueryResult {
-        /** Returns whether the store has reached {@link CoordinationCommand#LEVEL}. */
+        /**
+         * Returns whether the store keeps a history of changes. It keeps a history once the cluster
+         * has reached the feature level {@link CoordinationCommand#LEVEL}.
+         */
         public boolean keepsHistory() {
             return historyLimit > 0;
         }

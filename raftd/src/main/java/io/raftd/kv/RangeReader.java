@@ -9,14 +9,20 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a range of keys as it was at some revision. A key that has changed since then is taken from
- * the history, and every other key from the current items.
+ * Reads a range of keys from the key-value store, either in their current state or as they were at
+ * an earlier revision. A revision is the number that the store assigns to a write.
+ *
+ * <p>If a key has changed since the requested revision, its old state comes from the store's
+ * history of changes. All other keys come from the store's current items.
  */
 final class RangeReader {
     private final long base;
     private final Predicate<Item> visitor;
 
-    /** The first change after the revision, for each key that has not been visited yet. */
+    /**
+     * Maps each changed key to its first change after the requested revision. That change holds the
+     * key's state at the requested revision.
+     */
     private final TreeMap<byte[], Kept> later = new TreeMap<>(Arrays::compareUnsigned);
 
     private boolean stopped;
@@ -27,8 +33,10 @@ final class RangeReader {
     }
 
     /**
-     * Visits the items in ascending order until the visitor returns false. The revision is either 0
-     * for the current state, or within the history.
+     * Visits the items in ascending order until the visitor returns false.
+     *
+     * @param revision the revision to read at, or 0 for the current state. The history must hold
+     *     all changes after this revision.
      */
     static void read(Items items, KeyRange range, long revision, Predicate<Item> visitor) {
         RangeReader reader = new RangeReader(items.base(), visitor);
@@ -47,7 +55,10 @@ final class RangeReader {
         reader.later.forEach((key, change) -> reader.visit(key, change.before()));
     }
 
-    /** Visits a current key, after the keys before it that have been deleted since the revision. */
+    /**
+     * Visits a key that currently exists. To keep the order, this method first visits any smaller
+     * keys that have been deleted since the requested revision.
+     */
     private boolean merge(byte[] key, Cell current) {
         while (!later.isEmpty() && Arrays.compareUnsigned(later.firstKey(), key) < 0) {
             Kept deleted = later.pollFirstEntry().getValue();

@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * One command of a restore. A restore replaces all items in the store with the items of a snapshot.
- * It consists of a {@link Begin}, any number of {@link Batch}es and a {@link Commit}.
+ * One command of a restore. A restore replaces the items (keys and values) in the store with the
+ * items of a snapshot. Only the keys that have a lease are kept. A restore consists of a
+ * {@link Begin}, any number of {@link Batch}es and a {@link Commit}.
  *
  * <p>The items of a batch are staged: clients cannot see them until the commit. A restore has no
  * effect if it is aborted, or if it is idle for {@link StagedRestore#LIFETIME_MS}. Idle time is
@@ -93,8 +94,9 @@ public sealed interface RestoreStep extends Command {
     }
 
     /**
-     * Replaces all current items with the staged items. The staged items must match the totals in
-     * {@link Begin}. The commit counts as a single write that creates every key.
+     * Replaces the current items with the staged items, except for keys that have a lease. The
+     * staged items must match the totals in {@link Begin}. The commit counts as a single write that
+     * creates every restored key.
      */
     record Commit(UUID id) implements RestoreStep {
         @Override

@@ -5,8 +5,9 @@ import io.raftd.kv.Items.Cell;
 import java.util.UUID;
 
 /**
- * Computes the item count, size and digest that a client announces when it starts a restore. Items
- * may be added in any order.
+ * Computes the item count, size and digest that a client announces when it starts a restore. A
+ * restore uploads a new set of items (keys and values) to the store, which checks the upload
+ * against these totals. Items may be added in any order.
  */
 public final class RestoreTotals {
     private long items;

@@ -22,7 +22,10 @@ public record SessionStamp(UUID session, long sequence, long firstIncomplete, lo
      */
     public static final int WINDOW = 1024;
 
-    /** Marks a {@link CoordinationCommand} that is not deduplicated. */
+    /**
+     * The stamp of a {@link CoordinationCommand} that belongs to no session. The store does not
+     * detect retries of such a command.
+     */
     public static final SessionStamp NONE = new SessionStamp(new UUID(0, 0), 1, 1, 0);
 
     public SessionStamp {

@@ -120,8 +120,8 @@ final class SessionState {
     }
 
     /**
-     * Returns the buffer length. All cached sequences are in [firstIncomplete, firstIncomplete +
-     * span).
+     * Returns the length of the ring buffer. The sequence numbers of all cached answers are in
+     * [firstIncomplete, firstIncomplete + span).
      */
     int span() {
         return answers.length;

@@ -32,8 +32,8 @@ final class Sessions {
     private final OrderedMap<byte[]> byExpiry;
 
     /**
-     * The token that marks the sessions that this table may change in place. Other sessions may be
-     * shared with a {@link #fork}, and must be copied first.
+     * This table's owner token. The table may change a session in place only if the session has
+     * this token. Other sessions may be shared with a {@link #fork}, and must be copied first.
      */
     private Object owner = new Object();
 

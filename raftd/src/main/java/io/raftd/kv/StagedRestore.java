@@ -9,8 +9,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the items of a restore in progress, batch by batch. Clients cannot see these staged
- * items. When the restore is committed, they replace the store's items.
+ * Collects the items of a restore in progress. In a restore, a client uploads a new set of items
+ * (keys and values) in batches. The uploaded items are staged here, where clients cannot see them.
+ * When the restore is committed, they replace the store's items.
  */
 final class StagedRestore {
     /**

@@ -53,8 +53,10 @@ import org.jspecify.annotations.Nullable;
  *                    count(8) (length(2) key length(4) value)*        in order of keys, unsigned
  * </pre>
  *
- * Version 3 is written from feature level 2 on. Before that, version 2 is written if the store has
- * a committed or staged restore, and version 1 otherwise.
+ * The writer uses the oldest version that can hold the state. It uses version 3 if the store keeps
+ * leases and a history of changes, which is the case from feature level 2 on. Otherwise it uses
+ * version 2 if a restore has been committed or is in progress, and version 1 in all other cases. A
+ * restore replaces the store's items with items that a client uploads.
  *
  * <p>Writing and parsing are streamed, so their memory use does not depend on the size of the
  * state. {@link StateReader} validates all input.
@@ -298,8 +300,9 @@ public final class StateCodec {
     }
 
     /**
-     * Writes the result of {@link KeyValueStore#forNewCluster(long)} without holding the items in
-     * memory. The source is read twice.
+     * Converts a serialized state into the initial state of a new cluster. The result is the same
+     * as with {@link KeyValueStore#forNewCluster(long)}, but the items are never held in memory.
+     * The source is read twice.
      */
     public static void copyForNewCluster(StateSource source, long skippedRevisions, OutputStream to)
             throws IOException {
@@ -332,8 +335,8 @@ public final class StateCodec {
     }
 
     /**
-     * Works like {@link #summarize(InputStream)}, and also passes each item that does not expire to
-     * the visitor.
+     * Works like {@link #summarize(InputStream)}, and also passes the items to the visitor. Items
+     * that have a lease, and will therefore expire, are not passed.
      */
     public static StateSummary summarize(InputStream in, ItemVisitor visitor) throws IOException {
         StateReader.Sink sink = (key, cell) -> {

@@ -12,7 +12,12 @@ import java.util.function.ToLongFunction;
 
 /**
  * Estimates how many bytes a successful command would add to the heap size of the store's items.
- * The result is negative if the command frees memory.
+ * The result is negative if the command frees memory. The leader uses the estimate to enforce the
+ * size limit of the state.
+ *
+ * <p>The estimate includes leases, which are timers that delete keys. A key that has a lease also
+ * needs memory for its <i>link</i> to that lease. A put with a time to live (TTL) creates an
+ * <i>implicit</i> lease, which is removed when it has no keys left.
  */
 record StateGrowth(Items items) implements Command.Handler<Long> {
     @Override
@@ -46,8 +51,9 @@ record StateGrowth(Items items) implements Command.Handler<Long> {
     }
 
     /**
-     * Commands that add nothing count as freeing memory, so that leases are renewed and expire even
-     * if the state is full.
+     * Estimates the growth for a transaction or for a command on leases or the history. The result
+     * is -1 for commands such as the renewal or expiry of leases, which add no data. They thus
+     * count as freeing memory, and can run even if the state has reached its size limit.
      */
     @Override
     public Long coordinate(CoordinationCommand command) {
@@ -88,7 +94,11 @@ record StateGrowth(Items items) implements Command.Handler<Long> {
         };
     }
 
-    /** A put replaces the key's link. It also replaces a lease that exists only for this key. */
+    /**
+     * Returns how much of {@link #leaseBytes} is already in use because the key has a lease. The
+     * put's new link takes the place of the old link. If the old lease is implicit and has no other
+     * key, the put's new implicit lease also takes the place of the old lease.
+     */
     private long reusedLeaseBytes(TransactionOp.Put put) {
         Cell old = items.cells().get(put.key());
         if (old == null || old.lease() == 0) {
@@ -99,7 +109,12 @@ record StateGrowth(Items items) implements Command.Handler<Long> {
         return leaseBytes(put) - (addsLease ? LeaseTable.LEASE_BYTES : 0);
     }
 
-    /** A key that joins such a lease may keep it alive, although another put has replaced it. */
+    /**
+     * Returns the size of a lease if the operation links a key to an implicit lease that has only
+     * one key. Otherwise returns 0. Another put in the transaction may unlink that one key from the
+     * lease, and {@link #reusedLeaseBytes} then assumes that the lease is removed. But the newly
+     * linked key keeps the lease alive, so the lease must be counted again.
+     */
     private long keptLeaseBytes(TransactionOp op) {
         return op instanceof TransactionOp.Put put
                         && put.expiry() == TransactionOp.Expiry.LEASE
@@ -108,7 +123,10 @@ record StateGrowth(Items items) implements Command.Handler<Long> {
                 : 0;
     }
 
-    /** Returns the most that the puts of a transaction add besides their keys and values. */
+    /**
+     * Returns an upper bound for the bytes that the puts of a transaction need in addition to their
+     * keys and values.
+     */
     static long overhead(Command command) {
         if (command instanceof CoordinationCommand.Fenced fenced) {
             return overhead(fenced.command());
@@ -122,7 +140,10 @@ record StateGrowth(Items items) implements Command.Handler<Long> {
                 : 0;
     }
 
-    /** Adds up a measure over the operations of all branches. */
+    /**
+     * Returns the sum of {@code measure} for all operations in both branches, including nested
+     * transactions.
+     */
     private static long sum(Transaction transaction, ToLongFunction<TransactionOp> measure) {
         long sum = 0;
         for (List<TransactionOp> branch : List.of(transaction.then(), transaction.otherwise())) {

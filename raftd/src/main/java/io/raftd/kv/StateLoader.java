@@ -11,7 +11,10 @@ import io.raftd.kv.StagedRestore.Mark;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a store from the parts that a {@link StateReader} finds. */
+/**
+ * Builds a {@link KeyValueStore} from a snapshot. A {@link StateReader} parses the snapshot and
+ * passes each part, such as an item, a lease or a session, to this loader.
+ */
 final class StateLoader implements StateReader.Sink {
     private final boolean withData;
     private final OrderedMap.Builder<Cell> cells = new OrderedMap.Builder<>();
@@ -25,8 +28,11 @@ final class StateLoader implements StateReader.Sink {
     private @Nullable StagedRestore staging;
 
     /**
-     * Creates a loader. Unless {@code withData} is set, it keeps only the totals of the items, and
-     * no staged items or changes.
+     * Creates a loader.
+     *
+     * @param withData whether to load everything. If false, the loader saves memory by dropping the
+     *     items, the items of a restore in progress, and the history of changes. It still computes
+     *     the total size and digest of the store's items.
      */
     StateLoader(boolean withData) {
         this.withData = withData;
@@ -90,7 +96,7 @@ final class StateLoader implements StateReader.Sink {
         staging = new StagedRestore(begin, staged.build(), mark);
     }
 
-    /** Returns the store, given the reader's result. */
+    /** Returns the loaded store. {@code read} is the result of {@link StateReader#read}. */
     KeyValueStore store(StateSummary read) {
         long revision = read.revision() - (restored == null ? 0 : restored.before());
         Items items = new Items(

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Parses and validates a serialized key-value store in the {@link StateCodec} format. The reader
  * passes each part to a {@link Sink} and does not keep the parts in memory. Some parts describe a
- * restore, in which a client uploads items that replace all of the store's items.
+ * restore, in which a client uploads items that replace the store's items.
  *
  * <p>Invalid input causes an IOException that names the byte offset. The reader detects unknown
  * versions, unsorted keys, values out of bounds, a wrong digest, truncation and trailing bytes. The
@@ -30,12 +30,12 @@ final class StateReader {
         /** Receives the last committed restore. */
         default void restored(Restored restored) {}
 
-        /** Receives the container for the leases that follow. */
+        /** Receives an empty lease table. Its leases then arrive through {@link #lease}. */
         default void leases(LeaseTable empty) {}
 
         default void lease(LeaseTable.Granted lease) {}
 
-        /** Receives the container for the changes that follow. */
+        /** Receives an empty history. Its changes then arrive through {@link #change}. */
         default void history(ChangeHistory empty) {}
 
         default void change(ChangeHistory.Kept change) {}
@@ -58,7 +58,10 @@ final class StateReader {
     private final StateInput in;
     private final Sink sink;
 
-    /** The copy-on-write token that lets this reader modify the sessions it creates in place. */
+    /**
+     * The owner token of the sessions that this reader creates. Sessions are copy-on-write, and
+     * only their owner may modify them in place.
+     */
     private final Object owner = new Object();
 
     private byte format;
@@ -180,7 +183,8 @@ final class StateReader {
     private Cell cell(byte[] key) throws IOException {
         byte[] value = value(key);
         boolean leases = format >= StateCodec.WITH_HISTORY;
-        // A key with a lease survives a restore, so its relative revisions can be below 1.
+        // Stored revisions are relative to the last restore. A key with a lease survives a restore,
+        // so it can be older than the restore and have revisions below 1.
         long created =
                 within(leases ? 1 + revision - fullRevision : 1, revision, "create revision");
         long modified = within(created, revision, "mod revision");

@@ -8,14 +8,19 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one of two lists of operations atomically, depending on whether all comparisons hold. A
- * server must check {@link #isTooLong} and {@link #duplicateKey} before it proposes a transaction.
+ * A command that runs several operations on the key-value store atomically. If all comparisons
+ * hold, the operations in {@code then} run. If any comparison fails, the operations in
+ * {@code otherwise} run. These two lists are the transaction's branches.
+ *
+ * <p>A server must check {@link #isTooLong} and {@link #duplicateKey} before it proposes a
+ * transaction for the log.
  */
 public record Transaction(
         List<Comparison> comparisons, List<TransactionOp> then, List<TransactionOp> otherwise)
         implements CoordinationCommand, TransactionOp {
     /**
-     * The maximum length of each list. A nested transaction may use what its parent leaves over.
+     * The maximum length of each of the three lists. For a nested transaction, the limit is its
+     * parent's limit minus the length of the parent's longest list.
      */
     public static final int MAX_OPERATIONS = 128;
 
@@ -29,7 +34,7 @@ public record Transaction(
         return visitor.transaction(this);
     }
 
-    /** Returns whether no branch has a put or a delete. */
+    /** Returns whether both branches only read keys. */
     public boolean isReadOnly() {
         return isReadOnly(then) && isReadOnly(otherwise);
     }
@@ -63,8 +68,9 @@ public record Transaction(
     }
 
     /**
-     * Returns a key that one run could put twice, or both put and delete. Returns null if there is
-     * none.
+     * Looks for conflicting writes. Two puts conflict if they write the same key, and a put
+     * conflicts with a delete that covers its key. Returns the key of one such conflict, or null if
+     * there is no conflict.
      */
     public byte @Nullable [] duplicateKey() {
         boolean trivial =
@@ -72,7 +78,7 @@ public record Transaction(
         return trivial ? null : Writes.of(this).duplicate;
     }
 
-    /** The keys that some operations may write. */
+    /** Collects the keys that a group of operations may put or delete. */
     private static final class Writes {
         private final TreeSet<byte[]> puts = new TreeSet<>(Arrays::compareUnsigned);
         private final List<KeyRange> deletes = new ArrayList<>();

@@ -5,17 +5,18 @@ import io.raftd.keys.KeyRange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One operation of a {@link Transaction}. The order of the enum constants is part of the log
- * format.
+ * One operation of a {@link Transaction} on the key-value store: a read, a write, a deletion or a
+ * nested transaction. The log stores the enum constants below by position, so their order must not
+ * change.
  */
 public sealed interface TransactionOp
         permits TransactionOp.Range, TransactionOp.Put, TransactionOp.Delete, Transaction {
     /**
      * Reads keys in ascending order.
      *
-     * @param revision the revision to read at, or 0 for the current state
+     * @param revision the past version of the store to read, or 0 for the current state
      * @param limit the maximum number of items, or 0 for no limit
-     * @param count whether to count the keys that are not returned
+     * @param count whether to count all keys in the range, even if they are not all returned
      */
     record Range(KeyRange keys, long revision, long limit, Detail detail, boolean count)
             implements TransactionOp {
@@ -27,7 +28,7 @@ public sealed interface TransactionOp
         }
     }
 
-    /** How much a {@link Range} returns of each item. */
+    /** What a {@link Range} returns: whole items, items without their values, or no items. */
     enum Detail {
         FULL,
         KEYS,
@@ -37,8 +38,10 @@ public sealed interface TransactionOp
     /**
      * Writes a key.
      *
-     * @param value the new value, or null to keep the value of a key that must exist
-     * @param operand the lease id or the ttl in ms, depending on {@code expiry}
+     * @param value the new value, or null to keep the current value. If it is null, the key must
+     *     exist.
+     * @param operand the lease id if {@code expiry} is LEASE, or the time to live in ms if
+     *     {@code expiry} is TTL
      * @param previous whether to return the item that is replaced
      */
     record Put(byte[] key, byte @Nullable [] value, Expiry expiry, long operand, boolean previous)
@@ -51,14 +54,17 @@ public sealed interface TransactionOp
         }
     }
 
-    /** When the key of a {@link Put} expires. */
+    /**
+     * Says when the key of a {@link Put} expires. A key expires through a lease, which is a timer
+     * that deletes its keys.
+     */
     enum Expiry {
         NEVER,
-        /** With an existing lease. */
+        /** The key is attached to an existing lease, and expires with that lease. */
         LEASE,
-        /** With a new lease, which exists only as long as it has keys. */
+        /** The key is attached to a new lease. That lease is removed once it has no keys left. */
         TTL,
-        /** As before. The key must exist. */
+        /** The key keeps its current lease, if it has one. The key must exist. */
         KEEP
     }
 

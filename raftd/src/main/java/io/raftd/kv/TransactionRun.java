@@ -16,8 +16,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes one {@link Transaction} in two passes. The first pass chooses all branches and checks
- * their operations, without changing anything. The second pass runs these operations and cannot
+ * Executes one {@link Transaction} on the key-value store. A transaction has two branches (lists of
+ * operations), and its comparisons decide which branch runs.
+ *
+ * <p>Execution takes two passes, so that a transaction is never applied in part. The first pass
+ * changes nothing. It chooses the branch of the transaction and of each nested transaction, and
+ * checks that the chosen operations can succeed. The second pass runs these operations and cannot
  * fail.
  */
 final class TransactionRun {
@@ -25,7 +29,11 @@ final class TransactionRun {
 
     private final Items items;
 
-    /** For each transaction in the order of execution, the position of its failed comparison. */
+    /**
+     * The choices of the first pass, in the order of execution. There is one element for the
+     * transaction and one for each nested transaction that will run. An element is the position of
+     * the first failed comparison, or {@link Executed#NONE_FAILED}.
+     */
     private final ArrayDeque<Integer> choices = new ArrayDeque<>(2);
 
     private @Nullable Declined badPut;

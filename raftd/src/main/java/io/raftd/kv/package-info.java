@@ -18,8 +18,8 @@
  * as the session lifetime and the maximum key length.
  *
  * <p>A malformed command stops the node. Skipping the command is unsafe, because another replica
- * might execute it. In the log, such a command would stop every replica, so a server proposes only
- * bytes encoded by {@link io.raftd.kv.CommandCodec}. The constructors of
+ * might execute it. A malformed command in the log would stop every replica, so a server proposes
+ * only bytes encoded by {@link io.raftd.kv.CommandCodec}. The constructors of
  * {@link io.raftd.kv.Command} and {@link io.raftd.kv.SessionStamp} reject values out of bounds.
  *
  * <p>The digest is the sum, modulo 2^64, of the hashes of the items, the sessions and the store's
@@ -38,10 +38,10 @@
  * which may be applied in any order. A write outside this window is rejected before it is proposed.
  * It therefore never takes effect, whatever the state of the store.
  *
- * <p>The first write opens the session, so a single write costs only one entry. Expiry must not let
- * a late copy reopen the session. Let T be the cluster time of the entry being applied, and L the
- * session lifetime. Let C be the cluster time that the client knew when it created the session.
- * Every write of the session carries C.
+ * <p>The first write opens the session, so a single write costs only one entry. After a session has
+ * expired, a delayed copy of one of its writes must not open the session again. Let T be the
+ * cluster time of the entry being applied, and L the session lifetime. Let C be the cluster time
+ * that the client knew when it created the session. Every write of the session carries C.
  *
  * <ul>
  *   <li>Each entry that uses a session sets the session's expiry to max(T, C) + L.
@@ -50,15 +50,15 @@
  * </ul>
  *
  * <p>A session is thus remembered at least until C + L, and cannot be opened from then on. No write
- * is executed twice. The bound C + L is needed because C can be ahead of T: a leader may report its
- * time to a client and lose leadership before any entry carries that time.
+ * is executed twice. The expiry uses max(T, C) rather than T, because C can be ahead of T. A leader
+ * may report its time to a client and lose leadership before any entry carries that time.
  *
  * <p>The consensus core guarantees that T never decreases, and the store checks this. T also stands
  * still while there is no leader, so an outage does not expire sessions.
  *
- * <p>Each entry removes a limited number of expired sessions, oldest first. The first entry after a
- * long idle period is therefore not slow. An expired session is rejected whether or not it has been
- * removed yet.
+ * <p>Each entry removes a limited number of expired sessions, oldest first. The limit keeps an
+ * entry quick to apply even if many sessions expired during a long idle period. An expired session
+ * is rejected whether or not it has been removed yet.
  *
  * <p>SESSION_EXPIRED means only that this copy of the write was not executed. If the client sent an
  * earlier copy, the outcome is unknown. Otherwise the client can safely resend the write in a new
@@ -66,9 +66,10 @@
  *
  * <h2>Restores</h2>
  *
- * A restore replaces all items with those of a snapshot, through the log. The client picks a random
- * id and announces the count, size and digest of the items. It then sends the items in key order,
- * in {@link io.raftd.kv.RestoreStep.Batch}es, and commits. The commit checks the announced totals.
+ * A restore replaces the store's items with the items of a snapshot. Only the keys that have a
+ * lease are kept. All steps of a restore go through the log. The client picks a random id and
+ * announces the count, size and digest of the items. It then sends the items in key order, in
+ * {@link io.raftd.kv.RestoreStep.Batch}es, and commits. The commit checks the announced totals.
  * Until then the items are staged in a separate map that queries do not see. That map is part of
  * the state, the digest and snapshots.
  *
@@ -78,31 +79,36 @@
  * restore expires after it has been idle for {@link io.raftd.kv.StagedRestore#LIFETIME_MS} of
  * cluster time.
  *
- * <p>A restore counts as one write that creates every key. If the store's revision was R, it
- * becomes R + 1. Every key gets createRevision and modRevision R + 1, and version 1. A
+ * <p>A restore counts as one write that creates every restored key. If the store's revision was R,
+ * it becomes R + 1. Every restored key gets createRevision and modRevision R + 1, and version 1. A
  * compare-and-set that expects a revision from before the restore therefore fails. Sessions, cached
  * results, cluster time and the log are kept.
  *
- * <p>Every step is short: batches are bounded, and the commit only swaps two maps. To make that
- * possible, items store their revisions relative to the last restore. A staged item has revision 1
- * whatever R turns out to be, so it can be hashed on arrival. Queries add R.
+ * <p>Every step is short: batches are bounded, and the commit only swaps two maps and copies the
+ * keys that have a lease. To make that possible, items store their revisions relative to the last
+ * restore. A staged item has revision 1 whatever R turns out to be, so it can be hashed on arrival.
+ * Queries add R to the stored revisions.
  *
  * <p>{@link io.raftd.kv.RestoreStep#MAX_BYTES} limits the staged data. Every replica holds both the
  * old and the new items in memory until the last snapshot of the old items has been written.
  *
  * <h2>Transactions, leases and the history</h2>
  *
- * These exist from feature level 2 on. The configuration entry that raises the level takes one
- * revision. Before that entry, the state, its digest and its snapshots are exactly those of level
- * 1.
+ * These features require feature level 2. The feature level is a version number in the cluster's
+ * configuration. The log entry that raises the level also increments the store's revision. Before
+ * that entry, the state, its digest and its snapshots are exactly the same as in a release that
+ * supports only level 1.
  *
- * <p>All changes of one command share a revision, except that each expired lease takes its own.
- * {@link io.raftd.kv.ChangeHistory} records every change, for watches and for reads at an old
- * revision. Its limit is replicated state, so every replica drops the same changes.
+ * <p>All changes of one command share a revision. The exception is a command that expires leases:
+ * it deletes the keys of each lease in a separate revision. {@link io.raftd.kv.ChangeHistory}
+ * records every change, for watches and for reads at an old revision. The history's size limit is
+ * part of the replicated state, so every replica drops the same changes.
  *
- * <p>Renewal and expiry of leases are commands. The leader proposes an expiry when
- * {@link io.raftd.kv.KeyValueStore#upkeep} asks for one. {@link io.raftd.kv.LeaseTable} explains
- * the clock. A restore keeps the keys that have a lease, and empties the history.
+ * <p>A lease is a timer that deletes its keys when it expires. Leases are renewed and expired by
+ * commands in the log. The leader proposes an expiry command when
+ * {@link io.raftd.kv.KeyValueStore#upkeep} returns such a command. {@link io.raftd.kv.LeaseTable}
+ * explains the clock on which leases expire. A restore keeps the keys that have a lease, and
+ * empties the history.
  *
  * <h2>Snapshots</h2>
  *
