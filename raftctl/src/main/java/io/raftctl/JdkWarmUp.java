@@ -12,8 +12,9 @@ import java.util.logging.Logger;
  * A thread that initializes parts of the JDK while the main thread parses the command line. The
  * first request needs sockets, and the protobuf library needs a logger and number formats.
  *
- * <p>This thread uses only JDK classes. A library's class initializers could deadlock if two
- * threads ran them at once.
+ * <p>This thread uses only JDK classes. If it initialized a library's classes while the main thread
+ * did the same, each thread could wait for a class initializer that the other thread is running,
+ * and the two would deadlock.
  */
 final class JdkWarmUp extends Thread {
     JdkWarmUp() {

@@ -58,7 +58,8 @@ public final class Raftctl extends VerbGroup {
         if (name.is("member")) return new MemberCommand();
         if (name.is("leader")) return new LeaderCommand();
         if (name.is("read-lease")) return new ReadLeaseCommand();
-        // The help omits this alias, because in other systems "lease" means an expiring key.
+        // The help omits this alias. In other systems "lease" means an expiring key, so the short
+        // name could mislead users.
         if (name.isAlias("lease")) return new ReadLeaseCommand();
         if (name.is("wait")) return new WaitCommand();
         if (name.is("kv")) return new KvCommand();

@@ -8,7 +8,10 @@ import io.raftctl.output.TextPage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The table of {@code raftctl help recovery}, which leads from a symptom to the repair. */
+/**
+ * The table that {@code raftctl help recovery} prints. For each symptom of a failure, the table
+ * gives the steps that repair the cluster, and says which data those steps lose.
+ */
 final class RecoveryGuide implements Document {
     private record Remedy(String symptom, String loses, List<String> steps) {}
 

@@ -11,8 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decodes the command-line arguments as UTF-8 in every locale. The JVM decodes them according to
- * the locale, and loses all non-ASCII characters in the C locale.
+ * Decodes the command-line arguments as UTF-8 in every locale. This is necessary because the JVM
+ * decodes the arguments according to the locale, and loses all non-ASCII characters in the C
+ * locale.
  */
 final class Utf8Arguments {
     private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
@@ -20,8 +21,8 @@ final class Utf8Arguments {
     private Utf8Arguments() {}
 
     /**
-     * Decodes the arguments again from the raw bytes in {@code /proc}. Returns them unchanged if
-     * they are ASCII or the bytes are not available.
+     * Decodes the arguments again from the raw bytes in {@code /proc}. Returns the arguments
+     * unchanged if they are ASCII or if the raw bytes are not available.
      *
      * @throws CharacterCodingException if an argument is not valid UTF-8
      */

@@ -1,4 +1,7 @@
-/** The entry point of raftctl and its list of verbs. Each feature has its own subpackage. */
+/**
+ * The entry point of raftctl and its list of subcommands, which are called verbs. Each feature has
+ * its own subpackage.
+ */
 @NullMarked
 package io.raftctl;
 

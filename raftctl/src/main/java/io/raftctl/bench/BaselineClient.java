@@ -7,7 +7,8 @@ import java.util.HexFormat;
 
 /**
  * A minimal Java program that connects to a node, sends some bytes, and waits for an answer. It
- * uses no libraries. The start-up benchmark runs it as a baseline for raftctl.
+ * uses no libraries. The start-up benchmark compares the running time of raftctl with the running
+ * time of this program.
  */
 final class BaselineClient {
     private BaselineClient() {}

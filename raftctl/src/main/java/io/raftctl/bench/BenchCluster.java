@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * can clean up.
  */
 final class BenchCluster implements Closeable {
-    /** The advice for a test cluster that fails or is too slow. */
+    /** The advice that the user gets if the temporary cluster fails or is too slow. */
     static final String RETRY = "check this machine's load, memory and disk, then try again";
 
     private static final Duration UP_TIMEOUT = Duration.ofMinutes(2);

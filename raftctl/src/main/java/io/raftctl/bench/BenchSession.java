@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a benchmark on the user's cluster and then deletes the keys that the benchmark wrote. The
- * cleanup also follows an error or Ctrl-C. The option {@code --keep} turns it off.
+ * keys are deleted even after an error or Ctrl-C. The option {@code --keep} turns this cleanup off.
  */
 final class BenchSession {
     private final Supplier<Globals> globals;
@@ -39,7 +39,10 @@ final class BenchSession {
                 .flag(on -> keep = on);
     }
 
-    /** Creates a run whose keys this session cleans up. Call it from within {@link #run}. */
+    /**
+     * Creates a {@link LoadRun}, and registers it so that the cleanup deletes its keys. Call this
+     * method only from the benchmark that is passed to {@link #run}.
+     */
     LoadRun newRun(int keyCount, int size) {
         LoadRun run = new LoadRun(globals.get(), reach(), cluster, keyCount, size, keep);
         runs.add(run);
@@ -48,7 +51,7 @@ final class BenchSession {
 
     /**
      * Runs a benchmark on the first {@code keyCount} keys. Fails before the first write if the
-     * cluster is unavailable, or if one of these keys belongs to the user.
+     * cluster is unavailable, or if one of these keys already holds the user's own data.
      */
     void run(int keyCount, Runnable benchmark) {
         keys = keyCount;
@@ -110,7 +113,7 @@ final class BenchSession {
             return;
         }
         if (runs.stream().anyMatch(LoadRun::sawAnotherRun)) {
-            // Another benchmark is using the same keys. Keep them, because that benchmark would
+            // Another benchmark is using the same keys. Keep the keys, because that benchmark would
             // report each deleted key as a lost write.
             globals.get().say("The keys stay below bench/, because another bench is using them");
             globals.get()
@@ -146,8 +149,9 @@ final class BenchSession {
     }
 
     /**
-     * Returns advice on deleting leftover keys. The suggested command is a 1 ms benchmark, which
-     * overwrites all these keys and deletes them in its own cleanup.
+     * Returns advice on deleting leftover keys. The suggested command is another benchmark that
+     * measures for only 1 ms. That benchmark first overwrites all the leftover keys, and then
+     * deletes them in its own cleanup.
      */
     private String deleteAdvice() {
         return "to delete them later: raftctl bench get --keys " + keys

@@ -29,8 +29,8 @@ final class ClientTraffic implements Traffic, Closeable {
     }
 
     /**
-     * Talks only to the cluster whose id is {@code cluster}. If the id is null, accepts whichever
-     * cluster answers at the endpoints.
+     * Creates a client that talks only to the cluster whose id is {@code cluster}. If the id is
+     * null, the client accepts whichever cluster answers at the endpoints.
      */
     ClientTraffic(ClientOptions options, @Nullable UUID cluster, int connections, Aim aim) {
         client = new LoadClient(options, cluster, connections, aim);

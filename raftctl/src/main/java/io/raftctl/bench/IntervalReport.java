@@ -7,8 +7,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The request counts of one interval of a running benchmark, printed for {@code --every}. The last
- * interval ends when the load ends.
+ * An interim result of a running benchmark: the number of requests in one time interval. The option
+ * {@code --every} prints such a report after each interval. The last interval ends when the
+ * benchmark stops sending requests.
  *
  * @param timeMs the end of the interval, in ms since the epoch
  */

@@ -11,7 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The command-line options that shape the load of {@code bench put}, {@code get} and {@code mixed}.
+ * The command-line options that {@code bench put}, {@code bench get} and {@code bench mixed} share.
+ * The options set the load that the benchmark generates, such as its request rate and duration.
  */
 final class LoadOptions {
     /** The maximum number of pending requests on one connection. */

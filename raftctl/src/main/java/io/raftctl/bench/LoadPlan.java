@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param reads the percentage of requests that are reads
  * @param stale whether reads may return stale values
  * @param clients the number of connections
- * @param inflight the number of concurrent requests. With a rate, this is an upper limit.
+ * @param inflight the number of concurrent requests. If {@code rate} is set, this number is only an
+ *     upper limit.
  * @param size the size of a value in bytes
  * @param keys the number of keys
  * @param distribution how keys are chosen

@@ -54,8 +54,8 @@ record LoadReport(
     }
 
     /**
-     * Explains an error code. Omits the usual "nothing changed", because other requests of the
-     * benchmark may have changed keys.
+     * Returns the description of an error code. Many descriptions end with "nothing changed". This
+     * method omits that part, because other requests of the benchmark may have changed keys.
      */
     static String reason(ErrorCode code) {
         return code.meaning().split(";", 2)[0];

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *     unless the load has a fixed request rate.
  * @param cause the error code of the first unsuccessful request, or null
  * @param latencyUs the latencies of the successful requests in microseconds. With a fixed request
- *     rate, latency is measured from when the request was due, otherwise from when it was sent.
+ *     rate, latency is measured from the time when the request was due. Without a fixed rate, it is
+ *     measured from the time when the request was sent.
  */
 record LoadResult(
         long durationNs,

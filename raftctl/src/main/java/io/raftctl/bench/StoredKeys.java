@@ -32,15 +32,17 @@ final class StoredKeys {
     private final int count;
     private long deleted;
 
-    /** Covers the first {@code count} keys of {@link KeyPicker#key}. */
+    /** Works on the benchmark keys that are numbered from 0 to {@code count - 1}. */
     StoredKeys(ClusterClient client, int count) {
         this.client = client;
         this.count = count;
     }
 
     /**
-     * Fails if one of the keys has a value that no benchmark wrote. An empty value has no mark, so
-     * it counts as the user's unless this run writes empty values.
+     * Fails if one of the keys has a value that no benchmark wrote. An empty value contains no run
+     * id, so its writer is unknown. It counts as a benchmark's value if {@code emptyValues} is
+     * true, which means that this run also writes empty values. Otherwise it counts as the user's
+     * data.
      */
     void checkUnused(boolean emptyValues) {
         scan(
@@ -56,12 +58,13 @@ final class StoredKeys {
 
     /** Waits until the leader has applied the writes that it has received so far. */
     void awaitPendingWrites() {
-        // A read could overtake the pending writes. A delete is ordered after them in the log, so
-        // delete a key that does not exist.
+        // Wait by deleting a key that does not exist. The delete follows the pending writes in the
+        // log, so its answer proves that they have been applied. A read would not prove this,
+        // because a read can overtake pending writes.
         Failure.check(client.delete(ByteString.copyFromUtf8("bench/" + UUID.randomUUID())));
     }
 
-    /** Deletes the keys whose values match, and returns their number. */
+    /** Deletes each key whose value matches the predicate. Returns the number of deleted keys. */
     long delete(Predicate<ByteString> matches, ProgressReporter progress) {
         ExecutorService threads = Executors.newFixedThreadPool(DELETES_IN_FLIGHT);
         try {
@@ -98,7 +101,10 @@ final class StoredKeys {
         }
     }
 
-    /** Passes the keys whose values match to {@code action}, one non-empty page at a time. */
+    /**
+     * Finds the keys whose values match the predicate. Passes these keys to {@code action}, one
+     * non-empty page at a time.
+     */
     private void scan(Predicate<ByteString> matches, Consumer<List<ByteString>> action) {
         Scan.Builder scan =
                 Scan.newBuilder().setPrefix(ByteString.copyFromUtf8("bench/0")).setLimit(PAGE_KEYS);

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Prints the result of a benchmark that takes a few separate measurements, such as failover times,
- * together with their median.
+ * Prints the result of a benchmark that takes a few separate measurements, such as failover times.
+ * The report shows each measurement and the median.
  *
  * @param op the name of the measured operation
  * @param unit the unit suffix for JSON keys, such as {@code Ms}

@@ -5,8 +5,8 @@ import com.google.protobuf.ByteString;
 import io.raftd.client.LoadClient.Completion;
 
 /**
- * A benchmark's access to a cluster and to the clock. One thread submits requests and calls
- * {@link #turn} to make progress.
+ * The interface through which a benchmark sends requests to a cluster and reads the clock. One
+ * thread submits requests and calls {@link #turn} to make progress.
  */
 interface Traffic {
     /** Sets a key's value. The caller must not reuse the array until the request completes. */
@@ -19,8 +19,8 @@ interface Traffic {
     int inFlight();
 
     /**
-     * Sends queued requests, waits for answers, and runs the completion callbacks. Stops waiting at
-     * the time {@code until} at the latest.
+     * Sends queued requests, waits for answers, and runs the completion callbacks. The wait ends no
+     * later than {@code until}, which is a time on the clock of {@link #now}.
      */
     void turn(long until);
 

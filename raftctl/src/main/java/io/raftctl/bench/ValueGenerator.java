@@ -17,7 +17,9 @@ import java.util.SplittableRandom;
 final class ValueGenerator {
     static final int HEADER = 2 * Long.BYTES;
 
-    /** The upper 16 bits of every run's id. */
+    /**
+     * The mark that identifies a benchmark's values. It forms the upper 16 bits of every run's id.
+     */
     private static final long MARK = 0xBE7CL << 48;
 
     private static final long MARK_MASK = 0xFFFFL << 48;
@@ -57,8 +59,8 @@ final class ValueGenerator {
     }
 
     /**
-     * Returns whether another run may have written the value. This is always true if this run's
-     * values are too short for a header.
+     * Returns whether another run may have written the value. If this run's values are too short
+     * for a header, their writer cannot be identified, so the result is always true.
      */
     boolean isForeign(byte[] value) {
         if (pattern.length < HEADER) {

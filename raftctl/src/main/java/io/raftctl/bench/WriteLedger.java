@@ -11,9 +11,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records the outcomes of a benchmark's writes, and verifies each read against those outcomes.
- * Every write increments the store's revision. The last write of a key therefore has the highest
- * revision, even when writes overlap. To limit memory use, the ledger tracks an evenly spaced
- * sample of at most {@value #MAX_TRACKED} keys.
+ *
+ * <p>Every write increments a counter in the cluster, called the revision, and the acknowledgement
+ * reports the new revision. Even when several writes to a key overlap, the highest revision
+ * therefore identifies the last write.
+ *
+ * <p>To limit memory use, the ledger tracks an evenly spaced sample of at most {@value
+ * #MAX_TRACKED} keys.
  */
 final class WriteLedger {
     static final int MAX_TRACKED = 100_000;

@@ -8,8 +8,8 @@ import java.util.List;
  * An expected error that carries its {@link ErrorCode}. When a command throws this exception,
  * raftctl prints the message without a stack trace and exits with the matching exit code.
  *
- * <p>Most commands throw {@link Failure}. Other subclasses report errors, such as a corrupt file,
- * that callers must distinguish from a failed request.
+ * <p>Most commands throw {@link Failure}. Other subclasses exist so that callers can distinguish
+ * certain errors, such as a corrupt file, from a failed request.
  */
 public abstract class CodedException extends RuntimeException {
     private final ErrorCode code;

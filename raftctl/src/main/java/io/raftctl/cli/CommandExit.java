@@ -1,6 +1,11 @@
 package io.raftctl.cli;
 
-/** The exit codes of verbs that run a command. They leave the low codes to that command. */
+/**
+ * The exit codes with which {@code raftctl lock}, {@code elect} and {@code once} report their own
+ * failures. These subcommands run a program for the user (CMD) and normally exit with that
+ * program's exit code. The codes here start at 123, so that they do not collide with the low exit
+ * codes that most programs use.
+ */
 public enum CommandExit {
     LOCK_LOST(123, "the lock was lost while CMD ran"),
     LOCK_HELD(124, "the lock was not obtained within --wait"),

@@ -34,8 +34,9 @@ public final class CommandRunner {
     }
 
     /**
-     * Runs a command line. If the line uses the syntax of another tool, such as etcdctl, it is
-     * translated and run with a new parser, because the failed parse may already have set options.
+     * Runs a command line. If parsing fails because the line uses the syntax of another tool, such
+     * as etcdctl, this method translates the line and tries again. The second attempt uses a new
+     * parser, because the first attempt may already have set options.
      */
     private int run(@Nullable Globals parent, Console console, String origin, String... args) {
         Globals globals = parent == null
@@ -59,7 +60,9 @@ public final class CommandRunner {
         }
     }
 
-    /** Returns the help of the verb that these words name. Throws a failure if there is none. */
+    /**
+     * Returns the help of the verb that these words name. Throws a failure if no such verb exists.
+     */
     public String help(Globals globals, List<String> words) {
         TypedLine line = new TypedLine(parser(globals, words).getCommandSpec(), words);
         if (line.arguments().isEmpty()) {
@@ -101,10 +104,10 @@ public final class CommandRunner {
      * Builds the parser for these arguments. If they name a verb, only that verb is registered.
      * Registering all verbs would take longer than running a typical verb.
      *
-     * <p>The code that builds the parser must avoid two kinds of lambda: those that implement a
-     * picocli type, and those inside a class that implements a picocli type. Either kind keeps many
-     * classes out of the JVM's class-data sharing archive, so the JVM would have to load them from
-     * the jars.
+     * <p>The code that builds the parser must not implement a picocli type with a lambda. It also
+     * must not use a lambda inside a class that implements a picocli type. Either kind of lambda
+     * keeps many classes out of the JVM's class-data sharing archive. The JVM would then have to
+     * load those classes from the jars, which slows down every start.
      */
     public CommandLine parser(Globals globals, List<String> args) {
         CommandSpec spec = Syntax.of(root.get().with(globals));
@@ -121,8 +124,7 @@ public final class CommandRunner {
     /**
      * Registers the subcommand named in {@code args}. If none is named, registers all subcommands.
      *
-     * @param inherited the option names of the parent commands, limited to options that take a
-     *     value
+     * @param inherited the names of the parent commands' options that take a value
      */
     private static void register(CommandLine line, Set<String> inherited, Deque<String> args) {
         if (line.getCommand() instanceof VerbGroup group) {
@@ -169,7 +171,7 @@ public final class CommandRunner {
         }
     }
 
-    /** Registers one subcommand. Returns false if the group has none with this name. */
+    /** Registers one subcommand. Returns false if the group has no subcommand with this name. */
     private static boolean add(
             CommandLine line,
             VerbGroup group,

@@ -13,12 +13,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The global option {@code --context}, and the choice of a context if the option is not given. A
- * context is a named set of connection settings for one cluster.
+ * Implements the global option {@code --context}, and chooses a context if the option is not given.
+ * A context is a named set of connection settings for one cluster.
  *
- * <p>Addresses from {@code --endpoints} or {@code RAFTCTL_ENDPOINTS} select the context that lists
- * one of them. As a result, a cluster that is marked as production is recognized even by its
- * address, and the current context's certificate is not sent to another cluster.
+ * <p>If the user gives addresses in {@code --endpoints} or {@code RAFTCTL_ENDPOINTS}, this class
+ * chooses a context that lists one of those addresses. This rule has two benefits. First, raftctl
+ * recognizes a production cluster even if the user names it only by an address. Second, raftctl
+ * does not send the certificate of the user's current (default) context to a different cluster.
  */
 public final class ContextOption implements Consumer<String> {
     private static final String NODE_FILES = "/run/raftd/raftctl.toml:/etc/raftd/raftd.toml";
@@ -48,7 +49,7 @@ public final class ContextOption implements Consumer<String> {
         name = typed;
     }
 
-    /** Returns whether a command line that is not parsed yet has this option. */
+    /** Returns whether the words of an unparsed command line include {@code --context}. */
     static boolean isAmong(String... words) {
         for (int i = 0; i < words.length && !words[i].equals("--"); i++) {
             if (words[i].equals("--context") || words[i].startsWith("--context=")) {
@@ -72,13 +73,14 @@ public final class ContextOption implements Consumer<String> {
         }
     }
 
-    /** Selects a context that another option of the command line stands for. */
+    /** Selects a context on behalf of an option other than {@code --context}. */
     void set(ClusterContext context) {
         given = context;
     }
 
     /**
-     * Returns whether the command line selects the context, which then overrides the environment.
+     * Returns whether an option on the command line selects a context. Such a context takes
+     * precedence over environment variables.
      */
     public boolean isExplicit() {
         return name != null && !name.equals(ContextFile.NONE) || given != null;
@@ -128,7 +130,10 @@ public final class ContextOption implements Consumer<String> {
         return file != null;
     }
 
-    /** Returns the name of the context that applies unless addresses are given. */
+    /**
+     * Returns the name of the current context. The name comes from {@code --context}, or else from
+     * {@code RAFTCTL_CONTEXT}, or else from the user's file of contexts.
+     */
     public synchronized String currentName() {
         String variable = console.environment().getOrDefault("RAFTCTL_CONTEXT", "");
         return name != null
@@ -156,7 +161,8 @@ public final class ContextOption implements Consumer<String> {
     }
 
     /**
-     * Finds a context by an address. Prefers the current context, and then one that is marked as
+     * Finds a context that lists one of these addresses. If several contexts match, the first
+     * choice is the current context, and the second choice is a context that is marked as
      * production.
      */
     private @Nullable ClusterContext listing(List<Endpoint> addresses, String current) {
@@ -179,7 +185,8 @@ public final class ContextOption implements Consumer<String> {
             try {
                 installed = readNode();
             } catch (InvalidInputException e) {
-                // A half-edited configuration must not keep an operator from reaching other nodes.
+                // The local node's configuration is invalid, perhaps because someone is editing it.
+                // Ignore the error if the user gave addresses, so that those nodes stay reachable.
                 if (!globals.hasAddresses()) {
                     throw e;
                 }

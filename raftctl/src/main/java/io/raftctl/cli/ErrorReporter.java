@@ -46,8 +46,8 @@ record ErrorReporter(Globals globals) {
     }
 
     /**
-     * Makes the advice for unreachable nodes name the place where their addresses were set, such as
-     * {@code --endpoints}.
+     * Rewrites the advice for unreachable nodes. The new advice says where the nodes' addresses
+     * came from, for example from {@code --endpoints}.
      */
     private Failure withSourceOfEndpoints(Failure failure) {
         if (globals.hasEndpoints()) {
@@ -76,7 +76,10 @@ record ErrorReporter(Globals globals) {
         return failure.exit();
     }
 
-    /** Corrects "nothing changed" in a script whose earlier lines have changed something. */
+    /**
+     * Replaces the phrase "nothing changed" in the message if the command belongs to a script and
+     * an earlier line of that script has made a change.
+     */
     private Failure afterEarlierLines(Failure failure) {
         if (!globals.hasScriptChanged()) {
             return failure;

@@ -29,8 +29,8 @@ public final class Failure extends CodedException {
     public record Endpoint(String endpoint, String cause) {}
 
     /**
-     * The advice if no node answers. {@link ErrorReporter} replaces it if the addresses did not
-     * come from RAFTCTL_ENDPOINTS.
+     * The advice that the user gets if no node answers. {@link ErrorReporter} replaces this text if
+     * the addresses did not come from RAFTCTL_ENDPOINTS.
      */
     public static final String CHECK_ENDPOINTS =
             "check the network, and the addresses in RAFTCTL_ENDPOINTS";
@@ -80,7 +80,11 @@ public final class Failure extends CodedException {
                 commandExit);
     }
 
-    /** Returns a copy with the exit code of a verb that runs a command, unless it has one. */
+    /**
+     * Returns a copy of this failure that exits with {@code exit} instead of the usual exit code.
+     * Subcommands that run the user's program, such as {@code raftctl lock}, need these special
+     * codes. If this failure already has a special code, it is returned unchanged.
+     */
     public Failure withExit(CommandExit exit) {
         return commandExit != null
                 ? this
@@ -237,7 +241,7 @@ public final class Failure extends CodedException {
     /** Formats the failure as text: the message, the endpoints, the details and the advice. */
     String text() {
         if (code() == ErrorCode.DENIED && details().isEmpty()) {
-            // Every node gives the same reason, so one line says it all.
+            // Every node gives the same reason, so the endpoints are not listed one by one.
             return TerminalText.escape(
                             Advice.join("raftctl: " + getMessage(), next().toArray(String[]::new)))
                     + (commandExit == CommandExit.NOT_STARTED ? "\n" + usualCode() : "");

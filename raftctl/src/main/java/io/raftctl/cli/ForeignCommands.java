@@ -6,14 +6,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Understands what users of etcdctl, Consul and kubectl type out of habit. It sees only command
- * lines that the parser has rejected, so it cannot change the meaning of a valid line.
+ * Recognizes verbs (subcommands) and options that users of etcdctl, Consul and kubectl type out of
+ * habit. This class either translates such a "foreign" command to raftctl's syntax, or advises the
+ * user what to type instead. It sees only command lines that the parser has rejected, so it cannot
+ * change the meaning of a valid line.
  */
 final class ForeignCommands {
     /**
-     * The left side of a row lists what a user may type. With {@code =>}, the input has only one
-     * meaning, and raftctl runs the right side. With {@code ?>}, raftctl only prints the right side
-     * as advice. The first row that matches wins.
+     * The left side of a row lists what a user may type. The arrow {@code =>} means that the input
+     * is unambiguous, so raftctl runs the right side. The arrow {@code ?>} means that raftctl only
+     * prints the right side as advice. The first row that matches wins.
      */
     private static final String TABLE = """
         get nodes                   ?> raftctl member list | for the key: raftctl kv get nodes
@@ -146,7 +148,8 @@ final class ForeignCommands {
             return null;
         }
         TypedLine ours = line.withWords(habit.typed.verbs.size(), Phrase.of(habit.answer).verbs);
-        // In etcdctl, --cluster has no value and means "ask all nodes", which raftctl always does.
+        // In etcdctl, --cluster has no value and means "ask all nodes". Drop the option, because
+        // raftctl always asks all nodes.
         boolean allNodes = verb.equals("endpoint") && "--cluster".equals(line.optionWithoutValue());
         return allNodes ? ours.without("--cluster") : ours;
     }

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * The global options of one command line, and the services that depend on them: output, cluster
  * clients, progress reports and confirmation prompts. Every verb (subcommand) receives this object.
  *
- * <p>An option on the command line overrides the matching {@code RAFTCTL_*} environment variable,
- * which overrides the default.
+ * <p>An option on the command line overrides the matching {@code RAFTCTL_*} environment variable.
+ * The variable in turn overrides the default.
  */
 public final class Globals {
     /** The values of {@code --color}. */
@@ -296,7 +296,10 @@ public final class Globals {
         return source == null ? addresses() : source.addresses();
     }
 
-    /** Returns the context that supplies the endpoints, or null if none does. */
+    /**
+     * Returns the context that supplies the endpoints, or null if the endpoints come from
+     * elsewhere. A context is a saved set of connection settings for one cluster.
+     */
     public @Nullable ClusterContext endpointsSource() {
         return hasEndpoints() || hasAddresses() && !contexts.isExplicit() ? null : context();
     }
@@ -320,7 +323,9 @@ public final class Globals {
         memory = new ClusterMemory();
     }
 
-    /** Returns the name of the context if it is marked as production, otherwise null. */
+    /**
+     * Returns the context's name if the context is marked as production. Otherwise returns null.
+     */
     public @Nullable String production() {
         ClusterContext context = context();
         return context != null && context.production() ? context.name() : null;
@@ -459,8 +464,8 @@ public final class Globals {
 
     /**
      * Asks the user to confirm an action, unless {@code --yes} was given. Throws a failure if the
-     * user declines or standard input is not a terminal. In a production context, the user confirms
-     * by typing its name.
+     * user declines or standard input is not a terminal. If the context is marked as production,
+     * the user must confirm by typing the context's name.
      *
      * @param question the whole question, such as "Remove n2? Its data can never join again."
      * @param details lines to print before the question

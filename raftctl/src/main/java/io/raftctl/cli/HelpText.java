@@ -37,7 +37,7 @@ public final class HelpText {
         return help.text.toString();
     }
 
-    /** Returns the {@link #usage} with the place of the other options. */
+    /** Returns the {@link #usage} line with the placeholder {@code [OPTIONS]} added. */
     public static String synopsis(CommandSpec spec) {
         return usage(spec, List.of("[OPTIONS]"));
     }
@@ -206,7 +206,10 @@ public final class HelpText {
         }
     }
 
-    /** Appends {@code start} and the words. Further lines are indented as far as the first word. */
+    /**
+     * Appends {@code start} and then {@code words}, wrapped to the terminal's width. Continuation
+     * lines are indented by the length of {@code start}.
+     */
     private void wrap(String start, String words) {
         int room = WIDTH - start.length();
         int end = words.length() <= room ? -1 : words.lastIndexOf(' ', room);

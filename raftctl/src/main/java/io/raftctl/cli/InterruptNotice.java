@@ -15,9 +15,9 @@ final class InterruptNotice {
     private boolean installed;
 
     /**
-     * Registers a client, so that an interrupt prints a warning if the client has a change pending.
-     * {@code line} holds the options for printing that warning. The first call installs the
-     * shutdown hook.
+     * Registers a client. If a signal terminates the process while this client has an unanswered
+     * modifying request, the warning is printed. The parameter {@code line} holds the options for
+     * printing that warning. The first call installs the shutdown hook.
      */
     synchronized void watch(ClusterClient client, Globals line) {
         if (!installed) {

@@ -38,7 +38,8 @@ public final class Interrupts implements Closeable {
     }
 
     /**
-     * Runs file operations that must not be interrupted, because an interrupt closes file channels.
+     * Runs file operations and protects them from thread interrupts. An interrupt would close their
+     * file channels and leave the work half done.
      *
      * <p>On a {@link VerbThread}, interrupts are deferred until the work is done. If that thread is
      * already interrupted, this method fails without starting the work. On other threads the work

@@ -3,13 +3,17 @@ package io.raftctl.cli;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node that a subcommand works on. The user may type either {@code n2} or {@code --node n2}.
+ * The command-line argument that names the node on which a subcommand works. The user may type
+ * either {@code n2} or {@code --node n2}.
  */
 public final class NodeArgument {
     private @Nullable String parameter;
     private @Nullable String option;
 
-    /** Declares both forms. {@code fallback} describes the default for the help. */
+    /**
+     * Declares the positional parameter and the option {@code --node}. The help text shows {@code
+     * fallback} as the default.
+     */
     public void describe(Syntax syntax, String fallback) {
         syntax.optionalParameter("ID")
                 .about("id or address of the node (default: " + fallback + ")")
@@ -39,7 +43,10 @@ public final class NodeArgument {
         return parameter;
     }
 
-    /** Fails if the user named a node. Call this if a conflicting option was given. */
+    /**
+     * Fails if the user named a node. Call this method if the user gave {@code otherOption}, and
+     * that option cannot be combined with a node.
+     */
     public void checkAbsent(String otherOption) {
         String name = name();
         if (name != null) {

@@ -7,13 +7,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the user's connection options to suggested commands, so that they reach the same cluster.
+ * Adds the user's connection options to the commands that raftctl suggests, for example in an error
+ * message. If the user copies a suggested command, it then reaches the same cluster as the user's
+ * original command.
  *
  * @param endpoints the value of {@code --endpoints}, or null if it was not given
- * @param tls the context and the TLS options as typed, each after a space
+ * @param tls the option {@code --context} and the TLS options, as the user typed them. A space
+ *     precedes each option.
  */
 public record SuggestedCommands(@Nullable String endpoints, String tls) {
-    /** Matches the start of a command that contacts a cluster. Group 1 is its own -e, if any. */
+    /**
+     * Matches the start of a command that contacts a cluster. If the command already has the option
+     * {@code -e}, group 1 captures that option.
+     */
     private static final String ONLINE_COMMAND = "raftctl( -e \\S+)?"
             + "(?= (?:status|health|doctor|dashboard|events|elections|member|leader|read-lease"
             + "|locks"
@@ -21,14 +27,18 @@ public record SuggestedCommands(@Nullable String endpoints, String tls) {
             + "(?!(?:(?!raftctl ).)* --(?:data-dir|help|replay)\\b)";
 
     public static SuggestedCommands of(Globals globals) {
-        // The endpoints are not parsed, because reporting an error must not fail.
+        // The endpoints are not parsed. Parsing could fail, and this code runs while another error
+        // is being reported.
         String typed = globals.endpointsOption();
         return new SuggestedCommands(
                 typed == null ? null : String.join(",", TypedText.items(typed)),
                 globals.contexts().typed() + globals.tls().typed());
     }
 
-    /** Adds the options to each command in the line that needs them. A command keeps its own -e. */
+    /**
+     * Finds each command in the line that contacts a cluster, and adds the connection options to
+     * it. If a command already has the option {@code -e}, its endpoints stay unchanged.
+     */
     public String address(String line) {
         if (endpoints == null && tls.isEmpty()) {
             return line;

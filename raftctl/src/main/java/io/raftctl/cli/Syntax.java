@@ -43,7 +43,10 @@ public final class Syntax {
         return spec;
     }
 
-    /** Removes a global option from one verb, and starts to declare another with the same name. */
+    /**
+     * Removes a global option from one verb, and starts the declaration of a new option with the
+     * same name.
+     */
     public static Option redefine(CommandSpec spec, String name) {
         spec.remove(spec.findOption(name));
         return new Syntax(spec).option(name);
@@ -92,8 +95,8 @@ public final class Syntax {
     }
 
     /**
-     * Starts the declaration of all remaining parameters. The user must give at least
-     * {@code minimum}.
+     * Starts the declaration of all remaining parameters. The user must give at least {@code
+     * minimum} values.
      */
     public Parameter parameters(String label, int minimum) {
         return new Parameter(this, label, parameters++ + "..*", minimum + "..*");
@@ -294,7 +297,10 @@ public final class Syntax {
         }
     }
 
-    /** Returns the standard parser for a type, for an option that is built without this class. */
+    /**
+     * Returns the standard parser for a type. Use it for an option that is built directly with
+     * picocli.
+     */
     public static <T> ITypeConverter<T> converter(Class<T> type) {
         return new ParserAdapter<>(new TypeParser<>(type));
     }

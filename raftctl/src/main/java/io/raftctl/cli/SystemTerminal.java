@@ -10,9 +10,9 @@ public final class SystemTerminal {
     private SystemTerminal() {}
 
     /**
-     * Opens the terminal, and restricts JLine to using {@code stty}. JLine's native code would
-     * change the terminal's line discipline and set the baud rate to zero. A rate of zero hangs up
-     * a serial connection.
+     * Opens the terminal. JLine must configure the terminal by running {@code stty}, and may not
+     * use its native code. The native code would change the terminal's line discipline and set the
+     * baud rate to zero. A rate of zero hangs up a serial connection.
      */
     public static Terminal open() throws IOException {
         return TerminalBuilder.builder()

@@ -58,7 +58,10 @@ public final class TlsOptions {
         key = outer.key;
     }
 
-    /** Returns the options that were typed, each after a space, for use in a suggested command. */
+    /**
+     * Returns the TLS options that the user typed, ready to append to a suggested command. A space
+     * precedes each option.
+     */
     public String typed() {
         return typed("--tls", directory)
                 + typed("--cacert", ca)
@@ -107,7 +110,10 @@ public final class TlsOptions {
         return value.isEmpty() ? null : Path.of(value);
     }
 
-    /** Sets the variables with which another raftctl uses the files that the options select. */
+    /**
+     * Writes the selected TLS settings to a map of environment variables. A raftctl process that
+     * starts with this environment then uses the same certificate files.
+     */
     public void export(Map<String, String> variables) {
         if (!isTyped()) {
             return;
@@ -139,7 +145,10 @@ public final class TlsOptions {
         return globals.console().environment().getOrDefault("RAFTCTL_TLS", "");
     }
 
-    /** Returns the context that supplies the TLS settings, or null if none does. */
+    /**
+     * Returns the context that supplies the TLS settings, or null if the settings come from
+     * elsewhere. A context is a saved set of connection settings for one cluster.
+     */
     private @Nullable ClusterContext source() {
         boolean explicit = globals.contexts().isExplicit();
         ClusterContext context =
@@ -147,7 +156,9 @@ public final class TlsOptions {
         if (context == null || context.tls().isEmpty()) {
             return null;
         }
-        // The audit trail should name the user, so a node's certificate is the last resort.
+        // A context without a name comes from the files of a node on this machine, and has that
+        // node's certificate. Prefer the user's own certificate, so that the audit trail names the
+        // user instead of the node.
         boolean borrowed =
                 !explicit && context.name() == null && !OFF.equals(context.tls().get("tls"));
         return borrowed && defaultDirectory() != null ? null : context;

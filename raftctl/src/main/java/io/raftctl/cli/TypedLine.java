@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.OptionSpec;
 final class TypedLine {
     private final List<String> args;
 
-    /** The positions of the words that are neither options nor their values. Verbs come first. */
+    /** The positions of the words that are neither options nor option values. Verbs come first. */
     private final List<Integer> plain = new ArrayList<>();
 
     private CommandSpec verb;

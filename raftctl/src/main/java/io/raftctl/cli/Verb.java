@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A command of raftctl, called a verb. A verb declares its syntax by calling methods. Annotations
- * are not used, because reading them takes longer than running a typical verb.
+ * are not used, because reading annotations takes longer than running a typical verb.
  *
  * <p>A verb that can be run implements {@code Callable<Integer>} and returns its exit code. A verb
  * with subcommands extends {@link VerbGroup}.
@@ -16,7 +16,10 @@ public abstract class Verb {
     /** Declares the help text, options and parameters. This is called once, before parsing. */
     public abstract void describe(Syntax syntax);
 
-    /** Returns the global options of the command line. They are not available in a constructor. */
+    /**
+     * Returns the global options of the command line. Do not call this method from a constructor,
+     * because the options are not set yet.
+     */
     protected final Globals globals() {
         return Objects.requireNonNull(globals, "the verb belongs to no command line yet");
     }

@@ -62,9 +62,10 @@ final class VerbExecution {
             longWithOneDash |= arg.length() > 2
                     && parser.getCommandSpec().optionsMap().containsKey("-" + arg.split("=", 2)[0]);
         }
-        // Picocli can misread two kinds of line, so they are checked again after parsing. First,
-        // the setting that allows --expect=-q also allows --expect -q, where the user probably
-        // forgot the value. Second, picocli reads -yes as -y -e s.
+        // Picocli can misread two kinds of command line, so such lines are checked again after
+        // parsing. First, the setting below lets a value look like an option, as in "--expect=-q".
+        // That setting also allows "--expect -q", where the user probably forgot the value. Second,
+        // picocli reads a long option with one dash as short options: "-yes" becomes "-y -e s".
         parser.setAllowOptionsAsOptionParameters(dashAfterEquals);
         ParseResult parsed = parser.parseArgs(args.toArray(new String[0]));
         if (dashAfterEquals || longWithOneDash) {
@@ -77,8 +78,8 @@ final class VerbExecution {
     }
 
     private int printHelp(CommandSpec verb) {
-        // Look for unknown words here, because picocli ignores them once it has seen -h. It even
-        // takes the start of -http-addr for -h.
+        // Look for unknown words here, because picocli ignores them once it has seen "-h". Picocli
+        // even reads an unknown option such as "-http-addr" as "-h" followed by more letters.
         TypedLine line = new TypedLine(parser.getCommandSpec(), args);
         boolean asked = args.contains("--help") || args.contains("-h");
         if (line.unknownVerb() != null || !asked && line.unknownOption() != null) {
@@ -92,7 +93,10 @@ final class VerbExecution {
         return 0;
     }
 
-    /** Rejects an option that only a parent command reads, because the verb would ignore it. */
+    /**
+     * Rejects an option that belongs only to a parent command of the verb. The verb would silently
+     * ignore such an option.
+     */
     private static void checkOptionsOfParents(ParseResult parsed, CommandSpec verb) {
         for (ParseResult parent = parsed; parent.hasSubcommand(); parent = parent.subcommand()) {
             for (OptionSpec option : parent.matchedOptions()) {

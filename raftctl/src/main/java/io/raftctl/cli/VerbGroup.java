@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A command with subcommands, such as {@code kv}. Each subcommand is one line in {@link #find}. */
+/**
+ * A command with subcommands, such as {@code kv}. A subclass lists its subcommands in {@link
+ * #find}, one per line.
+ */
 public abstract class VerbGroup extends Verb {
     /**
      * Creates the subcommand whose name the user typed, or returns null. The help lists the

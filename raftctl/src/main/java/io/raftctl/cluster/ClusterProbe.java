@@ -93,7 +93,8 @@ public final class ClusterProbe implements Closeable {
         List<Sighting> sightings = new ArrayList<>();
         for (TimedReply timed : client.askAllTimed(QUERY, timeout)) {
             NodeReply reply = timed.reply();
-            // Each node read its clock at about the middle of its own round trip.
+            // To estimate a node's clock offset, assume that the node read its clock halfway
+            // between our request and its answer.
             long middle = timed.sentAt() + (timed.answeredAt() - timed.sentAt()) / 2;
             long middleMs = startMs + (middle - start) / 1_000_000;
             replies.add(reply);

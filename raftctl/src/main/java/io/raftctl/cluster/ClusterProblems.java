@@ -28,9 +28,8 @@ public final class ClusterProblems {
     }
 
     /**
-     * Returns all problems for a dashboard that may not change the cluster. The advice names
-     * raftctl commands instead of keyboard shortcuts. See {@link #forDashboard} for
-     * {@code silentMs}.
+     * Returns all problems for a read-only dashboard. The advice names raftctl commands instead of
+     * keyboard shortcuts. See {@link #forDashboard} for {@code silentMs}.
      */
     public static List<ClusterProblem> of(
             ClusterView view, Function<NodeView, @Nullable Long> silentMs) {
@@ -52,7 +51,10 @@ public final class ClusterProblems {
                 .toList();
     }
 
-    /** Returns all problems except {@link #noSpare}, which is only a consequence of the others. */
+    /**
+     * Returns all problems except the warning that one more failure would stop all writes ({@link
+     * #noSpare}). That warning is only a consequence of the other problems.
+     */
     static List<ClusterProblem> causes(ClusterView view) {
         return causes(new ProblemAdvice(view));
     }
@@ -70,7 +72,10 @@ public final class ClusterProblems {
                 .toList();
     }
 
-    /** Converts one of the reasons why the cluster is not healthy to a problem with advice. */
+    /**
+     * Returns the problem, with advice, that corresponds to {@code reason}. A {@link Reason} says
+     * why the cluster is not healthy.
+     */
     public static ClusterProblem explain(ClusterView view, Reason reason) {
         return explain(new ProblemAdvice(view), reason);
     }
@@ -80,8 +85,8 @@ public final class ClusterProblems {
         String brief = capitalize(view, reason.message());
         AlarmText alarm = alarm(view, reason);
         if (alarm != null) {
-            // A monitoring system shows only this line, so a TLS warning carries its code and
-            // remedy.
+            // A monitoring system shows only the brief message. For a TLS warning, the brief
+            // message therefore includes the warning's code and the remedy.
             String line = reason.code().isTlsWarning()
                     ? reason.code() + ": " + reason.message() + "; "
                             + alarm.advice().get(0)

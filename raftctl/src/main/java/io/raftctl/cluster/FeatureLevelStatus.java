@@ -46,7 +46,7 @@ record FeatureLevelStatus(@Nullable Status node) {
 
     /**
      * Lists the members whose raftd does not support the cluster's current feature level. Wide
-     * output also lists the members that only keep the level from rising.
+     * output also lists the other members that prevent a higher level.
      */
     void details(TextPage page) {
         if (node == null) {

@@ -12,9 +12,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints how far back the history of changes reaches, for {@code raftctl status}.
+ * Prints the part of {@code raftctl status} that describes the key-value store's history of
+ * changes. The output shows the size of the history and the oldest revision that it contains.
  *
- * @param store the report of the most advanced member, or null if none keeps a history
+ * @param store the report of the member that has applied the most log entries. It is null if no
+ *     member has answered, or if that member keeps no history.
  */
 record HistoryStatus(@Nullable CoordinationStatus store) {
     static HistoryStatus of(ClusterView view) {
@@ -35,7 +37,7 @@ record HistoryStatus(@Nullable CoordinationStatus store) {
         }
     }
 
-    /** Prints a line for each node that has watches or has cancelled any. */
+    /** Prints a line for each node that has open watches or has cancelled a watch. */
     static void watches(ClusterView view, TextPage page) {
         for (NodeView node : view.members()) {
             CoordinationStatus counts = Objects.requireNonNullElse(

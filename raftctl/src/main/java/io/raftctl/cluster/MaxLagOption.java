@@ -3,7 +3,10 @@ package io.raftctl.cluster;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 
-/** The option {@code --max-lag} of {@code health} and {@code doctor}. */
+/**
+ * The option {@code --max-lag} of {@code raftctl health} and {@code raftctl doctor}. It sets how
+ * many log entries a voter may lag behind the leader and still count as healthy.
+ */
 public final class MaxLagOption {
     private long entries = ClusterProbe.MAX_LAG;
 

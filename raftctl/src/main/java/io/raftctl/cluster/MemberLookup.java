@@ -17,7 +17,8 @@ public final class MemberLookup {
 
     /**
      * Returns the node that a health problem ({@code reason}) is about, or null. Several nodes can
-     * have the same id, so the node's state must match the problem too.
+     * have the same id, so this method also compares each node's reachability and membership with
+     * the problem.
      */
     public static @Nullable NodeView subject(ClusterView view, Reason reason) {
         boolean reachable = reason.code() != Reason.Code.UNREACHABLE;
@@ -46,7 +47,8 @@ public final class MemberLookup {
     }
 
     /**
-     * Returns how many more voters an election needs. A voter that rebuilds its log cannot vote.
+     * Returns how many more voters an election needs. A voter does not count while it is rebuilding
+     * its log, because it cannot vote during that time.
      */
     public static int missingVotes(ClusterView view) {
         int able =
@@ -55,8 +57,9 @@ public final class MemberLookup {
     }
 
     /**
-     * Returns the member's new address, or null if the member has not moved. An unreachable member
-     * cannot be asked, so this method uses the address that the member announced to its peers.
+     * Returns the member's new address, or null if the member has not moved. A reachable member
+     * reports its address itself. For an unreachable member, this method uses the address that the
+     * member has announced to its peers.
      */
     public static @Nullable String newAddress(ClusterView view, NodeView member) {
         if (member.status() != null) {

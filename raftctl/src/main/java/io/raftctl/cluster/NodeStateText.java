@@ -12,11 +12,14 @@ import io.raftd.protocol.wire.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The ROLE, STATE and LAG cells of a node in {@code status} and the dashboard. */
+/**
+ * Computes the ROLE, STATE and LAG cells of a node's row in the table of nodes. Both {@code raftctl
+ * status} and the dashboard show this table.
+ */
 public final class NodeStateText {
     private NodeStateText() {}
 
-    /** Returns the STATE cell without a symbol, such as "up", "disk low" or "unreachable 4m12s". */
+    /** Returns the text of the STATE cell, such as "up", "disk low" or "unreachable 4m12s". */
     public static String of(ClusterView view, NodeView node) {
         Status status = node.status();
         NodeView.Progress progress = node.progress();
@@ -68,7 +71,10 @@ public final class NodeStateText {
                 : "unreachable " + Text.duration(silentMs / 1000 * 1000);
     }
 
-    /** Returns BAD if the node is unreachable, WARNING if it has another problem, or else PLAIN. */
+    /**
+     * Returns the tone in which to show the node's state. The tone is BAD if the node is
+     * unreachable, WARNING if the node has another problem, and PLAIN otherwise.
+     */
     public static Tone tone(ClusterView view, NodeView node) {
         if (!node.isReachable()) {
             return Tone.BAD;

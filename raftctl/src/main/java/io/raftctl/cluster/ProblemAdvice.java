@@ -58,7 +58,10 @@ record ProblemAdvice(
         };
     }
 
-    /** Returns the given advice, unless one of the members needs its address updated first. */
+    /**
+     * If one of the members has moved, returns the advice to update that member's address.
+     * Otherwise returns {@code advice}.
+     */
     private List<String> unlessMoved(List<NodeView> members, List<String> advice) {
         for (NodeView member : members) {
             String address = MemberLookup.newAddress(view, member);
@@ -127,7 +130,10 @@ record ProblemAdvice(
                 && progress.lastContactMs() < RUNNING_MS;
     }
 
-    /** Returns a learner that could replace the voter, or null. Prefers one with the voter's id. */
+    /**
+     * Returns a learner that could replace the voter, or null. Prefers a learner that has the same
+     * id as the voter.
+     */
     private @Nullable NodeView spareLearner(String voter) {
         return view.nodes().stream()
                 .filter(node -> node.isLearner() && node.isReachable())
@@ -167,7 +173,9 @@ record ProblemAdvice(
                 : List.of(risk, "next: raftctl leader transfer " + successor, "then: " + free);
     }
 
-    /** Returns the voter with the smallest lag among those that have no problem, or null. */
+    /**
+     * Returns the problem-free voter that has the smallest lag, or null if there is no such voter.
+     */
     private @Nullable String successor() {
         return view.usableVoters().stream()
                 .filter(node -> NodeStateText.tone(view, node) == Tone.PLAIN)

@@ -103,8 +103,8 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
     }
 
     /**
-     * Lists the problems, with advice only for the critical ones. {@code raftctl doctor} gives
-     * advice for all problems.
+     * Lists the problems, and adds advice only to the critical problems. Advice for the other
+     * problems is left to {@code raftctl doctor}.
      */
     private void problems(TextPage page) {
         page.line("");
@@ -278,8 +278,8 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
     }
 
     /**
-     * Returns the state machine's size, or null if unknown. Only nodes that report a size limit
-     * track the size.
+     * Returns the state machine's size, or null if unknown. A node that reports no size limit does
+     * not measure the size.
      */
     private static @Nullable Long stateBytes(Status status) {
         return status.getStateLimit() == 0 ? null : status.getStateSize();

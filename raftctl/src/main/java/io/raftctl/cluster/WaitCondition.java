@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the part before the equals sign
  * @param node the node that the condition is about, or null
- * @param unmet a phrase which says that the condition is false, such as "n2 is not a voter"
+ * @param unmet the phrase to report if the condition is false, such as "n2 is not a voter"
  */
 public record WaitCondition(
         String name, @Nullable String node, String unmet, Predicate<ClusterView> predicate) {
@@ -144,8 +144,8 @@ public record WaitCondition(
 
     /**
      * The condition that a node has applied a target index and is not rebuilding its log. The
-     * target is the leader's commit index. It is fixed the first time that both the leader and the
-     * node answer a poll.
+     * target is the leader's commit index at the first poll that both the leader and the node
+     * answer. Later writes do not move the target.
      */
     private static final class CaughtUp implements Predicate<ClusterView> {
         private final String name;

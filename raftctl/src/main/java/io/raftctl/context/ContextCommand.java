@@ -6,7 +6,10 @@ import io.raftctl.cli.VerbGroup;
 
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl context}: groups the subcommands for named clusters. */
+/**
+ * {@code raftctl context}: the group of subcommands that list, select and show contexts. A context
+ * is a named set of connection settings for one cluster.
+ */
 public final class ContextCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {

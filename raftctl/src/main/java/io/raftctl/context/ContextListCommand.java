@@ -10,7 +10,10 @@ import io.raftctl.output.Listing;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl context list}: prints the user's contexts and marks the current one. */
+/**
+ * {@code raftctl context list}: prints the user's contexts and marks the current one. A context is
+ * a named set of connection settings for one cluster.
+ */
 final class ContextListCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {

@@ -14,7 +14,10 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl context show}: prints which cluster a command would reach, and why. */
+/**
+ * {@code raftctl context show}: prints the connection settings that a command would use, and says
+ * where the cluster's addresses come from.
+ */
 final class ContextShowCommand extends Verb implements Callable<Integer> {
     private @Nullable String name;
 

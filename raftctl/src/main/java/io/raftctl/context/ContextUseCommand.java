@@ -12,7 +12,11 @@ import io.raftd.text.ShellWord;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl context use}: stores the name of the current context in the user's file. */
+/**
+ * {@code raftctl context use}: selects the context that later commands use by default, and saves
+ * this choice in the user's configuration file. A context is a named set of connection settings for
+ * one cluster.
+ */
 final class ContextUseCommand extends Verb implements Callable<Integer> {
     private String name = "";
 

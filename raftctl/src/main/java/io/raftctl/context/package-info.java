@@ -1,4 +1,7 @@
-/** {@code raftctl context}: lists, selects and shows named clusters. */
+/**
+ * {@code raftctl context}: lists, selects and shows contexts. A context is a named set of
+ * connection settings for one cluster.
+ */
 @NullMarked
 package io.raftctl.context;
 

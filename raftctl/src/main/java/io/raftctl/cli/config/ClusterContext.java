@@ -9,14 +9,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says how to reach one cluster.
+ * A context: the settings that raftctl needs to connect to one cluster. The settings come either
+ * from the user's configuration file or from the files of a node on this machine.
  *
- * @param name the name of a user's context, or null for the cluster of a node on this machine
+ * @param name the name that the user gave the context, or null if the settings come from a node
  * @param file the file that the settings come from
- * @param tls the settings {@code tls}, {@code cacert}, {@code cert} and {@code key}, as far as they
- *     are given. Each is a full path, except that {@code tls} may be {@code off}.
+ * @param tls the TLS settings that the file contains. The possible keys are {@code tls}, {@code
+ *     cacert}, {@code cert} and {@code key}. Each value is an absolute path, except that the value
+ *     of {@code tls} may be {@code off}.
  * @param color one of {@link #COLORS}, or null
- * @param production whether the user confirms a dangerous command by typing the name
+ * @param production whether this is a production cluster. If so, the user must confirm a dangerous
+ *     command by typing the context's name.
  */
 public record ClusterContext(
         @Nullable String name,
@@ -25,12 +28,12 @@ public record ClusterContext(
         Map<String, String> tls,
         @Nullable String color,
         boolean production) {
-    /** The colours of a prompt, in the order of their ANSI codes. */
+    /** The colours in which a prompt can show the context, in the order of their ANSI codes. */
     static final List<String> COLORS = List.of("red", "green", "yellow", "blue", "magenta", "cyan");
 
     static final List<String> TLS_KEYS = List.of("tls", "cacert", "cert", "key");
 
-    /** Parses the endpoints. Throws InvalidInputException if one is invalid. */
+    /** Parses the endpoints. Throws InvalidInputException if an endpoint is invalid. */
     public List<Endpoint> addresses() {
         try {
             return Endpoint.parseList(String.join(",", endpoints));

@@ -10,9 +10,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The user's {@code config.toml}, which holds named clusters and says which one is current. */
+/**
+ * Reads the user's {@code config.toml}, which defines contexts. A context is a named set of
+ * connection settings for one cluster. The file also names the current context, which raftctl uses
+ * by default.
+ */
 public final class ContextFile {
-    /** The reserved name that selects no context. */
+    /** The reserved name that means "do not use any context". */
     public static final String NONE = "none";
 
     private static final List<String> KEYS =
@@ -125,7 +129,10 @@ public final class ContextFile {
         return contexts.get(name);
     }
 
-    /** Returns the file's text with another current context. Comments and layout stay the same. */
+    /**
+     * Returns the file's text, edited so that {@code name} is the current context. Comments and
+     * layout stay the same.
+     */
     public String withCurrent(String name) {
         String value = '"' + name + '"';
         return current == null

@@ -11,8 +11,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration file of a node, or the file that the node writes for {@code --endpoints-file}.
- * Keys that raftctl does not need are ignored, because raftd checks them.
+ * Reads a TOML file of a raftd node on this machine, to learn the cluster's addresses, the TLS
+ * settings and the backup settings. The file is either the node's configuration, or the file that
+ * the node writes when it runs with {@code --endpoints-file}. This class ignores the keys that
+ * raftctl does not need, and leaves their validation to raftd.
  */
 public final class NodeFile {
     private static final long DEFAULT_KEEP = 7;
@@ -27,8 +29,8 @@ public final class NodeFile {
     }
 
     /**
-     * Returns the node's cluster with the node's own address first, or null if the file has no
-     * address.
+     * Returns the settings for connecting to the node's cluster. The node's own address is the
+     * first endpoint. Returns null if the file contains no address.
      */
     public @Nullable ClusterContext context() {
         Set<String> endpoints = new LinkedHashSet<>(ownAddress());
@@ -55,7 +57,10 @@ public final class NodeFile {
                         false);
     }
 
-    /** Prefers the address that other nodes use, because a certificate lists that host. */
+    /**
+     * Returns the node's own address. The address that other nodes connect to is preferred over the
+     * listening address, because the node's TLS certificate lists the host that other nodes use.
+     */
     private List<String> ownAddress() {
         if (root.get("advertise") != null) {
             return items("advertise");
@@ -74,7 +79,10 @@ public final class NodeFile {
         return value == null ? List.of() : value.items();
     }
 
-    /** Returns {@code [backup] dir}. Throws InvalidInputException if it is not set. */
+    /**
+     * Returns the setting {@code dir} of the table {@code [backup]}. Throws InvalidInputException
+     * if it is not set.
+     */
     public Path backupDirectory() {
         TomlValue dir = backup("dir");
         if (dir == null) {
@@ -88,7 +96,7 @@ public final class NodeFile {
         return Path.of(dir.text());
     }
 
-    /** Returns {@code [backup] keep}, or its default. */
+    /** Returns the setting {@code keep} of the table {@code [backup]}, or 7 if it is not set. */
     public long backupsToKeep() {
         TomlValue keep = backup("keep");
         return keep == null ? DEFAULT_KEEP : keep.count();

@@ -12,8 +12,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Parses TOML, except for floats, dates and arrays of tables, which no setting uses. Loading the
- * daemon's TOML library would take about as long as a whole {@code raftctl kv get}.
+ * A small TOML parser for the configuration files that raftctl reads. It does not support floats,
+ * dates or arrays of tables, because no setting uses them.
+ *
+ * <p>This parser exists to keep start-up fast. Loading the TOML library that the daemon uses would
+ * take about as long as a whole {@code raftctl kv get}.
  */
 final class TomlReader {
     private static final int MAX_DEPTH = 16;
@@ -30,8 +33,8 @@ final class TomlReader {
     }
 
     /**
-     * Returns the top-level table of a text whose lines end with LF. Throws InvalidInputException
-     * for the first error.
+     * Parses the text and returns its top-level table. Lines must end with LF. Throws
+     * InvalidInputException for the first error.
      */
     static TomlValue parse(String name, String text) {
         return new TomlReader(name, text).document();
@@ -41,7 +44,7 @@ final class TomlReader {
         try (TextFile in = new TextFile(new FileInputStream(file.toFile()), file.toString())) {
             return in.readAll();
         } catch (IOException e) {
-            // The message of a FileInputStream has both the path and the reason.
+            // An exception from FileInputStream already names both the path and the reason.
             throw new InvalidInputException(
                     "cannot read " + FileProblem.reason(e), "check the path and its permissions");
         }

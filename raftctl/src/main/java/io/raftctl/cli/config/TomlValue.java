@@ -11,8 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value in a TOML file. Each accessor throws an {@link InvalidInputException} with the file and
- * the line if the value has another type.
+ * A value in a TOML file. Each accessor expects a certain type, and throws an {@link
+ * InvalidInputException} if the value has a different type. The exception names the file and the
+ * line.
  *
  * @param origin the file, line and key, for messages
  * @param content a String, Long, Boolean or list of these; null for a table
@@ -42,7 +43,10 @@ record TomlValue(
         return table().get(key);
     }
 
-    /** Rejects all other keys, because a misspelled key would silently have no effect. */
+    /**
+     * Fails if this table has a key that is not in {@code keys}. Without this check, a misspelled
+     * key would silently have no effect.
+     */
     void allowOnly(List<String> keys) {
         for (Map.Entry<String, TomlValue> entry : table().entrySet()) {
             if (!keys.contains(entry.getKey())) {
