@@ -33,8 +33,8 @@ final class DashboardProbe implements Closeable {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /**
-     * If collecting the statuses takes longer than this, the reported times are too old to compare
-     * with this machine's clock.
+     * If collecting the statuses takes longer than this, the nodes' clock readings are too old to
+     * compare with this machine's clock. The poll then omits the clock offsets.
      */
     private static final long MAX_MS_FOR_CLOCKS = 500;
 

@@ -76,7 +76,10 @@ final class DashboardRunner {
         return dashboard;
     }
 
-    /** The {@link ActionRunner} of a read-only dashboard, where requesting an action is a bug. */
+    /**
+     * The {@link ActionRunner} of a read-only dashboard. Such a dashboard should never request an
+     * action, so every request throws an exception.
+     */
     private record NoActions() implements ActionRunner {
         @Override
         public void plan(Action action) {

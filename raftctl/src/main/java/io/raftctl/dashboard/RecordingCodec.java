@@ -29,8 +29,8 @@ import java.util.UUID;
  * every node once. Each line is a JSON object. Statuses and events are stored as base64-encoded
  * protobuf messages.
  *
- * <p>A line omits the log entries that the previous poll already had. All lines of a recording must
- * therefore pass through the same codec instance, in order.
+ * <p>A line omits the log entries that the previous poll already contained. All lines of a
+ * recording must therefore pass through the same codec instance, in order.
  */
 final class RecordingCodec {
     /** Each node's last log entries in the previous poll, by node id. */

@@ -6,18 +6,22 @@ import io.raftctl.dashboard.terminal.UiEventQueue;
 
 import java.util.concurrent.TimeUnit;
 
-/** Feeds the polls of a recording to the dashboard at their original pace. */
+/**
+ * Replays a dashboard recording. A recording is a series of polls, and each poll holds the state of
+ * the cluster at one moment. This class feeds the polls to the dashboard at their original pace.
+ */
 final class RecordingPlayer extends PollSource {
     /**
-     * The longest pause between two replayed polls. Longer gaps have nothing to show and are
-     * shortened.
+     * The longest pause between two replayed polls. A longer gap in the recording is shortened to
+     * this length, because the gap contains nothing to show.
      */
     private static final long MAX_PAUSE_MS = 60_000;
 
     private final RecordingReader recording;
 
     /**
-     * The latest poll's recorded time, minus the value of {@link #clockMs} when it was replayed.
+     * The offset that converts a reading of {@link #clockMs} to the time in the recording. It is
+     * recomputed whenever a poll is replayed.
      */
     private volatile long offsetMs;
 

@@ -28,7 +28,10 @@ final class RecordingWriter implements Closeable {
     private static final FileAttribute<?> PRIVATE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
-    /** This is not a {@code FileChannel}, because a channel closes if its writer is interrupted. */
+    /**
+     * The recording's file. A {@code FileChannel} is not used, because a channel closes if the
+     * writing thread is interrupted.
+     */
     private final RandomAccessFile file;
 
     private final RecordingCodec codec = new RecordingCodec();

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Carries out dashboard actions by running the equivalent raftctl commands, on background threads.
- * {@link #plan} runs the command with {@code --dry-run}. A command that exceeds the timeout is
- * interrupted and reports how far it got.
+ * {@link #plan} runs the command with {@code --dry-run}. If a command exceeds the timeout, this
+ * class interrupts it. The command then reports how far it got.
  */
 final class VerbActionRunner implements ActionRunner, Closeable {
     private static final int MAX_QUEUED = 8;

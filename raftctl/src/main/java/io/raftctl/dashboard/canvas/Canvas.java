@@ -15,10 +15,13 @@ public final class Canvas {
      */
     public static final int NARROW = 60;
 
-    /** The width of a standard terminal. A narrower window loses some columns and words. */
+    /**
+     * The width of a standard terminal. In a narrower window, the dashboard omits some table
+     * columns and shortens some texts.
+     */
     public static final int NORMAL = 80;
 
-    /** From this width on, a window has room for extra columns. */
+    /** A window of at least this width has room for extra table columns. */
     public static final int WIDE = 120;
 
     private final TextGraphics graphics;

@@ -7,8 +7,8 @@ import com.googlecode.lanterna.TextColor.ANSI;
 import io.raftctl.output.Tone;
 
 /**
- * The colour and emphasis of text on the dashboard. Styles are named after their meaning. A style
- * only reinforces the text, which must be understandable on its own.
+ * The colour and emphasis of text on the dashboard. Styles are named after their meaning. The text
+ * must be understandable even without its style.
  */
 public enum CellStyle {
     PLAIN(ANSI.DEFAULT),
@@ -28,7 +28,10 @@ public enum CellStyle {
         this.color = color;
     }
 
-    /** Returns the style that corresponds to a tone of raftctl's other output. */
+    /**
+     * Converts a {@link Tone} to a dashboard style. Tones select the colours in the output of
+     * raftctl's other commands.
+     */
     public static CellStyle of(Tone tone) {
         return switch (tone) {
             case GOOD -> GOOD;

@@ -14,7 +14,10 @@ public interface ActionRunner {
     /** Starts an action that the operator has confirmed. */
     void perform(Action action);
 
-    /** Returns the name of the context if it is marked as production, otherwise null. */
+    /**
+     * Returns the name that the user has given the cluster, if the user's configuration marks the
+     * cluster as production. Otherwise returns null.
+     */
     default @Nullable String production() {
         return null;
     }

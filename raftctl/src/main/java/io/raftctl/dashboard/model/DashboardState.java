@@ -20,17 +20,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nowMs the current time
  * @param polledMs the time of the latest poll, or null before the first poll
- * @param answeredMs when a node last answered. Until a node answers, this is the time of the first
- *     poll.
- * @param polled the view from the latest poll, or null before the first poll
- * @param answered the view from the last poll that got an answer, or null if no node has answered
- *     yet
+ * @param answeredMs the last time that any node answered, or the time of the first poll if no node
+ *     has answered yet
+ * @param polled the cluster view from the latest poll, or null before the first poll
+ * @param answered the cluster view from the last poll that got an answer, or null if no node has
+ *     answered yet
  * @param nodes the nodes, sorted by id
  * @param events the last {@link #EVENTS} events that the nodes reported, oldest first
- * @param changes the changes of leader that {@code events} shows, oldest first
+ * @param changes the changes of leader, derived from {@code events}, oldest first
  * @param samples the last {@link #SAMPLES} performance samples, oldest first
  * @param logs each node's last log entries, by node id
- * @param outages the failures that the dashboard saw itself
+ * @param outages the failures that the dashboard itself has observed
  */
 public record DashboardState(
         long nowMs,
@@ -120,7 +120,8 @@ public record DashboardState(
     }
 
     /**
-     * Updates the log tails. An unreachable node keeps its old tail until it leaves the cluster.
+     * Updates each node's last log entries. The entries of an unreachable node are kept until that
+     * node leaves the cluster.
      */
     private Map<String, NodeLog> logs(Poll poll) {
         Map<String, NodeLog> next = new LinkedHashMap<>(logs);

@@ -52,7 +52,8 @@ public record NodeState(
     }
 
     /**
-     * Returns the nodes after a poll. If no node answered, the known nodes are kept as unreachable.
+     * Returns the state of each node after a poll. If no node answered, the result lists the nodes
+     * that were already known, and marks them as unreachable.
      */
     static List<NodeState> next(List<NodeState> before, List<NodeView> found, long timeMs) {
         boolean answered = found.stream().anyMatch(NodeView::isReachable);

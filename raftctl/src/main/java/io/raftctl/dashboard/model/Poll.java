@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  * The result of polling every node of a cluster once.
  *
  * @param timeMs the time of the poll, in ms since the epoch
- * @param sightings each node's status as received. When a poll is saved for replay, the sightings
- *     are stored and {@code cluster} is not.
+ * @param sightings each node's answer to the status request, or the error if the node did not
+ *     answer. A recording of the poll stores these raw answers instead of {@code cluster}.
  * @param cluster the cluster's leader, quorum and health, derived from {@code sightings},
  *     {@code logs} and {@code readError}
- * @param events the events that the nodes have recorded since the previous poll, in order. The
- *     first poll has each node's most recent events.
+ * @param events the events that the nodes have recorded since the previous poll, in order. In the
+ *     first poll, this list holds each node's most recent events.
  * @param logs the last log entries of each node that answered, by node id
  * @param readUs the latency of a linearizable read, or null if no read was served
  * @param readError why the read failed, or null if it succeeded or was not tried
@@ -69,7 +69,7 @@ public record Poll(
                 LockSurvey.NONE);
     }
 
-    /** Returns this poll with the locks that were found. */
+    /** Returns a copy of this poll that includes the given list of the cluster's locks. */
     public Poll with(LockSurvey survey) {
         return new Poll(timeMs, sightings, cluster, events, logs, readUs, readError, survey);
     }

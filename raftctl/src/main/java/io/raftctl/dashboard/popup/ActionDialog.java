@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 public final class ActionDialog implements Popup {
     private static final int WIDTH = 72;
 
-    /** The rows of the canvas above the first node: the tabs, a blank line and the header. */
+    /**
+     * The number of screen rows above the first node in the table of nodes. These rows hold the
+     * tabs, a blank line and the table's header.
+     */
     private static final int ROWS_ABOVE_NODES = 3;
 
     private enum Phase {
@@ -41,7 +44,7 @@ public final class ActionDialog implements Popup {
     private final Supplier<DashboardState> state;
     private final PopupWindow window = new PopupWindow(WIDTH);
 
-    /** The field for the typed confirmation, or null if the form needs none. */
+    /** The field in which the operator types a confirmation, or null if the button is enough. */
     private final FormControl.@Nullable Input confirmation;
 
     /** The text that the operator must type into that field. */
@@ -122,9 +125,11 @@ public final class ActionDialog implements Popup {
     }
 
     /**
-     * Offers a key to the focused control, and returns true if the key was consumed. While a button
-     * has the focus, typed text goes to the first input field. Up and Down then go to the radio
-     * buttons, unless these keys are needed to scroll the dialog.
+     * Offers a key to the focused control, and returns true if the key was consumed.
+     *
+     * <p>If a push button has the focus, some keys still reach a control. Typed text goes to the
+     * confirmation field once the dry run has succeeded, and otherwise to the first text field. The
+     * keys Up and Down go to the radio buttons, unless the dialog needs these keys for scrolling.
      */
     private boolean pressControl(KeyStroke key) {
         List<FormControl> controls = controls();
@@ -234,7 +239,7 @@ public final class ActionDialog implements Popup {
         return phase == Phase.RUNNING || phase == Phase.DONE;
     }
 
-    /** Returns true from the confirmation until the result arrives. */
+    /** Returns true if the operator has confirmed the action and its result has not arrived yet. */
     public boolean isRunning() {
         return phase == Phase.RUNNING;
     }

@@ -11,7 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The content of an {@link ActionDialog}: its inputs, and the text of its plan and its result. */
+/**
+ * The content of a dashboard dialog ({@link ActionDialog}) for one kind of action, such as removing
+ * a member. A subclass defines the input fields. It also supplies the texts that describe the
+ * planned change, the progress and the result.
+ */
 public abstract class ActionForm {
     /** The key that opens the dialog. */
     final char key;
@@ -55,10 +59,10 @@ public abstract class ActionForm {
     /** Returns true if this view of the cluster already shows the effect of the action. */
     abstract boolean isVisibleIn(ClusterView cluster);
 
-    /** Says what is true after the action has succeeded. The first line is the summary. */
+    /** Describes the result of a successful action. The first line is the summary. */
     abstract List<PopupLine> result(ClusterView cluster, List<LeaderChange> changes);
 
-    /** Lists the problems that remain after the action, each with its next step. */
+    /** Lists the problems that remain after the action, each with advice for the operator. */
     List<PopupLine> problems(ClusterView cluster) {
         List<PopupLine> lines = new ArrayList<>();
         for (ClusterProblem problem : ClusterProblems.forDashboard(cluster, node -> null)) {

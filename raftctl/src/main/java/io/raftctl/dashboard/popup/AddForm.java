@@ -8,7 +8,7 @@ import io.raftd.text.Phrases;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The dialog that adds a node as a voter or as a learner. */
+/** The dashboard dialog that adds a node as a voter or as a learner. */
 public final class AddForm extends ActionForm {
     private final FormControl.Input id = new FormControl.Input("Id");
     private final FormControl.Input address = new FormControl.Input("Address");

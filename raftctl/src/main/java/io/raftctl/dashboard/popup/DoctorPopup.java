@@ -7,7 +7,7 @@ import io.raftctl.dashboard.model.ActionRunner;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The popup that runs {@code raftctl doctor} and lists its findings. */
+/** The dashboard popup that runs {@code raftctl doctor} and lists its findings. */
 public final class DoctorPopup implements Popup {
     private static final int MAX_WIDTH = 100;
 
@@ -27,7 +27,7 @@ public final class DoctorPopup implements Popup {
         actions.plan(new Action.Doctor());
     }
 
-    /** Shows the answer if it comes from {@code doctor}. */
+    /** Shows the output of a finished command if that command was {@code doctor}. */
     public void take(ActionRunner.Answer answer) {
         if (answer.action() instanceof Action.Doctor) {
             findings = answer.lines().stream().map(DoctorPopup::line).toList();

@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Turns the exit code and the error of a failed command into lines for a dialog. */
+/**
+ * Builds the text that a dashboard dialog shows when its raftctl command has failed. The text is
+ * derived from the command's exit code and error message.
+ */
 final class FailureLines {
     /** The start of every error message of raftctl. */
     static final String PREFIX = "raftctl: ";

@@ -16,10 +16,10 @@ sealed interface FormControl {
 
     String label();
 
-    /** Returns the lines that show the current value in this many columns. */
+    /** Returns the lines that show the current value, laid out for a width of {@code columns}. */
     List<String> shown(int columns);
 
-    /** Returns the lines of the label and the value. */
+    /** Returns the lines that show the whole control: its label and its value. */
     default List<PopupLine> lines(Canvas canvas, int columns, boolean focused) {
         String label = padded(canvas.fit(label(), columns * 3 / 4), LABEL_WIDTH);
         String head = label + (focused ? canvas.glyph(Glyph.SELECTED) : " ");
@@ -118,7 +118,10 @@ sealed interface FormControl {
             return shown;
         }
 
-        /** Selects the next option on Down, Space or Enter, and the previous one on Up. */
+        /**
+         * Selects the next option if the key is Down, Space or Enter. Selects the previous option
+         * if the key is Up.
+         */
         @Override
         public boolean press(KeyStroke key) {
             int by = switch (key.getKeyType()) {

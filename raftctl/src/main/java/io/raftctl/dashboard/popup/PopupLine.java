@@ -36,7 +36,10 @@ record PopupLine(@Nullable Glyph symbol, String text, CellStyle style) {
         return new PopupLine(Glyph.DOWN, text, CellStyle.BAD);
     }
 
-    /** Wraps lines to a width. A continuation keeps the indentation of its line's text. */
+    /**
+     * Wraps lines to the given width. Each continuation line is indented so that it aligns with the
+     * text of the original line.
+     */
     static List<PopupLine> wrap(Canvas canvas, List<PopupLine> lines, int columns) {
         List<PopupLine> wrapped = new ArrayList<>();
         for (PopupLine line : lines) {

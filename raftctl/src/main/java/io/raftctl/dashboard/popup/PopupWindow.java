@@ -8,14 +8,17 @@ import io.raftctl.dashboard.canvas.CellStyle;
 
 import java.util.List;
 
-/** The border and the scroll position of a popup. The window sits at the bottom of the canvas. */
+/**
+ * The window of a dashboard popup. This class draws the border and keeps track of the scroll
+ * position. The window sits at the bottom of the canvas.
+ */
 final class PopupWindow {
     private static final int PAGE = 8;
 
     private final int maxWidth;
     private int top;
 
-    /** The largest valid scroll position, as of the latest drawing. */
+    /** The largest valid scroll position, as computed when the popup was last drawn. */
     private int maxTop = Integer.MAX_VALUE;
 
     PopupWindow(int maxWidth) {
@@ -27,7 +30,10 @@ final class PopupWindow {
         return Math.max(0, Math.min(maxWidth, canvas.columns()) - 4);
     }
 
-    /** Returns the lines that are visible in this many rows. */
+    /**
+     * Returns the lines that are visible at the current scroll position. At most {@code rows} lines
+     * are returned.
+     */
     <T> List<T> visible(List<T> lines, int rows) {
         maxTop = Math.max(0, lines.size() - Math.max(0, rows));
         top = Math.min(top, maxTop);
@@ -42,7 +48,10 @@ final class PopupWindow {
         top = 0;
     }
 
-    /** Draws the border around this many rows, and returns the area inside it. */
+    /**
+     * Draws a border that encloses {@code rows} lines of content, and returns the area inside the
+     * border.
+     */
     Canvas draw(Canvas canvas, String title, int rows, String keys) {
         int width = columns(canvas) + 4;
         Canvas band = canvas.below(Math.max(0, canvas.rows() - rows - 2));

@@ -8,7 +8,9 @@ import io.raftd.client.view.Quorum;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The dialog that removes a member. The operator must type the member's name to confirm. */
+/**
+ * The dashboard dialog that removes a member. The operator must type the member's name to confirm.
+ */
 public final class RemoveForm extends ActionForm {
     private final String name;
 
@@ -33,9 +35,9 @@ public final class RemoveForm extends ActionForm {
     }
 
     /**
-     * Returns whether the removed node has shut itself down. A node does so when the leader informs
-     * it of the removal. This method therefore requires that the leader could reach the node before
-     * the removal, and that the node no longer answers.
+     * Returns whether the removed node has shut itself down. A node shuts down when the leader
+     * informs it of its removal. This method assumes a shutdown if two conditions hold: the leader
+     * could reach the node before the removal, and the node no longer answers.
      */
     private boolean hasStopped(ClusterView cluster) {
         NodeView.Progress progress = member == null ? null : member.progress();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The dialog that takes a snapshot on the selected node or on every node. */
+/** The dashboard dialog that takes a snapshot on the selected node or on every node. */
 public final class SnapshotForm extends ActionForm {
     private static final String ALL = "every node";
 

@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The dialog that hands leadership to another voter. */
+/** The dashboard dialog that transfers leadership to another voter. */
 public final class TransferForm extends ActionForm {
     private final List<String> targets;
     private final FormControl.Choice choice;
 
     /**
-     * Creates the form. The cluster must have at least one of the {@link #successors}. If
-     * {@code selected} names a successor, that node is the default choice.
+     * Creates the form. At least one other voter must be able to become the leader (see {@link
+     * #successors}). If {@code selected} names such a voter, that voter is the default choice.
      */
     public TransferForm(ClusterView cluster, @Nullable String selected) {
         super('T', "Transfer leadership", "Transfer");

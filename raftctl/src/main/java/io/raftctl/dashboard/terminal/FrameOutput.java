@@ -8,8 +8,8 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Buffers terminal output, so that each flush writes one whole frame (screen update). Only one
- * thread may write and flush. Any other thread can call {@link #end} to restore the terminal, and
- * its bytes never land in the middle of a frame.
+ * thread may write and flush. Any thread may call {@link #end} to write the bytes that restore the
+ * terminal. Those bytes never land in the middle of a frame.
  */
 final class FrameOutput extends OutputStream {
     private final OutputStream out;

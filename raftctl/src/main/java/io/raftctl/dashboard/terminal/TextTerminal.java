@@ -10,8 +10,8 @@ import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 
 /**
- * A terminal for the Lanterna UI library. It reads and writes plain streams, and gets its size from
- * JLine.
+ * The terminal on which the Lanterna UI library draws the dashboard. This class reads and writes
+ * plain streams, and gets the terminal's size from the JLine library.
  */
 final class TextTerminal extends ANSITerminal {
     /** The size to assume if the terminal reports none. */

@@ -26,7 +26,10 @@ public final class UiEventQueue {
         return waiting.offer(event);
     }
 
-    /** Wakes the UI thread. If the queue is full, the thread is about to wake anyway. */
+    /**
+     * Wakes the UI thread. If the queue is full, this method does nothing, because the queued
+     * events will wake the thread anyway.
+     */
     void wake() {
         waiting.offer(WAKE_UP);
     }

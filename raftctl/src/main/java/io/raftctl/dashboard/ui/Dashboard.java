@@ -66,14 +66,19 @@ public final class Dashboard {
     /** The item in the details popup, or null if that popup is not open. */
     private @Nullable ViewItem detailsItem;
     /**
-     * The open screen with the details of one node, or null. It is drawn instead of the current
-     * view.
+     * The page with the details of one node, or null if no such page is open. An open page is drawn
+     * instead of the current view.
      */
     private @Nullable NodePage page;
 
-    /** The dialog of the latest action. It receives the result even after it has closed. */
+    /**
+     * The dialog of the latest action. The dialog receives the action's result even if the operator
+     * has already closed the dialog.
+     */
     private @Nullable ActionDialog dialog;
-    /** Whether the last line shows the progress or the result of the latest action. */
+    /**
+     * Whether the bottom line of the screen shows the progress or the result of the latest action.
+     */
     private boolean showsAction;
 
     public Dashboard(DashboardOptions options, ActionRunner actions) {
@@ -140,7 +145,10 @@ public final class Dashboard {
         return columns >= ScreenFrame.COLUMNS && rows >= ScreenFrame.ROWS;
     }
 
-    /** Handles a key. A change cannot be confirmed in a window too small to show its plan. */
+    /**
+     * Handles a key. If the window is too small to show a planned change to the cluster, the
+     * operator cannot start or confirm that change.
+     */
     private void press(KeyStroke key) {
         KeyMap.Binding binding = KeyMap.of(key);
         if (KeyMap.isQuit(key)) {

@@ -12,9 +12,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws the first line of the dashboard: whether all is well, which node leads, and how many more
- * voters can fail. In a narrow window, the wording is shorter. In a very narrow window, the clock
- * and the leader are left out.
+ * Draws the first line of the dashboard: whether the cluster is healthy, which node is the leader,
+ * and how many more voters can fail. In a narrow window, the wording is shorter. In a very narrow
+ * window, the clock and the leader are left out.
  */
 final class HealthLine {
     private static final int LEADER_COLUMN = 15;
@@ -32,7 +32,10 @@ final class HealthLine {
         narrow = canvas.columns() < Canvas.NORMAL;
     }
 
-    /** Draws the line. {@code pausedMs} is the age of a paused screen, or null if it is live. */
+    /**
+     * Draws the line. If the operator has paused the screen, {@code pausedMs} is the age of the
+     * data on the screen. Otherwise it is null.
+     */
     void draw(@Nullable Long pausedMs) {
         ClusterView view = state.polled();
         Long polledMs = state.polledMs();

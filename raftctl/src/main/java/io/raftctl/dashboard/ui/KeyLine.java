@@ -38,7 +38,7 @@ final class KeyLine {
         return fit(canvas, GENERAL, "/ filter  G newest  p pause");
     }
 
-    /** Joins the groups of keys that fit on the line. */
+    /** Joins groups of shortcuts into one line. A group is left out if it does not fit. */
     private static String fit(Canvas canvas, String first, String... more) {
         StringBuilder line =
                 new StringBuilder(first.length() <= canvas.columns() ? first : SHORTEST);

@@ -11,14 +11,14 @@ import java.util.List;
 
 /**
  * Draws the lines that surround every view of the dashboard: the tabs, the heading and the last
- * line. {@link HealthLine} draws the first line. If the window has few rows, the blank lines are
- * left out. With even fewer rows, the tabs and the last line are left out too.
+ * line. {@link HealthLine} draws the first line. If the window has few rows, the blank lines around
+ * the view are left out. With even fewer rows, the tabs and the last line are left out too.
  */
 final class ScreenFrame {
-    /** The smallest window width that fits a dialog for changing the cluster. */
+    /** The smallest window width that has room for a dialog for changing the cluster. */
     static final int COLUMNS = Canvas.NARROW;
 
-    /** The smallest window height that fits a dialog for changing the cluster. */
+    /** The smallest window height that has room for a dialog for changing the cluster. */
     static final int ROWS = 15;
 
     private static final int MIN_ROWS_FOR_TABS = 7;
@@ -72,8 +72,8 @@ final class ScreenFrame {
     }
 
     /**
-     * Draws a view's heading and returns the area below it. If the heading is empty, that line
-     * shows the size of the cluster's key-value data.
+     * Draws a view's heading and returns the area below it. If the heading is empty, the heading's
+     * line instead shows the size of the cluster's key-value data.
      */
     Canvas drawHeading(String heading) {
         Canvas body = body();
@@ -88,7 +88,10 @@ final class ScreenFrame {
         return body.below(1);
     }
 
-    /** Draws the names of the keys in the last line, unless the view needs that line. */
+    /**
+     * Lists the keyboard shortcuts in the last line. In a window with very few rows, this method
+     * draws nothing and leaves that line to the view.
+     */
     void drawKeys(String keys) {
         if (hasTabs()) {
             drawBottom(keys, CellStyle.FAINT);

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A row of the dashboard's Elections view: one change of leader. */
 record ElectionRow(LeaderChange change, DashboardState state) implements ViewItem {
-    /** Returns one line per step, with its time and its node. */
+    /**
+     * Returns one line for each step of the election, such as a vote. The line includes the step's
+     * time and node.
+     */
     List<String> steps() {
         return ElectionStep.of(change, state.events()).stream()
                 .map(step -> ShortText.clock(step.timeMs(), change.timeMs()) + "  " + step.node()

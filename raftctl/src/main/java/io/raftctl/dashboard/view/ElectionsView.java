@@ -10,12 +10,18 @@ import io.raftctl.events.timeline.LeaderChangeText;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The dashboard's Elections view: the changes of leader, and the steps of the selected one. */
+/**
+ * The dashboard's Elections view. It lists the changes of leader. Below that list, it shows the
+ * selected election step by step.
+ */
 final class ElectionsView implements View<ElectionRow> {
 
     private static final int MIN_TABLE_ROWS = 4;
 
-    /** The steps of an election need this many rows, plus two rows for each node. */
+    /**
+     * The number of screen rows reserved for the steps of the selected election. Two more rows are
+     * reserved for each node.
+     */
     private static final int STEP_ROWS = 7;
 
     @Override

@@ -16,7 +16,8 @@ final class EventsView implements View<EventLine> {
     private static final String TYPE_HEADER = "TYPE              ";
 
     /**
-     * Returns the header of a column of times. It reserves room for a date unless space is short.
+     * Returns the header of a column of times. Except in a narrow window, the header is padded so
+     * that the column has room for a date.
      */
     static String timeHeader(Canvas canvas) {
         return canvas.columns() < Canvas.NORMAL ? "TIME UTC" : "TIME UTC      ";

@@ -15,9 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** The dashboard's Locks view: each lock with its holder, and the waiters of the selected lock. */
+/**
+ * The dashboard's Locks view. It lists each lock with its holder. Below that list, it shows the
+ * clients that are waiting for the selected lock.
+ */
 final class LocksView implements View<LocksView.Row> {
-    /** A blank line, a title and a table header. */
+    /** The number of rows above the list of waiters: a blank line, a title and a table header. */
     private static final int QUEUE_HEADER_ROWS = 3;
 
     record Row(LockQueue lock) implements ViewItem {

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * A row in the dashboard's Log view. It compares the entries that the nodes hold at one log index.
  * Two entries match if they have the same term and the same checksum.
  *
- * @param entry the reference against which each node's entry is compared. A committed entry is the
- *     first choice, then the leader's entry, then the most common entry.
+ * @param entry the reference against which each node's entry is compared. The reference is a
+ *     committed entry if a node has one. Otherwise it is the leader's entry, or else the most
+ *     common entry.
  * @param cells each node's entry, keyed by node id. The map iterates in display order.
  */
 record LogRow(long index, LogTail.Line entry, State state, Map<String, NodeEntry> cells)

@@ -54,7 +54,8 @@ final class LogsView implements View<LogRow> {
     }
 
     /**
-     * Returns the columns. Blanks in a header reserve width, so that the columns keep their place.
+     * Returns the columns. Some headers are padded with spaces, so that the columns do not move
+     * when the values change.
      */
     private static List<GridColumn<LogRow>> columns(Canvas canvas, DashboardState state) {
         List<GridColumn<LogRow>> columns = new ArrayList<>();

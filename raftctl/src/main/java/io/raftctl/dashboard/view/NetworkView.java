@@ -109,8 +109,8 @@ final class NetworkView implements View<NodeItem> {
         if (from.isLeader() && progress != null) {
             return heard(progress);
         }
-        // A connection to a frozen or vanished host stays open, and no node reports a problem. So
-        // show the link as working only if its target also answers the dashboard.
+        // A connection to a frozen or vanished host stays open, so no node reports a problem with
+        // it. The link therefore counts as working only if its target also answers the dashboard.
         return to.isLive() ? Cell.LINKED : Cell.UNKNOWN;
     }
 
@@ -123,8 +123,8 @@ final class NetworkView implements View<NodeItem> {
     }
 
     /**
-     * Returns one line for each reported leader. The line lists the nodes that report this leader,
-     * and says whether they form a quorum.
+     * Groups the nodes by the leader that they report, and returns one line per group. The line
+     * names the leader and the group's nodes, and says whether those nodes form a quorum.
      */
     private static List<String> claims(DashboardState state) {
         Map<String, List<NodeState>> claims = new LinkedHashMap<>();

@@ -81,7 +81,7 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
         return ShortText.orNone(NodeStateText.role(cluster(), view()));
     }
 
-    /** Returns true if this node is the leader that a quorum confirms. */
+    /** Returns true if this node is the leader and a quorum confirms its leadership. */
     boolean isLeader() {
         return view().equals(cluster().leaderNode());
     }
@@ -161,7 +161,10 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
         return status == null ? List.of() : status.getProblemsList();
     }
 
-    /** Returns the element of {@link #problems} that is about a peer, or null if there is none. */
+    /**
+     * Returns the element of {@link #problems} that is about the given peer, or null if there is
+     * none.
+     */
     @Nullable
     String problemWith(String peer) {
         return problems().stream()
@@ -170,7 +173,10 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
                 .orElse(null);
     }
 
-    /** Returns how much of a snapshot the node has received, or null if it receives none. */
+    /**
+     * Returns how much of a snapshot the node has received, or null if the node is not receiving a
+     * snapshot.
+     */
     @Nullable
     String transfer() {
         NodeView.Transfer transfer = view().transfer();

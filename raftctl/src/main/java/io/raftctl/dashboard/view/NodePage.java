@@ -5,7 +5,10 @@ import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
 import io.raftctl.dashboard.model.DashboardState;
 
-/** The dashboard's page about one node. It opens with Enter, and scrolls in a small window. */
+/**
+ * The dashboard's page with the details of one node. The operator opens the page by pressing Enter
+ * on that node. If the window is too small, the page can be scrolled.
+ */
 public final class NodePage {
     private static final int NAME_WIDTH = 13;
 
@@ -23,7 +26,10 @@ public final class NodePage {
         return node;
     }
 
-    /** Shows the same node in a newer state. Returns false if the node has left the cluster. */
+    /**
+     * Refreshes the page with the node's data from a newer dashboard state. Returns false if the
+     * node has left the cluster.
+     */
     public boolean update(DashboardState state) {
         for (NodeItem item : NodeItem.all(state)) {
             if (item.key().equals(node.key())) {

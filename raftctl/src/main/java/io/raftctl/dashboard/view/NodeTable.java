@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The table of nodes in the dashboard's Overview. Its layout depends on the window and on the node
- * ids, not on the state of the nodes, so that no column jumps when a node fails.
+ * The table of nodes in the dashboard's Overview. The column widths depend on the window's width
+ * and on the length of the node ids. They do not depend on the state of the nodes, so the columns
+ * do not move when a node fails.
  */
 final class NodeTable {
     private static final int CURSOR_WIDTH = 2;
@@ -63,7 +64,10 @@ final class NodeTable {
                 GridColumn.right(header, 0, text).styled(NodeItem::valueStyle)));
     }
 
-    /** Adds the first column. Long ids get the width that the other columns leave free. */
+    /**
+     * Adds the first column, which shows the node ids. If an id is long, the column grows into the
+     * space that the other columns leave free.
+     */
     private void addNames(int minWidth) {
         int free = canvas.columns()
                 - CURSOR_WIDTH

@@ -7,9 +7,9 @@ import io.raftctl.dashboard.model.DashboardState;
 import java.util.List;
 
 /**
- * The dashboard's Overview: the nodes, the problems, the work in progress, the last change of
- * leader and the recent events. If the window has too few rows, sections are left out, starting
- * with the last.
+ * The Overview, which is the dashboard's first tab. Its sections show the nodes, the problems, the
+ * work in progress, the last change of leader and the recent events. If the window has too few
+ * rows, sections are left out, starting with the bottom section.
  */
 final class Overview implements View<NodeItem> {
     private static final int MIN_NODES = 3;

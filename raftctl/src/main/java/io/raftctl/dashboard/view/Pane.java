@@ -9,7 +9,11 @@ import java.util.Locale;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** One tab of the dashboard: a view, plus the operator's selection and filter in that view. */
+/**
+ * One tab of the dashboard. A pane has a {@link View}, which draws the tab's items, such as nodes
+ * or events. The pane remembers which item the operator has selected and which filter the operator
+ * has typed.
+ */
 public final class Pane<T extends ViewItem> {
     private final String name;
 
@@ -70,7 +74,10 @@ public final class Pane<T extends ViewItem> {
         return filter;
     }
 
-    /** Shows only the items that contain {@code text}, ignoring case. Empty text shows all. */
+    /**
+     * Shows only the items that contain {@code text}, ignoring case. If the text is empty, all
+     * items are shown.
+     */
     public void filter(String text) {
         filter = text;
     }
@@ -140,7 +147,10 @@ public final class Pane<T extends ViewItem> {
         view.draw(canvas, new ViewInput<>(state, items, index(items), options));
     }
 
-    /** Returns all items. The cache compares states by identity because equals() is expensive. */
+    /**
+     * Returns all items. The result is cached until the state changes. States are compared by
+     * identity, because equals() is expensive.
+     */
     @SuppressWarnings("ReferenceEquality")
     private List<T> items(DashboardState state) {
         if (cachedState != state) {

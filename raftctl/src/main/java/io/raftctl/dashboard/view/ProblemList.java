@@ -38,7 +38,9 @@ final class ProblemList {
                 .orElse(null);
     }
 
-    /** Lists the problems that fit on the canvas, and counts the others. */
+    /**
+     * Lists the problems that fit on the canvas. A last line says how many more problems there are.
+     */
     TextBlock block(Canvas canvas) {
         TextBlock block = new TextBlock("Problems");
         for (int i = 0; i < problems.size(); i++) {
@@ -56,9 +58,9 @@ final class ProblemList {
     }
 
     /**
-     * Adds a problem to the block, which should not grow beyond {@code rows} lines. If space is
-     * short, uses the problem's brief message and only its next step. Returns false if even that
-     * short form does not fit.
+     * Adds a problem to the block, and tries to keep the block within {@code rows} lines. If the
+     * full text does not fit, adds a short form: the brief message and the first recommended step.
+     * Returns false if even that short form does not fit.
      */
     private boolean add(Canvas canvas, TextBlock block, ClusterProblem problem, int rows) {
         Glyph glyph =

@@ -49,7 +49,10 @@ final class RecentHistory {
 
     private RecentHistory() {}
 
-    /** Returns the last change of leader as a sentence, or the last few as a table if that fits. */
+    /**
+     * Returns a table of the last few leader changes if the canvas is large enough. Otherwise
+     * returns one sentence about the last change.
+     */
     static TextBlock leaderChanges(Canvas canvas, DashboardState state) {
         if (canvas.columns() >= Canvas.WIDE
                 && canvas.rows() >= MIN_ROWS_FOR_TABLE
@@ -118,7 +121,8 @@ final class RecentHistory {
                         all.add(new Row(silence.timeMs(), silence.node(), "stopped answering")));
         state.events().stream()
                 .filter(RecentHistory::hasOwnRow)
-                // The dashboard's own log reads are audited, and would displace all other rows.
+                // The dashboard reads the nodes' logs, and the nodes record those reads as audit
+                // events. These events would displace all other rows.
                 .filter(event -> !"log read".equals(event.text("action")))
                 .forEach(event ->
                         all.add(new Row(event.timeMs(), event.node(), EventText.sentence(event))));
@@ -140,7 +144,10 @@ final class RecentHistory {
         return !STEPS.contains(event.type()) && !event.is("config_changed") && !repeatsQuorumLost;
     }
 
-    /** Lists each change of the configuration once, although every node records it. */
+    /**
+     * Lists the changes of the cluster's configuration. Every node records each change, so
+     * duplicates are removed.
+     */
     private static List<Row> configurationChanges(DashboardState state) {
         Map<Long, NodeEvent> byIndex = new TreeMap<>();
         for (NodeEvent event : state.events()) {

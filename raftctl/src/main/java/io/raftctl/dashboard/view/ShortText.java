@@ -31,12 +31,15 @@ public final class ShortText {
         return time.substring(0, time.indexOf('T'));
     }
 
-    /** Formats a running time in whole seconds, such as {@code 0s} or {@code 4m12s}. */
+    /** Formats an elapsed time in whole seconds, such as {@code 0s} or {@code 4m12s}. */
     public static String age(long ms) {
         return ms < 1000 ? "0s" : Text.duration(ms - ms % 1000);
     }
 
-    /** Formats a time in whole seconds, for a list whose heading says that times are UTC. */
+    /**
+     * Formats a UTC time in whole seconds, without the suffix Z. Use this method only under a
+     * heading that already says "UTC".
+     */
     static String utc(long epochMs, long nowMs) {
         return Text.clock(epochMs, nowMs).replace("Z", "");
     }

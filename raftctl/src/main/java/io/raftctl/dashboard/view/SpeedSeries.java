@@ -13,7 +13,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One measured quantity over the last minute, such as a node's fsync latency. */
+/**
+ * The values of one measured quantity, such as a node's fsync latency, over the last minute. The
+ * dashboard draws these values as a bar chart.
+ */
 record SpeedSeries(
         String name, DashboardState state, Function<PerformanceSample, @Nullable Number> field) {
     private static final long WINDOW_MS = 60_000;
@@ -22,7 +25,10 @@ record SpeedSeries(
     private static final String NUMBERS = "%8s%8s";
     private static final int NUMBERS_WIDTH = 16;
 
-    /** The smallest latency that fills a bar, so that the jitter of a fast cluster looks flat. */
+    /**
+     * A latency bar of full height stands for at least this latency. Without this minimum, the
+     * small variations of a fast cluster would look like large spikes.
+     */
     private static final double MIN_SCALE_US = 10_000;
 
     static SpeedSeries reads(DashboardState state) {
@@ -91,7 +97,7 @@ record SpeedSeries(
                 values, Math.max(minScale, Sparkline.max(values)), canvas.glyph(Glyph.RAMP));
     }
 
-    /** Returns the value at the latest poll, or null if that poll measured none. */
+    /** Returns the value at the latest poll, or null if that poll did not measure the quantity. */
     @Nullable
     Double now() {
         Number value = field.apply(latest());
@@ -110,7 +116,7 @@ record SpeedSeries(
 
     /**
      * Divides the minute into {@code count} intervals and returns the largest value in each, oldest
-     * first. An interval without a poll repeats the value of the poll before it.
+     * first. If no poll falls into an interval, the interval gets the value of the preceding poll.
      */
     List<@Nullable Double> values(int count) {
         List<PerformanceSample> samples = state.samples();

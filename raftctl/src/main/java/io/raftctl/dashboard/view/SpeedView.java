@@ -10,11 +10,12 @@ import io.raftctl.dashboard.model.DashboardState;
 import java.util.List;
 
 /**
- * The dashboard's Speed view. It charts the last minute of the cluster's read latency, and of each
- * node's fsync latency and throughput. The newest bar is on the right.
+ * The dashboard's Speed view. It draws bar charts that cover the last minute. The charts show the
+ * cluster's read latency, each node's fsync latency and each node's throughput. The newest bar is
+ * on the right.
  */
 final class SpeedView implements View<NodeItem> {
-    /** The table width used by everything except the bars and the node names. */
+    /** The width of the table without its bars and node names. */
     private static final int NUMBERS_WIDTH = 42;
 
     private static final int MIN_BARS = 4;

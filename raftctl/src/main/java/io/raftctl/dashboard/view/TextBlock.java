@@ -31,8 +31,9 @@ final class TextBlock {
     }
 
     /**
-     * Adds text that wraps to the right of its prefix. If the text ends with a command and is too
-     * long, the command starts a new line, so that it can be copied in one piece.
+     * Adds a prefix followed by wrapped text. Continuation lines are indented by the width of the
+     * prefix. If the text needs wrapping and ends with a raftctl command, the command starts a new
+     * line. The operator can then copy the command in one piece.
      */
     TextBlock wrap(Canvas canvas, String prefix, String text, CellStyle style) {
         int width = canvas.columns() - INDENT - canvas.width(prefix);

@@ -15,8 +15,8 @@ interface View<T extends ViewItem> {
 
     /**
      * Returns the line above the view, such as "214 events, newest last". {@link Pane} appends the
-     * filter, if one is set. It also appends "following" while the selection moves to each new
-     * item.
+     * filter, if one is set. The pane also appends the word "following" if it automatically selects
+     * each new item.
      *
      * @param count the number of items with their noun, such as "214 events"
      */
@@ -24,7 +24,10 @@ interface View<T extends ViewItem> {
         return count + ", newest last";
     }
 
-    /** Returns false if new items are so rare that the heading need not say "following". */
+    /**
+     * Returns whether the heading may include the word "following". A view returns false if it
+     * rarely gets new items.
+     */
     default boolean saysFollowing() {
         return true;
     }
