@@ -43,13 +43,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /**
- * Collects the parts of a support bundle in parallel, so that the waits for a paused node overlap.
- * A part that fails or is late is listed as missing.
+ * Collects a support bundle, which is a set of diagnostic files about a cluster. The parts of the
+ * bundle are collected in parallel. If a node hangs, all parts then wait for it at the same time
+ * instead of one after another. A part that fails or misses the deadline is listed as missing.
  */
 final class BundleCollector implements Closeable {
     /**
-     * The time for the whole collection, as a multiple of the timeout. The checks of {@code raftctl
-     * doctor} take the longest.
+     * The time limit for the whole collection, as a multiple of the request timeout. The limit must
+     * cover the slowest part, which is the run of {@code raftctl doctor}.
      */
     private static final int TIMEOUTS = 6;
 
@@ -58,7 +59,10 @@ final class BundleCollector implements Closeable {
     private final Globals globals;
     private final Duration timeout;
 
-    /** How long a node may take to answer. On a busy machine, a TLS handshake takes seconds. */
+    /**
+     * How long a node may take to answer. This is longer than {@link #timeout}, because a TLS
+     * handshake can take seconds on a busy machine.
+     */
     private final Duration patience;
 
     private final ClusterProbe probe;
@@ -81,7 +85,9 @@ final class BundleCollector implements Closeable {
         for (String verb : List.of("status", "version")) {
             start(verb, () -> runVerb(verb, patience));
         }
-        // Doctor polls several times, so each poll is short. It lets the first handshakes go ahead.
+        // The doctor command polls several times, so it gets the shorter timeout. It starts once
+        // the status requests below have finished, or after one timeout at the latest. This delay
+        // keeps it from competing with the first TLS handshakes.
         CompletableFuture<Boolean> connected = new CompletableFuture<Boolean>()
                 .completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS);
         parts.put("doctor", connected.thenRunAsync(() -> runVerb("doctor", timeout), threads));
@@ -113,8 +119,9 @@ final class BundleCollector implements Closeable {
     }
 
     /**
-     * Returns a safe and unused file name. Two nodes can have the same id, such as during a
-     * replacement.
+     * Returns a safe directory name for a node. If the name is already taken, a number is appended.
+     * This can happen because two nodes can have the same id, for example while one replaces the
+     * other.
      */
     static String directoryName(String id, Set<String> taken) {
         String safe = id.substring(0, Math.min(id.length(), MAX_NAME))
@@ -205,7 +212,8 @@ final class BundleCollector implements Closeable {
     private Response ask(String address, Request.Builder request) {
         Outcome outcome = probe.client().ask(address, request.build(), patience);
         if (outcome.code() == ErrorCode.DENIED) {
-            // The node's own message may quote the key prefix of the certificate.
+            // Replace the node's message. It may quote the key prefix to which the user's
+            // certificate is limited, and a bundle must not reveal keys.
             throw new Failure(ErrorCode.DENIED, "only an admin may read them");
         }
         return Failure.check(outcome).response();

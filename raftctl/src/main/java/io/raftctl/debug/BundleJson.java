@@ -14,14 +14,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the answers of nodes to lines of JSON for a support bundle. New protocol fields are
- * included automatically, but a field that could hold a key or a value is omitted until it is
- * listed here.
+ * Converts the answers of nodes to lines of JSON for a support bundle, which is an archive of
+ * diagnostic data. A bundle must not contain the user's keys or values.
+ *
+ * <p>Fields that are added to the protocol appear in the JSON automatically. Two kinds of field
+ * could hold user data: fields of type bytes, and the text fields of events. The content of such a
+ * field is omitted unless this class lists the field as safe.
  */
 final class BundleJson {
     private static final String OMITTED = "(omitted)";
 
-    /** The fields of type bytes that hold a UUID. The protocol also uses that type for keys. */
+    /**
+     * The fields of type {@code bytes} that are safe to include, because they hold a UUID. Other
+     * fields of that type may hold a user's key.
+     */
     private static final Set<String> ID_FIELDS = Set.of("cluster", "disk");
 
     /** The text fields of events that are known to hold no user data. */
@@ -37,7 +43,8 @@ final class BundleJson {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         event.fields().forEach((name, value) -> {
             boolean text = value instanceof String || value instanceof List;
-            // The reason for a refusal can quote a certificate, including its key prefix.
+            // An "access" event gives the reason why a client was refused. That reason can quote
+            // the key prefix to which the client's certificate is limited.
             boolean harmless =
                     EVENT_TEXTS.contains(name) && !(event.is("access") && name.equals("reason"));
             fields.put(name, text && !harmless ? OMITTED : value);

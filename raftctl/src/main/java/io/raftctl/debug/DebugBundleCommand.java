@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl debug bundle}: saves what all reachable nodes report in one archive. */
+/**
+ * {@code raftctl debug bundle}: collects diagnostic data from all reachable nodes, and saves the
+ * data in one archive for a bug report.
+ */
 final class DebugBundleCommand extends Verb implements Callable<Integer> {
     private static final Duration NODE_TIMEOUT = Duration.ofSeconds(2);
 

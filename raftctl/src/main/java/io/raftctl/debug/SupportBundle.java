@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The content of a support bundle.
+ * The content of a support bundle, which is an archive of diagnostic files about a cluster.
  *
- * @param files the text of each file, by a short ASCII path
+ * @param files maps each file's path to its text. The paths must be short and in ASCII.
  * @param nodes the nodes that answered
  * @param missing one line for each part that could not be collected, with the cause
  */

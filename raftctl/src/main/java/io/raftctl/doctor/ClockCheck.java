@@ -7,8 +7,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Finds nodes whose wall clock is far from the median of all nodes. A wrong wall clock affects only
- * the timestamps in event journals, logs and snapshots. Sessions and timeouts use monotonic clocks.
+ * A check of {@code raftctl doctor} that finds nodes whose wall clock is far from the median of all
+ * nodes. A wrong wall clock affects only the timestamps in event journals, logs and snapshots.
+ * Sessions and timeouts use monotonic clocks.
  */
 final class ClockCheck implements DoctorCheck {
     private static final long LIMIT_MS = 500;

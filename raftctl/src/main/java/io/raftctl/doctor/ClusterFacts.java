@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * The data that {@code raftctl doctor} collected from a cluster. It is the input of every check.
  *
  * @param timeMs the local time of the last poll, in milliseconds since the epoch
- * @param polls the views of the cluster, oldest first, spanning at least one second
+ * @param polls the results of polling the status of all nodes, oldest first. The first and the last
+ *     poll are at least one second apart.
  * @param maxLag the largest acceptable lag of a voter, in entries
  */
 record ClusterFacts(

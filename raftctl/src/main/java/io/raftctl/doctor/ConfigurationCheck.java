@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that all members use the leader's configuration, that no joint configuration is stuck, and
- * that the cluster can survive the loss of a voter.
+ * A check of {@code raftctl doctor} that examines the Raft configuration. It reports members whose
+ * configuration differs from the leader's, and membership changes that are stuck in their joint
+ * configuration. It also reports a cluster that cannot survive the loss of a voter.
  */
 final class ConfigurationCheck implements DoctorCheck {
     @Override
@@ -49,8 +50,9 @@ final class ConfigurationCheck implements DoctorCheck {
     }
 
     /**
-     * Describes how the member's configuration differs from the leader's, or returns null. Ignores
-     * a configuration that appeared after the first poll, because it may still be replicating.
+     * Describes how the member's configuration differs from the leader's, or returns null. A
+     * configuration that appeared after the first poll is ignored, because it may not have reached
+     * every member yet.
      */
     private static @Nullable String difference(ClusterFacts facts, Answer member) {
         Long first = facts.first().configIndex();

@@ -10,8 +10,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds missing connections between members that raftctl can reach. To ignore brief reconnects, the
- * check reports a connection only if it is missing in both the first and the last status poll.
+ * A check of {@code raftctl doctor} that finds members that cannot connect to each other, although
+ * raftctl can reach both of them. To ignore brief reconnects, the check reports a connection only
+ * if it is missing in both the first and the last status poll.
  */
 final class ConnectionCheck implements DoctorCheck {
     private static final String SEPARATOR = ": ";

@@ -15,7 +15,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks that replicas have the same state digest at the same log index.
+ * A check of {@code raftctl doctor} that compares the data of the replicas. Each replica reports a
+ * digest (a checksum) of its state machine at some log index. Digests for the same index must be
+ * equal.
  *
  * <p>Each node reports only its latest digest, so the digests in one status poll may be for
  * different indexes. The check therefore compares digests across all polls. The comparison is valid

@@ -7,7 +7,10 @@ import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds members with slow fsyncs. {@link HealthCheck} reports low disk space. */
+/**
+ * A check of {@code raftctl doctor} that finds members with slow fsyncs. Low disk space is reported
+ * by {@link HealthCheck} instead.
+ */
 final class DiskCheck implements DoctorCheck {
 
     /** An fsync counts as slow if it takes longer than the default heartbeat interval. */

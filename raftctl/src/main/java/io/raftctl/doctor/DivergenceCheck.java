@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds nodes whose log entries contradict the leader's. This happens after a node's directory is
- * restored from an older copy.
+ * A check of {@code raftctl doctor} that finds nodes whose log contradicts the leader's log. Such a
+ * conflict arises when a node's data directory is restored from an older copy.
  */
 final class DivergenceCheck implements DoctorCheck {
     @Override

@@ -80,7 +80,7 @@ final class FactCollector implements Closeable {
         polls.add(new TimedView(nowMs(), probe.view(maxLag, wait)));
     }
 
-    /** Returns whether every node that answered the first poll also answered the latest. */
+    /** Returns whether every node that answered the first poll also answered the latest poll. */
     private boolean isAnswered() {
         ClusterView latest = polls.get(polls.size() - 1).view();
         return polls.get(0).view().nodes().stream()

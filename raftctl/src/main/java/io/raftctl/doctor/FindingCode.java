@@ -11,7 +11,7 @@ import static io.raftctl.doctor.Severity.WARNING;
 enum FindingCode {
     /** Replicas differ at the same log index. */
     DIVERGED(ERROR),
-    /** One term has two leaders, which Raft rules out. */
+    /** One term has two leaders, which violates Raft's safety. */
     TWO_LEADERS(ERROR),
     NOT_FORMED(ERROR),
     NO_QUORUM(ERROR),
@@ -99,7 +99,7 @@ enum FindingCode {
     /** A node has recovered from a recent disk fault. */
     STORAGE_RECOVERED(NOTE),
     JOURNAL_UNREAD(NOTE),
-    /** Several writes of the last ten minutes were slow for the same reason. */
+    /** Several writes in the last ten minutes were slow for the same reason. */
     SLOW_WRITES(NOTE),
     /** Fault injection is enabled, so any client can inject faults. */
     FAULT_INJECTION(NOTE);

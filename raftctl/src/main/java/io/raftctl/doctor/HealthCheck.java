@@ -61,7 +61,8 @@ final class HealthCheck implements DoctorCheck {
     }
 
     /**
-     * Returns the arguments of the command for the JSON key {@code next}, which scripts may run.
+     * Returns the arguments of the raftctl command to suggest. The JSON output has this command
+     * under the key {@code next}, and scripts may run the command.
      */
     private static String command(Reason reason, ClusterProblem problem) {
         String advised = problem.advice().stream()
@@ -90,8 +91,8 @@ final class HealthCheck implements DoctorCheck {
 
     /**
      * Explains why there is no leader. A node that has lost log entries is "rebuilding", and cannot
-     * vote until a leader has resent them. If too many voters are rebuilding, no election can
-     * succeed.
+     * vote until a leader has resent those entries. If too many voters are rebuilding, no election
+     * can succeed.
      */
     private static Finding noLeader(ClusterView view, Finding finding) {
         int votes = MemberLookup.missingVotes(view);

@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Reports members that have fault injection enabled, and any faults that are active. */
+/**
+ * A check of {@code raftctl doctor} that reports members on which fault injection is enabled. It
+ * also reports any injected faults that are active.
+ */
 final class InjectedFaultCheck implements DoctorCheck {
     @Override
     public List<Finding> examine(ClusterFacts facts) {

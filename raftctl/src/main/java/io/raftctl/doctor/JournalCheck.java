@@ -17,14 +17,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Searches the nodes' event journals for recent disk faults and frequent leader changes. Also
- * reports journals that are damaged or could not be read.
+ * A check of {@code raftctl doctor} that searches the nodes' event journals for recent disk faults
+ * and frequent leader changes. It also reports journals that are damaged or could not be read.
  */
 final class JournalCheck implements DoctorCheck {
     private static final long HOUR_MS = Duration.ofHours(1).toMillis();
     private static final long RECENT_MS = Duration.ofMinutes(10).toMillis();
 
-    /** The maximum number of unplanned leader changes in ten minutes that counts as normal. */
+    /** Up to this many unplanned leader changes in ten minutes count as normal. */
     private static final int MAX_CHANGES = 3;
 
     /** A leader change with one of these causes does not indicate a failure. */

@@ -11,7 +11,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that all members agree on the leader and the term, and that the term is stable. */
+/**
+ * A check of {@code raftctl doctor}. It verifies that all members agree on the leader and the term,
+ * and that the term is stable.
+ */
 final class LeadershipCheck implements DoctorCheck {
     private static final String HISTORY = "elections history --since 10m";
 

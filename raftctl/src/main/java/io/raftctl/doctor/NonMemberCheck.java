@@ -9,8 +9,9 @@ import io.raftd.client.view.NodeView.Membership;
 import java.util.List;
 
 /**
- * Reports nodes that answer but are not members. Such a node may be waiting to join, have been
- * removed, have lost its disk, or belong to another cluster.
+ * A check of {@code raftctl doctor} that reports nodes that answer but are not members of the
+ * cluster. Such a node may be waiting to join, or it may have been removed. It may also have lost
+ * its disk, or it may belong to another cluster.
  */
 final class NonMemberCheck implements DoctorCheck {
     @Override

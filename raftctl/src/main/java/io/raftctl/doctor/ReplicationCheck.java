@@ -11,8 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds members that are slow to answer the leader, replicate the log or apply entries. It compares
- * their progress in the first and the last poll.
+ * A check of {@code raftctl doctor} that finds slow members. A member may be slow to answer the
+ * leader, to replicate the log, or to apply entries. The check compares each member's progress in
+ * the first and the last poll.
  */
 final class ReplicationCheck implements DoctorCheck {
     /**

@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Finds voters that share a host and would therefore fail together. Loopback addresses are ignored,
- * because the nodes of a local cluster run on one host on purpose.
+ * A check of {@code raftctl doctor} that finds voters that share a host and would therefore fail
+ * together. Loopback addresses are ignored, because the nodes of a local cluster run on one host on
+ * purpose.
  */
 final class SharedHostCheck implements DoctorCheck {
     @Override

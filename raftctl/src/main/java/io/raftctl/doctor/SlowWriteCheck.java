@@ -14,8 +14,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Sums up the recent {@code slow_write} events by their slowest step and by the node on which that
- * step ran.
+ * A check of {@code raftctl doctor} that summarizes the slow writes of the last ten minutes. Nodes
+ * record slow writes as {@code slow_write} events. Each event names the slowest step of the write,
+ * such as the fsync, and the node on which that step ran. This check groups the events by step and
+ * node, and reports each group that has more than one slow write.
  */
 final class SlowWriteCheck implements DoctorCheck {
     private static final long RECENT_MS = Duration.ofMinutes(10).toMillis();

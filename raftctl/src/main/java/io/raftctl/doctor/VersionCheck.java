@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Reports members that run different versions, which indicates an unfinished upgrade. */
+/**
+ * A check of {@code raftctl doctor} that reports members that run different versions of raftd. Such
+ * a mix indicates an unfinished upgrade.
+ */
 final class VersionCheck implements DoctorCheck {
     @Override
     public List<Finding> examine(ClusterFacts facts) {

@@ -3,7 +3,8 @@ package io.raftctl.drill;
 import io.raftd.protocol.ErrorCode;
 
 /**
- * The reply that a drill's client received for one request.
+ * The cluster's reply to one request that a drill has sent. A drill is a scripted exercise that
+ * disrupts a test cluster and checks how the cluster responds.
  *
  * @param message the reason for a failure
  * @param value the value returned, or empty if there is none

@@ -7,8 +7,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations that a drill uses to disrupt and observe a cluster. Real drills run against local
- * processes, and tests use an in-memory model.
+ * The operations with which a drill (a scripted failure exercise) disrupts and observes a cluster.
+ * Real drills run against local processes, and tests use an in-memory model.
  */
 interface DrillCluster {
     /** Returns the node ids in order: n1, n2 and so on. */
@@ -33,7 +33,10 @@ interface DrillCluster {
     /** Sends a linearizable read to the given node only. */
     ClientReply getAt(String node, String key, Duration timeout);
 
-    /** Asks the leader to transfer leadership to the node. The caller must check the outcome. */
+    /**
+     * Asks the leader to transfer leadership to the node. The transfer may fail silently, so the
+     * caller must check which node leads afterwards.
+     */
     void transferLeadership(String node);
 
     /** Returns the voters according to the leader, or an empty list if no leader answers. */

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <p>This class provides the steps and checks that drills share. It remembers all acknowledged
  * writes, so that the last step can read them back. An instance runs once.
  *
- * <p>A check does not throw when it fails. It records its result in the step's {@link Evidence}.
+ * <p>A failed check throws no exception. Each check records its result in the step's {@link
+ * Evidence}.
  */
 abstract class DrillScenario {
     /** The longest wait for anything that a healthy cluster does by itself, such as an election. */
@@ -235,9 +236,10 @@ abstract class DrillScenario {
     }
 
     /**
-     * Waits until the nodes have identical, fully committed logs, and records the last entry. Each
-     * poll reads the logs as well as the statuses, because a node may apply an entry before the
-     * entry is on its disk.
+     * Waits until the nodes have identical, fully committed logs, and records the last entry. The
+     * applied index in a node's status is not enough evidence, because a node may apply an entry
+     * before the entry is on its disk. This method therefore also reads the last entry from each
+     * node's log.
      */
     void compareLogs(Evidence evidence, List<String> nodes) {
         LogLine equal = find(() -> lastOfAll(nodes));

@@ -65,7 +65,10 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
         return new ClusterClient(new ClientOptions(all, timeout, PROBE_TIMEOUT));
     }
 
-    /** Returns the addresses of the initial voters, which tell clients about nodes added later. */
+    /**
+     * Returns the addresses of the initial voters. These addresses are enough for a client, because
+     * the client learns from the voters about nodes that are added later.
+     */
     private String initialVoters() {
         return playground.nodes().stream()
                 .filter(node -> !settings.joiningNodes().contains(node.id()))
@@ -140,7 +143,10 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
         return reply(client.get(bytes(key), false));
     }
 
-    /** Uses a separate client session, because the write's outcome may remain unknown. */
+    /**
+     * Sends the write through a separate client. The write's outcome may remain unknown, and such a
+     * write must not affect the session that the drill's other writes use.
+     */
     @Override
     public ClientReply putAt(String node, String key, String value, Duration timeout) {
         Put put = Put.newBuilder().setKey(bytes(key)).build();
@@ -274,7 +280,10 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
         return true;
     }
 
-    /** Aborts on an interrupt, so that an interrupted request is not blamed on the cluster. */
+    /**
+     * Aborts the drill if the thread has been interrupted. Otherwise the drill would report an
+     * interrupted request as a failure of the cluster.
+     */
     private static void checkInterrupt() {
         if (Thread.interrupted()) {
             throw new Failure(ErrorCode.INTERRUPTED, "interrupted");

@@ -109,8 +109,8 @@ final class SplitBrainDrill extends DrillScenario {
     }
 
     /**
-     * Partitions the cluster and waits for a new leader. Only then asks the old leader for its
-     * status, to prove that both were leaders at the same time.
+     * Partitions the cluster and waits for a new leader. After that election, this method asks the
+     * old leader for its status. This order proves that both nodes were leaders at the same time.
      */
     private void twoLeaders(Evidence evidence) {
         cluster.partition(List.of(Set.copyOf(MINORITY), Set.copyOf(MAJORITY)));

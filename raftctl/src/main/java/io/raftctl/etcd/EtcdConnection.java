@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Sends read-only calls to etcd. If a member fails, the call goes to the next one. */
+/**
+ * The connection through which {@code raftctl import etcd} sends read-only gRPC calls to an etcd
+ * cluster. If one etcd member fails, the call is retried on the next member.
+ */
 final class EtcdConnection implements AutoCloseable {
     private final ClientOptions options;
     private final @Nullable AuthenticateRequest login;
@@ -45,7 +48,8 @@ final class EtcdConnection implements AutoCloseable {
                     throw refusal;
                 }
                 close();
-                // An old connection or its token may have expired, so that member gets another try.
+                // A reused connection, or its login token, may simply have expired. Its failure is
+                // therefore not counted, and the same member is tried again after the others.
                 if (!reused) {
                     causes.add(new Failure.Endpoint(
                             endpoint.toString(),

@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Imports etcd's keys in three passes: it checks what would change, copies, and compares both
- * sides.
+ * Copies the keys of an etcd cluster to raftd, in three passes. The first pass finds out what would
+ * change. The second pass copies the keys. The third pass verifies that raftd has an equal copy of
+ * each key.
  */
 record EtcdImport(Globals globals, EtcdSource source, ImportTarget target) {
     private static final int MAX_KEY_BYTES = 4096;
@@ -70,8 +71,9 @@ record EtcdImport(Globals globals, EtcdSource source, ImportTarget target) {
             }
         });
         target.flush();
-        // A lock belongs to the oldest key in its queue, so each queued key needs its own revision,
-        // in the original order.
+        // Each client that holds or awaits a lock has one key in the lock's queue. The key with the
+        // lowest creation revision holds the lock. To preserve the order of the queue, write these
+        // keys oldest first, each in its own transaction and thus at its own revision.
         queued.sort(Comparator.comparingLong(KeyValue::getCreateRevision));
         for (KeyValue item : queued) {
             target.put(item, checked);
@@ -79,7 +81,10 @@ record EtcdImport(Globals globals, EtcdSource source, ImportTarget target) {
         }
     }
 
-    /** Returns whether a key stands in the queue of a lock or an election. */
+    /**
+     * Returns whether a key belongs to the queue of a lock or an election. Such a key ends with the
+     * id of its lease, in hexadecimal.
+     */
     private static boolean isInQueue(KeyValue item) {
         return item.getLease() != 0
                 && item.getKey()

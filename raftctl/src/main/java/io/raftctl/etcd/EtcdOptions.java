@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ScopeType;
 
-/** The options that say how to reach etcd. They have the same names as in etcdctl. */
+/**
+ * The command-line options that tell {@code raftctl import etcd} how to connect to etcd. The
+ * options have the same names as in etcdctl.
+ */
 final class EtcdOptions {
     private @Nullable String endpoints;
     private @Nullable Path ca;
@@ -30,7 +33,11 @@ final class EtcdOptions {
                 .takes(String.class, name -> user = name);
     }
 
-    /** Makes the global connection options refer to etcd, and adds {@code --to} for raftd. */
+    /**
+     * Redefines the global options {@code --endpoints}, {@code --cacert}, {@code --cert} and {@code
+     * --key} so that they apply to etcd. Adds the option {@code --to}, which takes the addresses of
+     * raftd's nodes.
+     */
     void adapt(CommandSpec spec) {
         spec.addOption(spec.findOption("--endpoints").toBuilder()
                 .names("--to")

@@ -20,7 +20,10 @@ import io.raftd.protocol.wire.KeyValue;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Reads etcd's keys as they were when this object was created. */
+/**
+ * Reads the keys of an etcd cluster for {@code raftctl import etcd}. All keys are read at the
+ * revision that etcd had when this object was created, so they form a consistent snapshot.
+ */
 final class EtcdSource {
     private static final long PAGE_BYTES = 4 << 20;
     private static final long MAX_PAGE_KEYS = 4096;
@@ -45,7 +48,7 @@ final class EtcdSource {
         return start.getCount();
     }
 
-    /** Asks etcd for the revision that it has reached by now. */
+    /** Asks etcd for its current revision. */
     long latestRevision() {
         return countKeys(etcd, range).getHeader().getRevision();
     }
@@ -55,8 +58,8 @@ final class EtcdSource {
     }
 
     /**
-     * Returns the time that a lease was granted for, or 0 if the lease has ended. Later calls for
-     * the same lease return the same answer.
+     * Returns the time to live with which a lease was granted, or 0 if the lease has ended. Later
+     * calls for the same lease return the same answer.
      */
     long ttlMs(long lease) {
         return ttls.computeIfAbsent(lease, id -> {
@@ -85,8 +88,9 @@ final class EtcdSource {
     }
 
     /**
-     * etcd limits a page only by its number of keys, so this reader adapts that number to the size
-     * of the values.
+     * Reads the next page of keys. A request to etcd can limit the number of keys, but not the
+     * number of bytes. To keep a page near {@link #PAGE_BYTES}, this method derives the next key
+     * limit from the size of the page that it has just read.
      */
     private KeyCursor.Page page(KeySpan span) {
         try {

@@ -6,7 +6,10 @@ import io.raftctl.cli.VerbGroup;
 
 import org.jspecify.annotations.Nullable;
 
-/** Implements {@code raftctl import}, which has a subcommand for each system that it can read. */
+/**
+ * Implements {@code raftctl import}, which copies keys from another system to raftd. There is one
+ * subcommand for each supported system.
+ */
 public final class ImportCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {

@@ -13,8 +13,9 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Implements {@code raftctl import etcd}. It is the only verb that needs Netty, so the launcher
- * adds Netty to the class path for this verb.
+ * Implements {@code raftctl import etcd}, which copies the keys of a running etcd cluster to raftd.
+ * No other subcommand needs the Netty library, so the launcher script adds Netty to the class path
+ * only for this subcommand.
  */
 final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserSettings {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);

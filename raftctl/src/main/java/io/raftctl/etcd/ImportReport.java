@@ -9,9 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The result of an import from etcd.
+ * The result that {@code raftctl import etcd} prints: how many keys were copied from etcd to raftd,
+ * and how the keys of the two systems compare.
  *
- * @param revision the revision of etcd that was read
+ * @param revision the etcd revision at which the keys were read
  * @param latestRevision etcd's revision after the comparison
  */
 record ImportReport(
@@ -31,7 +32,7 @@ record ImportReport(
         }
     }
 
-    /** Returns the lines for standard error. */
+    /** Returns the notes and warnings that the command prints to standard error. */
     List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (!dryRun && written == 0) {

@@ -25,8 +25,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads and writes the raftd side of an import. It keeps the imported leases alive until it is
- * closed.
+ * Reads and writes keys in the raftd cluster that is the target of an import from etcd. This object
+ * also creates the leases of the imported keys, and renews those leases until {@link #close} is
+ * called.
  */
 final class ImportTarget implements AutoCloseable {
     private static final int BATCH_KEYS = 128;
@@ -65,7 +66,10 @@ final class ImportTarget implements AutoCloseable {
                 .getTxn();
     }
 
-    /** Creates a lease, or renews the one that an earlier import has created. */
+    /**
+     * Creates a lease and starts to keep it alive. If an earlier import has already created the
+     * lease, renews it instead.
+     */
     void keepLease(long id, long ttlMs) {
         if (leases.contains(id)) {
             return;
@@ -89,8 +93,9 @@ final class ImportTarget implements AutoCloseable {
     }
 
     /**
-     * A failed renewal is repeated in the next round. If the lease ends meanwhile, the final
-     * comparison reports the lease's keys as missing.
+     * Renews all leases. Errors are ignored, because the next periodic call tries again. If a lease
+     * expires before then, raftd deletes its keys. The import detects that loss when it compares
+     * raftd with etcd at the end.
      */
     private void renewAll() {
         List<Long> ids = List.copyOf(leases);
@@ -104,8 +109,8 @@ final class ImportTarget implements AutoCloseable {
     }
 
     /**
-     * Adds a key to the next transaction, which fails if raftd's key was written after the revision
-     * {@code checked}.
+     * Adds the write of a key to the next transaction. That transaction fails if the key has been
+     * written in raftd after revision {@code checked}.
      */
     void put(KeyValue item, long checked) {
         int bytes = item.getSerializedSize() + item.getKey().size();

@@ -10,17 +10,20 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** One pass over the keys of etcd and raftd. Two keys are equal if their values and leases are. */
+/**
+ * Compares the keys in etcd with the keys in raftd, for {@code raftctl import etcd}, and counts the
+ * results. A key counts as equal if it has the same value and the same lease in both systems.
+ */
 final class KeyComparison {
     final KeyTally equal = new KeyTally();
     final KeyTally different = new KeyTally();
     final KeyTally onlyInEtcd = new KeyTally();
     final KeyTally onlyInRaftd = new KeyTally();
 
-    /** etcd's keys whose lease has ended since the revision that is imported. */
+    /** The keys that existed in etcd at the imported revision, but whose lease has since ended. */
     final KeyTally expired = new KeyTally();
 
-    /** The leases of etcd's other keys. */
+    /** The ids of the unexpired leases that are attached to etcd's keys. */
     final Set<Long> leases = new HashSet<>();
 
     private KeyComparison() {}
@@ -65,7 +68,10 @@ final class KeyComparison {
         return result;
     }
 
-    /** Advances raftd's cursor past a key, and returns that key's item if it exists. */
+    /**
+     * Advances the cursor over raftd's keys until it is past {@code key}. Returns raftd's copy of
+     * that key, or null if raftd does not have the key.
+     */
     private @Nullable KeyValue seek(KeyCursor raftd, ByteString key) {
         for (KeyValue item;
                 (item = raftd.peek()) != null

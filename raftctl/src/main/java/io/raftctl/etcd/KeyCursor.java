@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Walks through a range of keys in ascending order, and holds one page of them at a time. */
+/**
+ * Iterates over a range of keys in ascending order. The cursor fetches the keys page by page, and
+ * holds only one page in memory. The import from etcd uses it to read both etcd and raftd.
+ */
 final class KeyCursor {
-    /** The first keys of a range, and whether more follow. */
+    /** The first keys of a range, and whether the range has more keys. */
     record Page(List<KeyValue> items, boolean more) {}
 
     private final Function<KeySpan, Page> reader;

@@ -6,7 +6,10 @@ import io.raftctl.output.Text;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;
 
-/** Counts keys, and keeps the first one as an example for messages. */
+/**
+ * Counts the keys of one category during an import from etcd, such as the keys that differ between
+ * etcd and raftd. Remembers the first key, so that a message can show it as an example.
+ */
 final class KeyTally {
     private long count;
     private ByteString first = ByteString.EMPTY;

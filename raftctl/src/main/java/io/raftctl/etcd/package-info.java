@@ -1,4 +1,6 @@
-/** Implements {@code raftctl import etcd}, which copies the keys of a running etcd. */
+/**
+ * Implements {@code raftctl import etcd}, which copies the keys of a running etcd cluster to raftd.
+ */
 @NullMarked
 package io.raftctl.etcd;
 
