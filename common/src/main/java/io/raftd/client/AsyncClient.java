@@ -19,9 +19,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that returns futures of wire messages. It retries like {@link ClusterClient}. One daemon
- * thread, the I/O thread, serves the connections, runs the tasks and completes the futures, so
- * tasks and callbacks must not block. This class is thread-safe.
+ * A client of a raftd cluster whose calls return futures of protobuf responses. It retries failed
+ * requests in the same way as the blocking {@link ClusterClient}.
+ *
+ * <p>One daemon thread, called the I/O thread, serves the connections, runs scheduled tasks and
+ * completes the futures. Tasks and callbacks therefore must not block. This class is thread-safe.
  */
 public final class AsyncClient implements Executor, Closeable {
     /** A request fails with BUSY if the unfinished requests already take this many bytes. */
@@ -41,14 +43,14 @@ public final class AsyncClient implements Executor, Closeable {
     private final AtomicLong pendingBytes = new AtomicLong();
     private final CompletableFuture<Outcome> stopped = new CompletableFuture<>();
 
-    /** The tasks by due time. The set's monitor also guards the next two fields. */
+    /** The tasks, sorted by due time. This set is also the lock for the next two fields. */
     private final TreeSet<Task> tasks = new TreeSet<>();
 
     private long lastTask;
     private boolean drained;
     private volatile boolean closed;
 
-    /** An action that waits for its time. */
+    /** An action that is scheduled to run later. */
     public final class Task implements Comparable<Task> {
         private final long number = ++lastTask;
         private final long dueAt;
@@ -109,9 +111,9 @@ public final class AsyncClient implements Executor, Closeable {
     }
 
     /**
-     * Sends a small request, even if too many others are pending.
+     * Sends a small request, even if the limit for pending requests has been reached.
      *
-     * @param patience how long to wait for a silent node before asking the others too
+     * @param patience how long to wait for a silent node before asking the other nodes too
      */
     public CompletableFuture<Outcome> callUrgently(
             Request request, Duration within, Duration patience) {
@@ -125,7 +127,7 @@ public final class AsyncClient implements Executor, Closeable {
         return result;
     }
 
-    /** Receives an outcome and the node that answered last, if any did. */
+    /** Receives a request's outcome, and the node that answered last (null if none answered). */
     interface Receiver {
         void done(Outcome outcome, @Nullable Endpoint node);
     }
@@ -208,8 +210,8 @@ public final class AsyncClient implements Executor, Closeable {
     }
 
     /**
-     * Returns a future that completes when the I/O thread stops. Its value is the outcome that
-     * every later request gets.
+     * Returns a future that completes when the I/O thread stops. The future's value is the error
+     * outcome of all requests that are made after the stop.
      */
     public CompletableFuture<Outcome> stopped() {
         return stopped.copy();

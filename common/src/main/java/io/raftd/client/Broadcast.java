@@ -12,9 +12,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends one request to every node: the configured endpoints, and the cluster members reported by
- * those endpoints. A broadcast reuses open connections and opens the missing connections in
- * parallel.
+ * Sends one request to every node of a cluster, and collects the replies. The request goes to the
+ * configured endpoints and to the members that those endpoints report. A broadcast reuses open
+ * connections and opens the missing connections in parallel.
  *
  * <p>A broadcast makes at most one connection attempt per endpoint. If a reused connection is lost,
  * the broadcast reconnects. If a newly opened connection is lost, the broadcast gives up on that

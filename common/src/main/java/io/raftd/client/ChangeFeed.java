@@ -15,9 +15,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch that moves from node to node without losing or repeating a change. It opens at a node
- * that has just served a linearizable read, and moves when that node fails, falls silent or cancels
- * the watch. The cluster must keep a history. Use this class only on the client's I/O thread.
+ * Receives the changes to a range of keys from a cluster. The feed opens a watch (a request that
+ * streams changes) at a node that has just served a linearizable read. If that node fails, falls
+ * silent or cancels the watch, the feed continues at whichever node serves such a read next. No
+ * change is lost or repeated.
+ *
+ * <p>The cluster must have its history of changes enabled. Use this class only on the client's I/O
+ * thread.
  */
 public final class ChangeFeed {
     /** The pause before another attempt after a temporary failure. */
@@ -28,7 +32,7 @@ public final class ChangeFeed {
     private final Consumer<ChangePage> pages;
     private final Consumer<Outcome> failure;
 
-    /** A node is given up after this much silence, in ns. */
+    /** The feed abandons a node that has been silent for this long, in ns. */
     private final long maxSilence;
 
     /** The current attempt, or null while the feed is stopped. */
@@ -37,9 +41,9 @@ public final class ChangeFeed {
     /**
      * Creates a stopped feed.
      *
-     * @param watch a watch with a first revision and a progress interval
-     * @param pages receives each page that advances the position
-     * @param failure receives an error that no retry can fix, after the feed has stopped
+     * @param watch the watch request, which must set a first revision and a progress interval
+     * @param pages receives each page of changes that covers revisions not seen before
+     * @param failure receives an error that no retry can fix. The feed has stopped by then.
      */
     public ChangeFeed(
             AsyncClient client,

@@ -22,15 +22,19 @@ import org.jspecify.annotations.Nullable;
  * The event loop of the clients in this package. It runs {@link RequestPipeline}s on one selector.
  *
  * <p>The engine has no thread of its own. Callers wait in {@link #execute}, and one of them polls
- * on behalf of all. When the polling thread's request finishes, another waiting thread takes over.
- * One lock guards the pipelines, their requests and the routing table. The polling thread releases
- * the lock while it waits in the selector. Times are System.nanoTime values.
+ * on behalf of all. When the polling thread's own request finishes, another waiting thread
+ * continues the polling. One lock guards the pipelines, their requests and the routing table. The
+ * polling thread releases the lock while it waits in the selector. Times are System.nanoTime
+ * values.
  */
 final class ClientEngine implements Closeable {
     /** The engine counts as idle if it has not polled for this long, in ns. */
     static final long IDLE = 1_000_000;
 
-    /** Limits the reads after an idle period, so that a talkative node cannot delay a request. */
+    /**
+     * The maximum number of reads that {@link #catchUp} makes before a new request is sent. Without
+     * this limit, a node that keeps sending could delay the request.
+     */
     private static final int CATCH_UP_READS = 16;
 
     final Hello hello;
@@ -109,8 +113,9 @@ final class ClientEngine implements Closeable {
     }
 
     /**
-     * Reads what arrived while no thread was polling. A node may have closed its connection, and a
-     * write sent over that connection would have an unknown outcome.
+     * Reads what arrived while no thread was polling. This detects connections that a node has
+     * closed in the meantime. A write that was sent over such a connection would have an unknown
+     * outcome.
      */
     private void catchUp() {
         try {

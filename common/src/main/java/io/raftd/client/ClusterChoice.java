@@ -17,9 +17,9 @@ import java.util.Set;
  * Chooses which cluster a client uses when its configured endpoints report different cluster ids.
  * If the user specified a cluster id, that cluster is always chosen.
  *
- * <p>Otherwise this class looks for the only cluster that "fits". To test cluster A, take the
- * configured endpoints that reported some other cluster. A fits if all those endpoints are in A's
- * member list.
+ * <p>Otherwise this class looks for a cluster that "fits". A cluster fits if its member list
+ * contains every configured endpoint that reported a different cluster id. If exactly one cluster
+ * fits, that cluster is chosen.
  *
  * <p>The choice is final once a request has been sent. This class does no I/O.
  */

@@ -47,8 +47,8 @@ public final class LoadClient implements Closeable {
     }
 
     /**
-     * Creates a client for the given cluster. If {@code cluster} is null, the client uses the
-     * cluster that the endpoints lead to.
+     * Creates a client for the given cluster. If {@code cluster} is null, the client uses whichever
+     * cluster it finds at the endpoints.
      */
     public LoadClient(ClientOptions options, @Nullable UUID cluster, int connections, Aim aim) {
         engine = new ClientEngine(options, cluster, new ClusterMemory(), options.streams());

@@ -161,7 +161,8 @@ final class NodeConnection {
 
     /**
      * Replaces the response's general error code with its precise code, if this client recognizes
-     * the precise code. Nodes send the general code for the sake of older clients.
+     * the precise code. A response carries both codes, because older clients read only the general
+     * code.
      */
     private static Response withPreciseCode(Response response) {
         int code = response.getPreciseCode();
@@ -198,9 +199,9 @@ final class NodeConnection {
     }
 
     /**
-     * Returns whether the node has been silent since {@code time} or earlier. A node counts as
-     * silent only after a request is {@link #abandoned}. The silence is measured from when that
-     * request was sent. Any answer ends the silence.
+     * Returns whether the node has been silent since {@code time} or earlier. A silence is recorded
+     * when the client {@linkplain #abandoned abandons} an unanswered request. The silence starts at
+     * the time when that request was sent, and ends with any answer.
      */
     boolean isSilentSince(long time) {
         return silentSince <= time;

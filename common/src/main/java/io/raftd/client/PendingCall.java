@@ -37,7 +37,7 @@ final class PendingCall {
     @Nullable
     Endpoint answeredBy;
 
-    /** Runs after the call has left the pipeline. It is null if a thread waits for the call. */
+    /** The callback to run when the request has finished. It is null for a blocking request. */
     @Nullable
     Runnable whenFinished;
 

@@ -14,8 +14,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one pipeline of a {@link LoadClient} connected to a single node, so that a benchmark has a
- * fixed number of connections. The {@link Aim} selects the node.
+ * One of the fixed number of connections that a benchmark client ({@link LoadClient}) uses. This
+ * class owns a {@link RequestPipeline}, and keeps that pipeline connected to a single node. The
+ * {@link Aim} selects the node.
  *
  * <p>To move to a new leader, the pipeline waits for its pending answers and then reconnects. If
  * the connection fails, or stays silent for half the request timeout, the unanswered requests are

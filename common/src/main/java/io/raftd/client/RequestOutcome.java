@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
  * are never in doubt. If a request is still in doubt when it finishes, its outcome is unknown,
  * whatever the last answer was.
  *
- * <p>For a write, only OK, NOT_FOUND and COMPARE_FAILED remove the doubt, because they show that
- * the write was applied. The cluster applies each write once, so such an answer is valid for all
- * attempts. With {@link RetryPolicy#IDEMPOTENT}, only OK removes the doubt, because an error says
- * nothing about earlier attempts.
+ * <p>For a write, only the answers OK, NOT_FOUND and COMPARE_FAILED remove the doubt, because they
+ * show that the cluster has executed the write. The cluster executes a write only once, however
+ * often the write is sent, so such an answer is valid for all attempts. With
+ * {@link RetryPolicy#IDEMPOTENT}, only OK removes the doubt, because an error says nothing about
+ * earlier attempts.
  */
 final class RequestOutcome {
     /** The state of the request after an attempt has ended. */

@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Carries many concurrent requests, using one client session and at most one connection per
- * endpoint. Each request is tracked as a {@link PendingCall}, whose {@link RequestDriver} decides
- * the next step. The pipeline performs these steps, assigns sequence numbers to writes, and matches
- * answers to requests.
+ * endpoint. Each request is tracked as a {@link PendingCall}, or "call" for short. The call's
+ * {@link RequestDriver} decides each step of the request, such as connecting, sending or waiting.
+ * The pipeline performs these steps, assigns sequence numbers to writes, and matches answers to
+ * requests.
  *
  * <p>When a request is submitted or answered, the pipeline consults only that request's driver. It
  * consults all drivers only when a connection changes or the earliest timer expires. This class is
@@ -46,7 +47,7 @@ final class RequestPipeline {
     /** The calls that the next {@link #run} will advance. */
     private final Queue<PendingCall> due = new ArrayDeque<>();
 
-    /** The writes that must wait because the session's window of pending writes is full. */
+    /** The writes that must wait because the session allows no more pending writes. */
     private final Queue<PendingCall> blocked = new ArrayDeque<>();
 
     private @Nullable ClientSession session;
@@ -141,7 +142,10 @@ final class RequestPipeline {
         return true;
     }
 
-    /** Adds the session and sequence number to a write. Returns false if the window is full. */
+    /**
+     * Adds the session and sequence number to a write. Returns false if the session allows no more
+     * pending writes.
+     */
     private boolean stampSession(PendingCall call) {
         if (call.session == null) {
             if (session == null) {
@@ -192,8 +196,8 @@ final class RequestPipeline {
 
     /**
      * Cleans up when a caller stops waiting. Interrupts the call if it is unfinished. Closes any
-     * silent connections, because TCP takes about 15 minutes to notice that a peer has vanished. A
-     * connection stays open while it carries a request that cannot be sent again.
+     * silent connections, because TCP takes about 15 minutes to notice that a peer has vanished.
+     * However, a silent connection stays open while it carries a request that cannot be retried.
      */
     void release(PendingCall call, long now) {
         if (!call.finished) {

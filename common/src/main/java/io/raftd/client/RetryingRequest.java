@@ -37,9 +37,9 @@ final class RetryingRequest implements RequestDriver {
     static final long LEADER_WAIT = TimeUnit.MILLISECONDS.toNanos(250);
 
     /**
-     * The minimum time that must remain to retry a write that has definitely failed. A later retry
-     * might not be answered in time, and the outcome would then be unknown. The margin is capped at
-     * a quarter of the timeout.
+     * A write that has definitely failed is retried only if at least this much time remains. A
+     * later retry might not be answered in time, which would turn a definite failure into an
+     * unknown outcome. The margin is capped at a quarter of the timeout.
      */
     static final long RETRY_MARGIN = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -384,8 +384,8 @@ final class RetryingRequest implements RequestDriver {
     private void timeOut() {
         String within = " within " + Phrases.duration((deadline - start) / MILLISECOND);
         String message = result.message();
-        // Say "nothing changed" only if there was no leader. A node that answered "busy" may still
-        // finish the requested work, such as a snapshot.
+        // Report "nothing changed" only if there was no leader. A node that answered "busy" may
+        // still finish the requested work, such as a snapshot.
         String unchanged =
                 result.isWrite() && result.code() == ErrorCode.NO_LEADER ? "; nothing changed" : "";
         switch (result.code()) {
@@ -397,8 +397,8 @@ final class RetryingRequest implements RequestDriver {
     }
 
     /**
-     * Finishes a request that no node answered. If a peer is barred, reports the reason, which is
-     * more informative than a timeout.
+     * Finishes a request that no node answered. If a peer is in the wrong cluster or has rejected
+     * the handshake, reports that problem, which is more informative than a timeout.
      */
     private void endUnreachable(String within) {
         for (Peer peer : routes.peers()) {

@@ -331,7 +331,8 @@ final class RoutingTable {
     }
 
     /**
-     * Returns whether at least one peer is connected, and connecting to all the rest has failed.
+     * Returns whether at least one peer is connected, and every other peer has been tried without
+     * success.
      */
     boolean isExplored() {
         boolean open = false;

@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  * connection succeeds.
  */
 final class TcpStream implements ByteStream {
-    /** Creates TCP streams. A lambda here would slow down the start of a CLI command. */
+    /**
+     * Creates TCP streams. This is an anonymous class, because a lambda would slow down the start
+     * of a CLI command.
+     */
     static final Factory FACTORY = new Factory() {
         @Override
         public ByteStream create(Endpoint endpoint, Selector selector, Object attachment) {

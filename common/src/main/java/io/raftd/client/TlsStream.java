@@ -210,7 +210,7 @@ final class TlsStream implements ByteStream {
     public int write(ByteBuffer from) throws IOException {
         int start = from.position();
         do {
-            // Keep room for one record, so that the engine can always answer a key update.
+            // Keep room for one record, so that the SSLEngine can always answer a TLS key update.
             while (from.hasRemaining() && unsent.remaining() >= 2 * RECORD) {
                 encrypt(from);
             }

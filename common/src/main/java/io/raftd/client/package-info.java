@@ -1,6 +1,7 @@
 /**
- * The clients that work with wire messages. Applications use {@link io.raftd.client.api}, which is
- * built on them. Three clients share one engine.
+ * The low-level clients of a raftd cluster, which send and receive protobuf messages. Applications
+ * use {@link io.raftd.client.api}, which is built on this package. The three clients here use the
+ * same layers:
  *
  * <pre>
  *   ClusterClient (blocking)   AsyncClient (futures)   LoadClient (for benchmarks)
@@ -14,8 +15,8 @@
  * <p>Each request has a {@code RequestDriver}, which decides where the request goes and when the
  * request is finished. A driver may accept many answers. There are four drivers:
  * {@code RetryingRequest} looks for a node that can serve the request, {@code Broadcast} asks every
- * node, {@code ChangeFeed} receives a watch, and {@code PinnedConnection} keeps a benchmark's
- * requests on one connection. They all read the members and the leader from the
+ * node, {@code ChangeFeed} receives a stream of changes, and {@code PinnedConnection} keeps a
+ * benchmark's requests on one connection. They all read the members and the leader from the
  * {@code RoutingTable}. {@code RequestOutcome} decides whether a retry is safe.
  *
  * <p>One endpoint is enough to find the cluster. A node greets each client with a WELCOME frame,

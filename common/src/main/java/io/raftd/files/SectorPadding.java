@@ -1,8 +1,9 @@
 package io.raftd.files;
 
 /**
- * An optional suffix of a snapshot file: zeros up to a multiple of 512 bytes, and then the SHA-256
- * of all preceding bytes. etcd's clients accept only a download that ends in this way.
+ * Builds an optional suffix for a snapshot file. The suffix pads the file with zeros to a multiple
+ * of 512 bytes, and ends with the SHA-256 of all preceding bytes. etcd's clients reject a
+ * downloaded snapshot that lacks this suffix.
  */
 public final class SectorPadding {
     private static final int SECTOR = 512;
@@ -12,8 +13,8 @@ public final class SectorPadding {
     private SectorPadding() {}
 
     /**
-     * Returns the suffix for {@code length} bytes with the digest {@code sha}, and adds the suffix
-     * to that digest.
+     * Returns the suffix for a file of {@code length} bytes. {@code sha} must already have been
+     * updated with those bytes. This method also updates {@code sha} with the suffix.
      */
     public static byte[] append(Sha256 sha, long length) {
         int zeros = Math.floorMod(-length, SECTOR);

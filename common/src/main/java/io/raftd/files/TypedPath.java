@@ -13,8 +13,9 @@ public final class TypedPath {
     private TypedPath() {}
 
     /**
-     * Returns the path, or throws an InvalidInputException that names {@code program}. A name that
-     * exists is taken literally.
+     * Returns the path. If the path has an unexpanded ~ or $VARIABLE, throws an
+     * InvalidInputException whose message mentions {@code program}. Such characters are allowed in
+     * the name of a file or directory that exists.
      */
     public static Path parse(String text, String program) {
         Path path = Path.of(text);

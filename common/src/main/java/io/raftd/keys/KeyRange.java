@@ -3,9 +3,9 @@ package io.raftd.keys;
 import java.util.Arrays;
 
 /**
- * The keys from {@code key} up to but excluding {@code end}, in unsigned order. An empty end
- * selects only {@code key}. An end of one zero byte selects all keys from {@code key} on. The
- * arrays must not be modified.
+ * A range of keys in the store, from {@code key} up to but excluding {@code end}. Keys are compared
+ * as unsigned bytes. If {@code end} is empty, the range contains only {@code key}. If {@code end}
+ * is a single zero byte, the range has no upper limit. The arrays must not be modified.
  */
 public record KeyRange(byte[] key, byte[] end) {
     private static final byte[] SINGLE = {};
@@ -44,7 +44,10 @@ public record KeyRange(byte[] key, byte[] end) {
                 && (isOpen() || Arrays.compareUnsigned(other, end) < 0);
     }
 
-    /** Returns the rest of the range after one of its keys, for reading the next page. */
+    /**
+     * Returns the part of the range that comes after the key {@code last}, for reading the next
+     * page.
+     */
     public KeyRange after(byte[] last) {
         return new KeyRange(
                 Arrays.copyOf(last, last.length + 1),

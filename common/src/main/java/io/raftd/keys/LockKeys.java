@@ -5,10 +5,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names the keys of locks: {@code /raftctl/locks/NAME/LEASE}, with the lease id in hexadecimal.
- * Among the keys of one name, the key with the lowest create revision holds the lock. etcd's
- * clients use the same scheme. A slash in a name is escaped, so that {@code a} and {@code a/b} are
- * separate locks.
+ * Builds and parses the keys that implement locks. Each client that holds or waits for a lock has
+ * one key, {@code /raftctl/locks/NAME/LEASE}. LEASE is the id of the client's lease in hexadecimal.
+ * The client whose key has the lowest create revision holds the lock. etcd's clients use the same
+ * scheme.
+ *
+ * <p>A slash in a lock's name is escaped, so that {@code a} and {@code a/b} are separate locks.
  */
 public final class LockKeys {
     /** The prefix of the keys of all locks. */
@@ -19,7 +21,7 @@ public final class LockKeys {
 
     private LockKeys() {}
 
-    /** Returns the prefix of the keys of a lock's holder and waiters. */
+    /** Returns the key prefix of a lock's queue, which consists of the holder and the waiters. */
     public static String queue(String name) {
         return PREFIX + escape(name) + "/";
     }
@@ -29,11 +31,11 @@ public final class LockKeys {
     }
 
     /**
-     * Returns whether a key belongs to a lock whose name starts with {@code namePrefix}. All
-     * replicas must agree on the answer.
+     * Returns whether a key belongs to a lock whose name starts with {@code namePrefix}. Replicas
+     * use this method when they apply a command, so its result must be the same on all of them.
      */
     public static boolean belongsTo(byte[] key, byte[] namePrefix) {
-        // This character set keeps every byte as it is.
+        // ISO 8859-1 maps each byte to one character, so no byte is lost or changed.
         String text = new String(key, ISO_8859_1);
         String start = new String(namePrefix, ISO_8859_1);
         return text.startsWith(PREFIX + escape(start)) || text.startsWith(ONCE_PREFIX + start);
@@ -43,7 +45,10 @@ public final class LockKeys {
         return queue(name) + Long.toHexString(lease);
     }
 
-    /** Returns the name of the lock in whose queue a key is, or null for any other key. */
+    /**
+     * Returns the name of the lock that a key belongs to, or null if the key is not in a lock's
+     * queue.
+     */
     public static @Nullable String name(String key) {
         int end = key.startsWith(PREFIX) ? key.indexOf('/', PREFIX.length()) : -1;
         return end < 0

@@ -47,8 +47,9 @@ public record Endpoint(String host, int port) {
     }
 
     /**
-     * Parses the address of a member as nodes store and send it. Only the form that every release
-     * can read is valid: plain {@code HOST:PORT}, without the name of a network interface.
+     * Parses the address of a member as nodes store and send it. The address must be a plain
+     * {@code HOST:PORT} without the name of a network interface, because every release must be able
+     * to read it.
      *
      * @throws InvalidInputException if the text has any other form
      */
@@ -102,8 +103,8 @@ public record Endpoint(String host, int port) {
     }
 
     /**
-     * Parses one or more endpoints with {@link #parse}, and drops duplicates. Commas, semicolons or
-     * blanks separate them.
+     * Parses one or more endpoints with {@link #parse}, and drops duplicates. The endpoints are
+     * separated by commas, semicolons or blanks.
      */
     public static List<Endpoint> parseList(String text) {
         List<Endpoint> endpoints = new ArrayList<>();

@@ -15,8 +15,8 @@ public record FrameLimits(int maxHeader, int maxBody) {
     public static final FrameLimits ANSWER = new FrameLimits(17 << 20, 16 << 20);
 
     /**
-     * The limits for frames between cluster members. An AppendEntries message fits even if it
-     * exceeds the batch size by one entry.
+     * The limits for frames between cluster members. The body has room for an AppendEntries message
+     * with a full batch of entries plus one more entry.
      */
     public static final FrameLimits PEER = new FrameLimits(512 << 10, 32 << 20);
 

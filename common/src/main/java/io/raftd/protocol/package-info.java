@@ -1,6 +1,6 @@
 /**
- * The client wire format: frames, their limits, and the codes, names and addresses that travel in
- * them.
+ * The client wire format: frames, their limits, and the codes, names and addresses that frames
+ * carry.
  *
  * <pre>
  *   offset  bytes  field of a frame (big-endian)

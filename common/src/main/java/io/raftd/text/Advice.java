@@ -3,9 +3,10 @@ package io.raftd.text;
 import java.util.List;
 
 /**
- * A problem and the steps that solve it. Nodes, the storage layer and the client library report
- * both in one line: {@code problem; next: step; step}. That line is readable in a log and in an
- * older raftctl. Programs split it to print the steps below the problem.
+ * An error message that consists of a problem and the steps that solve it. Nodes, the storage layer
+ * and the client library write such a message as one line: {@code problem; next: step; step}. That
+ * line is readable as it is, in a log or in an older raftctl. A program can also split the line, to
+ * print the steps below the problem.
  */
 public record Advice(String problem, List<String> steps) {
     private static final String NEXT = "; next: ";

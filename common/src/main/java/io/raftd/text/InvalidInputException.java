@@ -1,8 +1,8 @@
 package io.raftd.text;
 
 /**
- * Reports input that a person typed or saved and that cannot be used. The message names the value
- * and the problem.
+ * Reports invalid input from a person, such as a typed option or a line in a file. The message
+ * names the value and the problem.
  */
 public final class InvalidInputException extends IllegalArgumentException {
     private final String next;

@@ -1,6 +1,9 @@
 package io.raftd.text;
 
-/** Quotes an argument of a command that a message advises the user to type. */
+/**
+ * Quotes values for a shell. Error messages use this class when they suggest a command, so that the
+ * user can paste the command.
+ */
 public final class ShellWord {
     private ShellWord() {}
 

@@ -11,7 +11,7 @@ public final class TerminalText {
 
     /**
      * Returns the text as one line. Each byte of a control character becomes {@code \xNN}. Escaping
-     * the result again does not change it.
+     * the result a second time has no effect.
      */
     public static String escape(String text) {
         StringBuilder line = new StringBuilder(text.length());

@@ -33,9 +33,9 @@ public final class TypedText {
 
     /**
      * Splits a list at commas, semicolons and blanks. A blank next to {@code :} or {@code =} does
-     * not split. A separator at the end of the list is ignored. Any other empty item stays in the
-     * result so that the caller can reject it, because such an item often comes from an unset shell
-     * variable. The result has at least one item.
+     * not split. A separator at the end of the list is ignored. An empty item elsewhere in the list
+     * often comes from an unset shell variable. Such an item stays in the result, so that the
+     * caller can reject it. The result has at least one item.
      */
     public static List<String> items(String text) {
         List<String> items = new ArrayList<>();

@@ -6,7 +6,10 @@ import io.raftd.text.Phrases;
 import java.util.List;
 import java.util.Locale;
 
-/** The rights of a client. Each role includes the rights of the roles before it. */
+/**
+ * The role of a client, which determines what the client may do. Each role includes the rights of
+ * the roles that are listed before it.
+ */
 public enum AccessRole {
     /** May read status, health and events, but no keys. */
     MONITOR,

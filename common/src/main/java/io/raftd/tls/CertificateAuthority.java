@@ -20,7 +20,8 @@ import javax.security.auth.x500.X500Principal;
 
 /**
  * Issues the X.509 certificates of a cluster (RFC 5280). All keys are ECDSA P-256. The JDK has no
- * public API for issuing, so this class assembles each certificate and lets the JDK sign it.
+ * public API for issuing certificates, so this class assembles each certificate and lets the JDK
+ * sign it.
  */
 public record CertificateAuthority(CertifiedKey signer) {
     private static final byte[] ECDSA_WITH_SHA256 = Der.sequence(Der.objectId("2a8648ce3d040302"));
@@ -40,7 +41,10 @@ public record CertificateAuthority(CertifiedKey signer) {
 
     /** The period in which a certificate is valid. */
     public record Validity(Instant from, Instant until) {
-        /** Starts an hour ago, so that a machine with a slow clock accepts the certificate. */
+        /**
+         * Returns a period that ends the given number of days from now. The period starts an hour
+         * ago, so that a machine with a slow clock accepts the certificate.
+         */
         public static Validity days(int days) {
             Instant now = Instant.now();
             return new Validity(now.minus(Duration.ofHours(1)), now.plus(Duration.ofDays(days)));
@@ -58,7 +62,10 @@ public record CertificateAuthority(CertifiedKey signer) {
                 validity);
     }
 
-    /** Returns this CA with another validity. Certificates that it has issued stay trusted. */
+    /**
+     * Returns this CA with a new validity period. The name and the key stay the same, so the
+     * certificates that the CA has issued remain trusted.
+     */
     public CertificateAuthority renew(Validity validity) {
         return selfSigned(
                 certificate().getSubjectX500Principal(),

@@ -17,10 +17,15 @@ final class Der {
     static final int BIT_STRING = 3;
     static final int OCTET_STRING = 4;
 
-    /** Added to a field's number to form the tag of a field that holds raw bytes. */
+    /**
+     * The base of the tags for fields that hold raw bytes. Add the field's number to get its tag.
+     */
     static final int IMPLICIT = 0x80;
 
-    /** Added to a field's number to form the tag of a field that holds encoded values. */
+    /**
+     * The base of the tags for fields that hold encoded values. Add the field's number to get its
+     * tag.
+     */
     static final int EXPLICIT = 0xa0;
 
     private static final int OBJECT_ID = 6;

@@ -24,9 +24,9 @@ record HandshakeTrust(ServerCheck serverCheck) implements X509TrustManager {
     }
 
     /**
-     * Accepts every client's chain. The node verifies the chain after the handshake, when it can
-     * send the client the reason for a refusal. See
-     * {@link TlsCredentials#newUnverifiedServerEngine}.
+     * Accepts every client's chain. The node verifies the chain after the handshake instead,
+     * because only then can the node tell the client why it was refused. See {@link
+     * TlsCredentials#newUnverifiedServerEngine}.
      */
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) {}

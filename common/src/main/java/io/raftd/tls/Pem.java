@@ -87,7 +87,8 @@ public final class Pem {
         String algorithm = publicKey.getAlgorithm();
         try {
             List<byte[]> keys = blocks(KEY);
-            // The JDK reads only PKCS #8. Wrap the older formats that cert-manager and cfssl write.
+            // The JDK reads only PKCS #8. The tools cert-manager and cfssl write keys in older
+            // formats, so wrap such keys in a PKCS #8 structure.
             for (byte[] bare : blocks(algorithm + " " + KEY)) {
                 keys.add(Der.sequence(
                         Der.integer(0),

@@ -114,7 +114,8 @@ public final class TlsCredentials {
     /**
      * Creates the engine for an accepted connection. The handshake proves only that the client
      * holds the key of its certificate. <b>The caller must verify the client's chain
-     * afterwards.</b> This order lets a node explain a refusal, which a TLS alert cannot do.
+     * afterwards.</b> Verifying afterwards lets the node send the reason for a refusal. During the
+     * handshake it could send only a TLS alert, which carries no text.
      */
     public SSLEngine newUnverifiedServerEngine() {
         SSLEngine engine = newEngine(false);

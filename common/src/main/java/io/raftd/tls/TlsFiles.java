@@ -6,8 +6,9 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locations of the PEM files that one side of a connection uses. A client may omit its
- * certificate and key; the node then refuses the client and explains why.
+ * The locations of the PEM files that one side of a connection uses. The certificate and the key
+ * are null for a client that has none. Such a client can complete the handshake, but the node then
+ * refuses the client and explains why.
  */
 public record TlsFiles(
         Path ca, @Nullable Path certificate, @Nullable Path key) {

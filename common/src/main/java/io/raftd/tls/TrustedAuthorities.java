@@ -17,9 +17,10 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The CAs that one side of a connection trusts. Verifies certificate chains and explains failures.
+ * The CAs that one side of a connection trusts. This record verifies certificate chains against
+ * those CAs, and explains any failure.
  *
- * @param origin names the CA file in messages
+ * @param origin the name of the CA file, for use in messages
  */
 public record TrustedAuthorities(List<X509Certificate> certificates, String origin) {
     /** The side of a connection that presents a certificate. */
@@ -35,7 +36,8 @@ public record TrustedAuthorities(List<X509Certificate> certificates, String orig
     }
 
     /**
-     * Verifies the signatures, dates and purpose of a chain, and returns the CA that it leads to.
+     * Verifies the signatures, dates and purpose of a chain, and returns the trusted CA at the root
+     * of the chain.
      *
      * @param chain the presented certificates, leaf first; not empty
      */

@@ -160,7 +160,7 @@ public final class Quantities {
     }
 
     /**
-     * A number, its unit, and the text after them. It is scanned by hand, because a regular
+     * A number, its unit, and the text after them. The text is scanned by hand, because a regular
      * expression would slow down the start of raftctl.
      */
     private record Term(String number, String unit, String rest) {
@@ -188,8 +188,9 @@ public final class Quantities {
         }
 
         /**
-         * Returns whether the number is valid with a unit of this value. The value 0 means an
-         * unknown unit. The value 1 means bytes or milliseconds, which do not allow a fraction.
+         * Returns whether the number is valid for a unit of size {@code unitValue}. A
+         * {@code unitValue} of 0 stands for an unknown unit, for which no number is valid. A
+         * {@code unitValue} of 1 stands for bytes or milliseconds, which allow only whole numbers.
          */
         boolean fits(long unitValue) {
             return isNumber() && unitValue > (number.contains(".") ? 1 : 0);

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses points in time. It accepts every form that raftctl prints, and these:
+ * Parses points in time. The parser accepts every form that raftctl prints, and also these forms:
  *
  * <ul>
  *   <li>a date, a time of day, or both: {@code 2027-03-13}, {@code 10:00}, {@code yesterday 10:00},
@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>seconds or milliseconds since the epoch
  * </ul>
  *
- * <p>Omitted parts default to UTC, this year, today and midnight.
+ * <p>By default, the time zone is UTC, the year is the current year, the date is today, and the
+ * time of day is midnight.
  */
 public final class Times {
     private static final Pattern CALENDAR =
@@ -54,15 +55,19 @@ public final class Times {
         }
     }
 
-    /** Parses the start of a range. An omitted day or year selects the latest past occurrence. */
+    /**
+     * Parses the start of a time range. If the text omits the day or the year, returns the latest
+     * matching time that is not in the future.
+     */
     public static Instant parseStart(String text, Instant now) {
         Instant time = occurrences(text, now).floor(now);
         return time != null ? time : parse(text, now);
     }
 
     /**
-     * Parses the end of a range. If the start is a date or a time of day, an omitted day or year
-     * selects the first occurrence from that start.
+     * Parses the end of a time range. If the text omits the day or the year, returns the first
+     * matching time at or after the range's start. That rule applies only if {@code start} is a
+     * date or a time of day.
      */
     public static Instant parseEnd(String text, String start, Instant now) {
         Instant from = parseStart(start, now);
@@ -73,7 +78,8 @@ public final class Times {
     }
 
     /**
-     * Returns the nearby times that a text without a day or year can mean; none for other texts.
+     * Returns the times around {@code near} that match a text without a day or without a year. For
+     * any other text, the set is empty.
      */
     private static NavigableSet<Instant> occurrences(String text, Instant near) {
         NavigableSet<Instant> times = new TreeSet<>();

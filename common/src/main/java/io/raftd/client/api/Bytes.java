@@ -4,7 +4,10 @@ import com.google.protobuf.ByteString;
 
 import org.jspecify.annotations.Nullable;
 
-/** An immutable key or value. Bytes sort as the cluster sorts keys: in unsigned order. */
+/**
+ * An immutable key or value. Instances are compared byte by byte as unsigned numbers, which is also
+ * how the cluster sorts keys.
+ */
 public final class Bytes implements Comparable<Bytes> {
     /** No bytes. */
     public static final Bytes EMPTY = new Bytes(ByteString.EMPTY);

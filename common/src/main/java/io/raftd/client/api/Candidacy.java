@@ -4,11 +4,15 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes part in an election. Whenever this client is elected, a task runs on a daemon thread. If
- * the leadership is lost, that thread is interrupted, and the client stands again once the task has
- * returned. The client also stands again if the task fails because a fenced write was refused or
- * the cluster is unavailable. The candidacy ends if the task fails for any other reason, or returns
- * while the client still leads.
+ * Enters this client in an application's leader election, which is implemented with a lock in the
+ * cluster. Whenever this client is elected, the application's task runs on a daemon thread.
+ *
+ * <p>If the client loses the leadership, that thread is interrupted. The client rejoins the
+ * election after the task has returned. The client also rejoins if the task fails because the
+ * cluster is unavailable, or because the cluster refused a write after the lock was lost.
+ *
+ * <p>The candidacy ends if the task fails for any other reason. It also ends if the task returns
+ * while the client is still the leader.
  */
 public final class Candidacy implements AutoCloseable {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -47,7 +51,7 @@ public final class Candidacy implements AutoCloseable {
         }
     }
 
-    /** Runs the task. Returns whether to stand again. */
+    /** Runs the task. Returns whether to rejoin the election. */
     private boolean lead(HeldLock lock, Task task) throws Exception {
         setLeading(lock);
         lock.keeper.calls.when(
@@ -87,14 +91,14 @@ public final class Candidacy implements AutoCloseable {
     }
 
     /**
-     * Returns a future that completes when the candidacy ends. The future fails if a failure of the
-     * task or of the client has ended the candidacy.
+     * Returns a future that completes when the candidacy ends. If the candidacy ends because the
+     * task or the client has failed, the future fails too.
      */
     public CompletableFuture<Void> ended() {
         return ClusterCalls.handOver(ended, ClusterCalls.CALLBACKS);
     }
 
-    /** Interrupts the task, waits until it has returned, and resigns. */
+    /** Interrupts the task, waits until the task has returned, and leaves the election. */
     @Override
     public void close() {
         closed = true;

@@ -4,8 +4,9 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An instant on both clocks of this machine. The monotonic clock stands still while the machine is
- * suspended, and the wall clock can be set back, so neither is enough alone.
+ * An instant, as read from both the monotonic clock and the wall clock of this machine. Neither
+ * clock alone measures elapsed time safely. The monotonic clock stands still while the machine is
+ * suspended, and the wall clock can be set back.
  *
  * @param nanoTime the value of {@link System#nanoTime}
  * @param wallMillis the value of {@link System#currentTimeMillis}

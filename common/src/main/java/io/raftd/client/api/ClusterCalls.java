@@ -22,11 +22,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Sends the requests of one {@link RaftdClient}, and tracks what must end with it. The futures of
- * this class complete on the I/O thread, so applications get them only through {@link #handOver}.
+ * Sends the requests of one {@link RaftdClient}. This class also tracks the leases, watches and
+ * lock waiters that must end when the client closes.
+ *
+ * <p>The futures of this class complete on the client's I/O thread, where application code must not
+ * run. Pass a future through {@link #handOver} before giving it to an application.
  */
 final class ClusterCalls {
-    /** Runs the application's callbacks. A callback that blocks delays no other. */
+    /** Runs the application's callbacks. A callback that blocks does not delay other callbacks. */
     static final Executor CALLBACKS = Executors.newCachedThreadPool(action -> {
         Thread thread = new Thread(action, "raftd-callback");
         thread.setDaemon(true);
@@ -41,7 +44,10 @@ final class ClusterCalls {
     private final Map<Long, CompletableFuture<?>> revocations = new HashMap<>();
     private boolean closed;
 
-    /** Something that ends with the client. It is registered and called on the I/O thread. */
+    /**
+     * An object that must be shut down when the client closes. It is registered and called on the
+     * I/O thread.
+     */
     interface Resource {
         void clientClosed();
     }
@@ -52,7 +58,10 @@ final class ClusterCalls {
         when(wire.stopped(), outcome -> closeResources());
     }
 
-    /** Sends a request that nodes of the first release do not know. */
+    /**
+     * Sends a transaction, lease or history request. Nodes of raftd's first release do not support
+     * these requests. If such nodes make the request fail, the error names those nodes.
+     */
     CompletableFuture<Response> send(Request.Builder request) {
         return wire.call(request.build(), ByteString.EMPTY)
                 .thenCompose(outcome -> UpgradeAdvice.explain(wire, outcome))
@@ -66,7 +75,7 @@ final class ClusterCalls {
         return outcome.response();
     }
 
-    /** Revokes a lease. The result says whether it existed. */
+    /** Revokes a lease. The result says whether the lease existed. */
     CompletableFuture<Boolean> revoke(Request.Builder request, long lease) {
         request.getLeaseBuilder().getRevokeBuilder().setId(lease);
         return wire.call(request.build(), ByteString.EMPTY)
@@ -92,7 +101,9 @@ final class ClusterCalls {
         });
     }
 
-    /** Runs {@code again} after a pause if the error is temporary, and otherwise {@code failed}. */
+    /**
+     * If the error is temporary, runs {@code again} after a pause. Otherwise runs {@code failed}.
+     */
     void retry(RaftdException error, Runnable again, Consumer<RaftdException> failed) {
         if (error.outcome().isTemporary()) {
             wire.schedule(ChangeFeed.RETRY_DELAY, again);
@@ -101,14 +112,14 @@ final class ClusterCalls {
         }
     }
 
-    /** Returns a copy of the future that completes on the executor. */
+    /** Copies a future. The copy completes on the executor. */
     static <T> CompletableFuture<T> handOver(CompletableFuture<T> future, Executor executor) {
         return future.whenCompleteAsync((value, failure) -> {}, executor);
     }
 
     /**
-     * Returns a copy of the future that completes on the executor. If the copy was cancelled or has
-     * timed out, the result goes to {@code discard} instead.
+     * Copies a future. The copy completes on the executor. If the copy was cancelled or has timed
+     * out, the result goes to {@code discard} instead.
      */
     static <T> CompletableFuture<T> handOver(
             CompletableFuture<T> future, Executor executor, Consumer<T> discard) {
@@ -132,7 +143,10 @@ final class ClusterCalls {
         return future;
     }
 
-    /** Returns a future that says, after 2 s at most, whether a revocation has succeeded. */
+    /**
+     * Returns a future that says whether a lease was revoked successfully. The future completes
+     * with false if the revocation takes longer than 2 s.
+     */
     static CompletableFuture<Boolean> settled(CompletableFuture<?> revocation) {
         return revocation
                 .handle((value, failure) -> failure == null)

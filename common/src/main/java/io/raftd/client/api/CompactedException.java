@@ -2,7 +2,10 @@ package io.raftd.client.api;
 
 import io.raftd.client.Outcome;
 
-/** A read or a watch needs a revision that has left the cluster's history. */
+/**
+ * Thrown when a read or a watch needs an old revision that the cluster has already dropped from its
+ * history of changes.
+ */
 public final class CompactedException extends RaftdException {
     private static final long serialVersionUID = 1;
 

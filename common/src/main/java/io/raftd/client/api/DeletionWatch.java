@@ -6,7 +6,10 @@ import io.raftd.protocol.wire.HistoryOp;
 
 import org.jspecify.annotations.Nullable;
 
-/** Waits until one key is deleted, across compactions. Use this class only on the I/O thread. */
+/**
+ * Runs a callback when one key is deleted. The deletion is detected even if the cluster has already
+ * dropped it from the history of changes. Use this class only on the client's I/O thread.
+ */
 final class DeletionWatch {
     private final ClusterCalls calls;
     private final KeyItem item;
@@ -22,7 +25,7 @@ final class DeletionWatch {
         this.deleted = deleted;
     }
 
-    /** Starts after a revision at which the key existed. */
+    /** Watches the changes after {@code revision}. The key must have existed at that revision. */
     void startAfter(long revision) {
         HistoryOp.Watch watch = HistoryOp.Watch.newBuilder()
                 .setKeys(Keys.of(item.key()).wire)
@@ -39,7 +42,7 @@ final class DeletionWatch {
         }
     }
 
-    /** After any failure, the key itself shows whether a deletion was missed. */
+    /** Reads the key after a pause, to find out whether it was deleted while the watch was down. */
     private void readSoon() {
         if (!stopped) {
             calls.wire.schedule(

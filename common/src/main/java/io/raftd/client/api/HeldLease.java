@@ -4,8 +4,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A lease that the client renews in the background. The cluster deletes the lease's keys when the
- * lease is released, or when it has not been renewed for its ttl. This class is thread-safe.
+ * A lease that the client renews in the background. A lease is a timer in the cluster to which keys
+ * can be attached. The cluster deletes those keys when the lease is released, or when the lease's
+ * time to live (ttl) passes without a renewal. This class is thread-safe.
  */
 public sealed class HeldLease implements AutoCloseable permits HeldLock {
     final LeaseKeeper keeper;
@@ -25,8 +26,8 @@ public sealed class HeldLease implements AutoCloseable permits HeldLock {
     }
 
     /**
-     * Returns the instant just before the last confirmed renewal was sent. The lease does not
-     * expire within its ttl from then.
+     * Returns the instant just before the last confirmed renewal was sent. The lease expires no
+     * earlier than one ttl after that instant.
      */
     public ClockReading renewedAt() {
         return keeper.renewedAt();
@@ -51,8 +52,8 @@ public sealed class HeldLease implements AutoCloseable permits HeldLock {
     }
 
     /**
-     * Calls {@link #release} and waits up to 2 s for the cluster. This never fails, because a lease
-     * that cannot be revoked expires.
+     * Calls {@link #release} and waits up to 2 s for the cluster. This method never throws. If the
+     * revocation fails, the lease expires by itself.
      */
     @Override
     public void close() {

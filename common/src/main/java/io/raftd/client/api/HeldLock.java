@@ -3,9 +3,12 @@ package io.raftd.client.api;
 import io.raftd.keys.LockKeys;
 
 /**
- * A lock that this client has acquired. It is a lease with one key. A process can be paused right
- * after {@link #isHeld}, so protect writes with {@link RaftdClient#fenced(HeldLock)} or the
- * {@link #token}.
+ * A lock that this client has acquired. In the cluster, the lock is one key that is attached to a
+ * lease, so the lock expires unless the client keeps renewing the lease.
+ *
+ * <p>Checking {@link #isHeld} is not enough to protect a write, because the process can be paused
+ * and lose the lock right after the check. Protect writes with {@link RaftdClient#fenced(HeldLock)}
+ * or with the fencing {@link #token}.
  */
 public final class HeldLock extends HeldLease {
     private final String name;
@@ -22,14 +25,14 @@ public final class HeldLock extends HeldLease {
         return name;
     }
 
-    /** Returns the key that stands for this holder. */
+    /** Returns the key that represents this holder in the cluster. */
     public Bytes key() {
         return Bytes.of(LockKeys.key(name, id()));
     }
 
     /**
      * Returns the fencing token, which is the key's create revision. Every later holder has a
-     * larger one.
+     * larger token.
      */
     public long token() {
         return token;

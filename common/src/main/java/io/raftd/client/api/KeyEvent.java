@@ -5,10 +5,11 @@ import io.raftd.protocol.wire.ChangePage;
 import java.util.Optional;
 
 /**
- * A put or a deletion of one key.
+ * A change to one key, either a put or a deletion, as reported by a watch or by the history.
  *
  * @param item the key after the change; a deleted key has an empty value and version 0
- * @param previous the key before the change, if it existed and was requested
+ * @param previous the key before the change. It is present only if the key existed and the caller
+ *     asked for previous values.
  */
 public record KeyEvent(KeyItem item, Optional<KeyItem> previous) {
     static KeyEvent of(ChangePage.KeyChange wire) {
@@ -34,7 +35,9 @@ public record KeyEvent(KeyItem item, Optional<KeyItem> previous) {
         return item.value();
     }
 
-    /** Returns the revision of the change. All changes of a transaction share it. */
+    /**
+     * Returns the revision of the change. All changes of one transaction have the same revision.
+     */
     public long revision() {
         return item.modRevision();
     }

@@ -3,7 +3,7 @@ package io.raftd.client.api;
 import io.raftd.protocol.wire.KeyValue;
 
 /**
- * A key with its value.
+ * A key as read from the cluster, with its value and its metadata.
  *
  * @param createRevision the revision that created the key
  * @param modRevision the revision of the key's last change

@@ -5,9 +5,10 @@ import io.raftd.protocol.wire.TxnResult;
 import java.util.List;
 
 /**
- * Keys in ascending order, as they were at one revision.
+ * The result of reading a range of keys. It has the keys in ascending order, as they were at one
+ * revision of the store.
  *
- * @param more whether a limit cut off further keys
+ * @param more whether the range has more keys, which were left out because of a limit
  */
 public record KeyListing(List<KeyItem> items, long revision, boolean more) {
     /** Copies the list. */

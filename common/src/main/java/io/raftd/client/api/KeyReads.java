@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads keys and their history, in as many pages as needed. */
+/**
+ * Performs a client's reads of keys and of their change history. If a result is too large for one
+ * response, this class can fetch it page by page.
+ */
 final class KeyReads {
     /**
      * The maximum number of attempts to list the current keys. A listing starts again if the
@@ -39,8 +42,9 @@ final class KeyReads {
     }
 
     /**
-     * Reads a key with the request that old nodes know. The answer lacks the key's lease, which is
-     * harmless because a cluster with an old node has no leases.
+     * Reads a key with a plain Get request, because nodes of an old release do not support
+     * transactions. The answer lacks the key's lease, which is harmless because a cluster with an
+     * old node has no leases.
      */
     private CompletableFuture<Optional<KeyItem>> getFromOldNode(Bytes key) {
         Request request =
@@ -77,7 +81,7 @@ final class KeyReads {
         return KeyListing.of(response.getTxn().getResults(0), revision);
     }
 
-    /** Reads all pages at the revision of the first. */
+    /** Reads all pages of a range. Later pages are read at the same revision as the first page. */
     CompletableFuture<KeyListing> all(TxnOp.Read read) {
         return all(read, read.wire.getRange().getRevision() == 0 ? LISTING_ATTEMPTS : 1);
     }

@@ -12,9 +12,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers the changes of some keys in order, each exactly once. The watch survives failed nodes
- * and waits out an outage of any length. It stops fetching while 1 MiB of events is unread, and
- * later continues from the cluster's history. This class is thread-safe.
+ * A watch, which delivers the changes to a set of keys in order, each change exactly once. The
+ * watch continues after a node fails, and after an outage of any length. It stops fetching while 1
+ * MiB of events is unread. When the application has read enough events, the watch fetches the
+ * missed changes from the cluster's history. This class is thread-safe.
  */
 public final class KeyWatch implements AutoCloseable {
     private static final long MAX_UNREAD_BYTES = 1 << 20;
@@ -45,7 +46,8 @@ public final class KeyWatch implements AutoCloseable {
      * Waits for the next batch.
      *
      * @throws CompactedException if the cluster no longer has the next changes
-     * @throws RaftdException if access is denied, or with INTERRUPTED if the watch is closed
+     * @throws RaftdException if access is denied or the watch is closed. A closed watch gives the
+     *     code INTERRUPTED.
      */
     public WatchBatch next() throws InterruptedException {
         return poll(Duration.ofNanos(Long.MAX_VALUE)).orElseThrow();
@@ -86,7 +88,7 @@ public final class KeyWatch implements AutoCloseable {
     }
 
     /**
-     * Passes each event to the listener, one at a time, on a thread of its own. The future
+     * Passes each event to the listener, one at a time, on a separate thread. The returned future
      * completes when the watch is closed. If the watch or the listener fails, the watch is closed
      * and the future fails.
      */
@@ -129,7 +131,7 @@ public final class KeyWatch implements AutoCloseable {
         return !full;
     }
 
-    /** Makes the watch fail after its unread batches. */
+    /** Records a failure, which the reader gets after it has taken all queued batches. */
     synchronized void fail(RaftdException cause) {
         failure = closed ? failure : cause;
         notifyAll();

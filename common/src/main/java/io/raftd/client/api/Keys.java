@@ -43,7 +43,7 @@ public final class Keys {
                 first.toByteArray(), end.size() == 0 ? new byte[1] : end.toByteArray()));
     }
 
-    /** Selects the rest of these keys after one of them, for reading the next page. */
+    /** Selects those of these keys that come after {@code last}, for reading the next page. */
     public Keys after(Bytes last) {
         return new Keys(Txns.range(wire).after(last.toByteArray()));
     }

@@ -10,13 +10,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renews one lease until it is lost. Renewals run on the I/O thread, and any thread may ask whether
- * the lease is held.
+ * Keeps one lease alive by renewing it periodically, and detects when the lease is lost. A lease
+ * expires in the cluster if its time to live (ttl) passes without a renewal. Renewals run on the
+ * I/O thread, and any thread may ask whether the lease is held.
  */
 final class LeaseKeeper implements ClusterCalls.Resource {
     /**
-     * Timers stand still while the machine is suspended, so the clocks are read at least this
-     * often.
+     * The longest time between two checks of the lease. A single long timer could fire too late,
+     * because timers stand still while the machine is suspended.
      */
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
@@ -26,7 +27,10 @@ final class LeaseKeeper implements ClusterCalls.Resource {
     final CompletableFuture<LossReason> lost = new CompletableFuture<>();
     private final Duration interval;
 
-    /** How long a renewal is trusted. The rest of the ttl allows for clocks that differ in rate. */
+    /**
+     * How long the lease counts as held after a renewal. This is 95% of the ttl, because the
+     * cluster's clock may run faster than the local clock.
+     */
     private final Duration validity;
 
     private final AtomicBoolean revoking = new AtomicBoolean();
@@ -76,8 +80,10 @@ final class LeaseKeeper implements ClusterCalls.Resource {
     }
 
     /**
-     * Starts to rely on the lease, after renewing it if a renewal is due. Until then only the
-     * cluster can end the lease, so a waiter for a lock keeps its place through an outage.
+     * Marks the lease as claimed, after renewing it if a renewal is due. A claimed lease counts as
+     * lost when its renewal is overdue. An unclaimed lease is lost only when the cluster says so. A
+     * client that waits for a lock has not claimed its lease yet, so it keeps its place in the
+     * lock's queue during an outage.
      */
     CompletableFuture<LeaseKeeper> claim() {
         if (renewedAt().elapsed().compareTo(interval) < 0) {
@@ -98,7 +104,10 @@ final class LeaseKeeper implements ClusterCalls.Resource {
         return renewedAt;
     }
 
-    /** Once this is true, it stays true, even if a late renewal is confirmed. */
+    /**
+     * Returns whether a claimed lease has gone too long without a renewal. Once the result is true,
+     * it stays true, even if a late renewal is confirmed.
+     */
     private synchronized boolean isOverdue() {
         overdue |= claimed && renewedAt.elapsed().compareTo(validity) >= 0;
         return overdue;
@@ -107,8 +116,9 @@ final class LeaseKeeper implements ClusterCalls.Resource {
     private synchronized void confirm(ClockReading sentAt) {
         if (!isOverdue() && sentAt.nanoTime() - renewedAt.nanoTime() > 0) {
             renewedAt = sentAt;
-            // The leader answers renewals in batches. Counting from the answer makes the clients of
-            // a batch renew together, which wakes the leader less often.
+            // The leader answers the renewals of many clients in one batch. The next renewal is
+            // timed from the answer, so those clients renew together and wake the leader less
+            // often.
             Duration aligned = sentAt.elapsed().plus(interval).minus(interval.dividedBy(20));
             renewAfter = aligned.compareTo(interval) < 0 ? aligned : interval;
         }

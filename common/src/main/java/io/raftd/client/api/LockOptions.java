@@ -3,11 +3,12 @@ package io.raftd.client.api;
 import java.time.Duration;
 
 /**
- * The settings of a lock or an election.
+ * The settings with which a client acquires a lock or joins an election. The client keeps the lock
+ * by renewing it periodically.
  *
- * @param ttl how long the lock lasts after its last renewal
+ * @param ttl the time to live: how long the lock lasts after its last renewal
  * @param interval the time between renewals
- * @param holder the value of the lock's key
+ * @param holder a value that tells others who holds the lock. It is stored in the lock's key.
  */
 public record LockOptions(Duration ttl, Duration interval, Bytes holder) {
     /** A ttl of 15 s and an empty holder value. */
@@ -40,7 +41,8 @@ public record LockOptions(Duration ttl, Duration interval, Bytes holder) {
     }
 
     /**
-     * Sets the time between renewals. The default is a third of the ttl, and the maximum is half.
+     * Sets the time between renewals. The default is a third of the ttl, and the maximum is half of
+     * the ttl.
      */
     public LockOptions renewEvery(Duration time) {
         return new LockOptions(ttl, time, holder);

@@ -14,9 +14,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Acquires a lock. The waiter puts a key with a lease into the lock's queue, and watches only the
- * key that was created just before its own. A waiter that loses its key joins the queue again.
- * After it has joined once, it waits out any outage. All state belongs to the I/O thread.
+ * Acquires a lock in the cluster. A lock has a queue with one key per client, and the client with
+ * the oldest key holds the lock. The waiter adds its own key, attached to a lease. It then watches
+ * only the key that is directly ahead in the queue.
+ *
+ * <p>If the waiter's key disappears, the waiter joins the queue again. Once the waiter has joined
+ * the queue, it keeps retrying through any outage of the cluster. The state of this class is
+ * accessed only on the client's I/O thread.
  */
 final class LockWaiter implements ClusterCalls.Resource {
     private final ClusterCalls calls;
@@ -28,7 +32,8 @@ final class LockWaiter implements ClusterCalls.Resource {
     private AsyncClient.@Nullable Task deadline;
 
     /**
-     * Whether the waiter has found the lock held, or has been set back. Only then may it time out.
+     * Whether the waiter has found the lock held by another client, or has had to rejoin the queue.
+     * The timeout takes effect only after this is true.
      */
     private boolean waited;
 
@@ -42,8 +47,8 @@ final class LockWaiter implements ClusterCalls.Resource {
     }
 
     /**
-     * Starts waiting. Cancelling the future leaves the queue. A {@code patient} waiter also waits
-     * out an outage at the start.
+     * Starts waiting. If the future is cancelled, the waiter leaves the queue. A {@code patient}
+     * waiter retries even if the cluster is unavailable before the waiter has joined the queue.
      */
     static CompletableFuture<Optional<HeldLock>> acquire(
             ClusterCalls calls, String name, LockOptions options, Duration wait, boolean patient) {
@@ -135,7 +140,8 @@ final class LockWaiter implements ClusterCalls.Resource {
         }
         lease = null;
         end();
-        // Only the lease protects a holder, so this watch needs few signs of life.
+        // Mutual exclusion depends on the lease and not on this watch, so the node may send the
+        // watch's progress reports less often.
         int progressMs = (int) LeaseKeeper.clamp(
                         options.interval().multipliedBy(6), WatchSource.PROGRESS_MS, 30_000)
                 .toMillis();
@@ -148,7 +154,10 @@ final class LockWaiter implements ClusterCalls.Resource {
         }
     }
 
-    /** Continues after a request, unless the waiter has given up that lease in the meantime. */
+    /**
+     * Passes a request's result to {@code next}, unless the waiter has released the lease
+     * {@code own} in the meantime.
+     */
     private <T> void step(LeaseKeeper own, CompletableFuture<T> request, Consumer<T> next) {
         calls.when(
                 request,
@@ -181,7 +190,7 @@ final class LockWaiter implements ClusterCalls.Resource {
         }
     }
 
-    /** Gives up if the time is over. Returns whether the waiter goes on. */
+    /** Gives up if the timeout has passed. Returns whether the waiter should keep waiting. */
     private boolean mayWait() {
         waited = true;
         if (timedOut) {
@@ -191,8 +200,8 @@ final class LockWaiter implements ClusterCalls.Resource {
     }
 
     /**
-     * Reports the timeout after the key is gone, so that the caller's next attempt does not queue
-     * behind it.
+     * Removes the waiter's key, and only then reports the timeout. Otherwise the caller's next
+     * attempt could find the old key still ahead of it in the queue.
      */
     private void giveUp() {
         LeaseKeeper own = lease;

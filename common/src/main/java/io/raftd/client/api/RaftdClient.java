@@ -15,18 +15,21 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of a raftd cluster. It is thread-safe, so one instance serves a whole program. The
+ * A client of a raftd cluster. It is thread-safe, so a whole program can share one instance. The
  * client finds the leader and retries until the timeout. Reads are linearizable, and a write takes
  * effect at most once. Strings are stored as UTF-8.
  *
- * <p>The methods block, and throw {@link RaftdException} on failure. {@link #async} has the same
- * calls as futures.
+ * <p>The methods block, and throw {@link RaftdException} on failure. {@link #async} offers the same
+ * operations, but returns futures.
  */
 public final class RaftdClient implements AutoCloseable {
     private final ClusterCalls calls;
     private final @Nullable Fence fence;
 
-    /** Completes its futures on the I/O thread, which saves a blocking call one thread switch. */
+    /**
+     * The implementation of the blocking methods. Its futures complete directly on the I/O thread,
+     * which avoids one thread switch per call.
+     */
     private final RaftdFutures direct;
 
     private RaftdClient(ClusterCalls calls, @Nullable Fence fence) {
@@ -67,7 +70,7 @@ public final class RaftdClient implements AutoCloseable {
         return Optional.ofNullable(calls.wire.cluster());
     }
 
-    /** Returns the calls of this client as futures. */
+    /** Returns a non-blocking view of this client, whose methods return futures. */
     public RaftdFutures async() {
         return new RaftdFutures(calls, fence, ClusterCalls.CALLBACKS);
     }
@@ -112,17 +115,23 @@ public final class RaftdClient implements AutoCloseable {
         return read(direct.list(keys));
     }
 
-    /** Reads all selected keys as they were at a revision. 0 means now. */
+    /** Reads all selected keys as they were at a revision. Revision 0 means the current state. */
     public KeyListing list(Keys keys, long revision) {
         return read(direct.list(keys, revision));
     }
 
-    /** Reads up to about 4 MiB of keys. Continue with {@link Keys#after} at the page's revision. */
+    /**
+     * Reads one page of keys, up to about 4 MiB. To get the next page, select the remaining keys
+     * with {@link Keys#after}, and read them at this page's revision.
+     */
     public KeyListing page(TxnOp.Read read) {
         return read(direct.page(read));
     }
 
-    /** Returns the changes from a revision on, oldest first. 0 means all that the cluster keeps. */
+    /**
+     * Returns the changes since revision {@code from}, inclusive, oldest first. If {@code from} is
+     * 0, returns all changes that the cluster still has.
+     */
     public List<KeyEvent> history(Keys keys, long from) {
         return read(direct.history(keys, from));
     }
@@ -142,12 +151,12 @@ public final class RaftdClient implements AutoCloseable {
         return write(direct.put(key, value, ttl));
     }
 
-    /** Sets a key that ends with a lease or a lock. Returns the revision. */
+    /** Sets a key that is deleted when the given lease or lock ends. Returns the revision. */
     public long put(String key, String value, HeldLease lease) {
         return write(direct.put(key, value, lease));
     }
 
-    /** Runs any put. Returns the revision. */
+    /** Runs a put that was built with {@link TxnOp}. Returns the revision. */
     public long put(TxnOp.Write put) {
         return write(direct.put(put));
     }
@@ -162,17 +171,20 @@ public final class RaftdClient implements AutoCloseable {
         return write(direct.delete(key));
     }
 
-    /** Deletes all selected keys atomically. Returns their number. */
+    /** Deletes all selected keys atomically. Returns the number of deleted keys. */
     public long delete(Keys keys) {
         return write(direct.delete(keys));
     }
 
-    /** Adds to a decimal value, which starts at 0. Returns the sum. */
+    /**
+     * Increments a key whose value is a decimal integer. A missing key counts as 0. Returns the new
+     * value.
+     */
     public long increment(String key, long by) {
         return write(direct.increment(key, by));
     }
 
-    /** Runs a transaction. A condition that does not hold is a result, not an exception. */
+    /** Runs a transaction. A failed condition is reported in the result and causes no exception. */
     public TxnOutcome txn(TxnRequest request) {
         return write(direct.txn(request));
     }
@@ -188,14 +200,17 @@ public final class RaftdClient implements AutoCloseable {
     }
 
     /**
-     * Returns the time that a lease has left, or nothing if it does not exist. See
+     * Returns a lease's remaining time, or an empty result if the lease does not exist. See
      * {@link KeyItem#lease}.
      */
     public Optional<Duration> timeToLive(long lease) {
         return read(direct.timeToLive(lease));
     }
 
-    /** Ends any client's lease and deletes its keys. Returns whether it existed. */
+    /**
+     * Ends a lease and deletes its keys. The lease may belong to another client. Returns whether
+     * the lease existed.
+     */
     public boolean revoke(long lease) {
         return write(direct.revoke(lease));
     }
@@ -216,8 +231,9 @@ public final class RaftdClient implements AutoCloseable {
     }
 
     /**
-     * Waits for a lock. Waiters get it in the order in which they came. The call fails if it cannot
-     * join the queue, and waits out any later outage. Locks are not reentrant.
+     * Waits for a lock. Waiting clients get the lock in order of arrival. The call fails if it
+     * cannot join the lock's queue. After joining, it keeps waiting through any outage of the
+     * cluster. Locks are not reentrant.
      */
     public HeldLock lock(String name, LockOptions options) throws InterruptedException {
         return await(direct.lock(name, options));
@@ -237,8 +253,9 @@ public final class RaftdClient implements AutoCloseable {
     }
 
     /**
-     * Stands in an election, and runs the task whenever this client leads. This call does not
-     * block. An election and a lock with the same name exclude each other.
+     * Joins an election, and runs the task whenever this client is elected. This call does not
+     * block. An election uses the lock of the same name, so no client is elected while another
+     * client holds that lock.
      */
     public Candidacy elect(String name, LockOptions options, Candidacy.Task task) {
         return new Candidacy(this, name, options, task);
@@ -277,7 +294,8 @@ public final class RaftdClient implements AutoCloseable {
             if (future.cancel(false) || future.isCompletedExceptionally()) {
                 throw e;
             }
-            // The result arrived first. It may be a lock, which must not be dropped.
+            // The result arrived before the future could be cancelled. Return the result, because
+            // it may be a lock that the caller has to release.
             Thread.currentThread().interrupt();
             return future.join();
         }

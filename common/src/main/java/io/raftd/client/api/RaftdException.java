@@ -12,9 +12,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
 /**
- * A request has failed, after any retries. A write that fails with
- * {@link ErrorCode#UNKNOWN_OUTCOME} may have taken effect, or still may. With any other code it has
- * changed nothing.
+ * Thrown when a request to the cluster has failed and the client will not retry it any more. A
+ * write that fails with {@link ErrorCode#UNKNOWN_OUTCOME} may have taken effect, or may still take
+ * effect later. A write that fails with any other code has changed nothing.
  */
 public class RaftdException extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -70,7 +70,10 @@ public class RaftdException extends RuntimeException {
         return code;
     }
 
-    /** Returns whether a fenced write was refused, because its lock is no longer held. */
+    /**
+     * Returns whether the cluster refused a write because the write required a lock that is no
+     * longer held. See {@link RaftdClient#fenced(HeldLock)}.
+     */
     public boolean isLockLost() {
         return outcome.response().getRejection().getCause() == Rejection.Cause.LOCK_LOST;
     }

@@ -18,11 +18,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of a {@link RaftdClient} as futures, which fail with a {@link RaftdException}. No
- * method blocks. Callbacks run on a pool of daemon threads and may block.
+ * The non-blocking form of {@link RaftdClient}. Each method returns a future, which fails with a
+ * {@link RaftdException} if the request fails. No method blocks. Callbacks run on a pool of daemon
+ * threads and may block.
  *
- * <p>Concurrent requests may take effect in any order. Cancelling the future of a lock, a lease or
- * a watch gives it up. Cancelling a write does not stop it.
+ * <p>Concurrent requests may take effect in any order. Cancelling a pending future for a lock, a
+ * lease or a watch releases that resource. Cancelling the future of a write does not stop the
+ * write.
  */
 public final class RaftdFutures {
     private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);

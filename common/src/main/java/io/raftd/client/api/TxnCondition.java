@@ -3,8 +3,11 @@ package io.raftd.client.api;
 import io.raftd.protocol.wire.Txn;
 
 /**
- * A condition of a transaction. It holds if it is true for every selected key. If no such key
- * exists, all numbers count as 0 and no comparison of the value holds.
+ * A condition that a transaction checks. It compares one property of the selected keys with an
+ * operand, and holds if the comparison is true for every selected key.
+ *
+ * <p>If none of the selected keys exists, the version, the revisions and the lease id count as 0. A
+ * comparison of the value is then always false.
  */
 public final class TxnCondition {
     final Txn.Compare wire;

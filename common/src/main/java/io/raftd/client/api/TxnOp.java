@@ -34,13 +34,13 @@ public sealed class TxnOp {
         return new TxnOp(Txn.Op.newBuilder().setDelete(Txn.Delete.newBuilder().setKeys(keys.wire)));
     }
 
-    /** A read, which can be narrowed. */
+    /** A read operation. Its methods return a copy with one option changed. */
     public static final class Read extends TxnOp {
         private Read(Txn.Range.Builder range) {
             super(Txn.Op.newBuilder().setRange(range));
         }
 
-        /** Reads the keys as they were at a revision. 0 means now. */
+        /** Reads the keys as they were at a revision. Revision 0 means the current state. */
         public Read at(long revision) {
             return new Read(wire.getRange().toBuilder().setRevision(revision));
         }
@@ -55,7 +55,7 @@ public sealed class TxnOp {
             return new Read(wire.getRange().toBuilder().setDetail(Txn.Range.Detail.KEYS));
         }
 
-        /** Returns the read of the page after this one. */
+        /** Returns the operation that reads the page after {@code page}. */
         Read after(KeyListing page) {
             KeyRange rest =
                     Txns.range(wire.getRange().getKeys()).after(page.lastKey().toByteArray());
@@ -70,13 +70,16 @@ public sealed class TxnOp {
             super(Txn.Op.newBuilder().setPut(put));
         }
 
-        /** Lets the key expire this long after the put. */
+        /** Makes the key expire when {@code ttl} (the time to live) has passed since the put. */
         public Write ttl(Duration ttl) {
             return new Write(
                     wire.getPut().toBuilder().setTtlMs(LeaseKeeper.checkTtl(ttl).toMillis()));
         }
 
-        /** Lets the key end with the lease that has this {@link HeldLease#id}. */
+        /**
+         * Attaches the key to the lease with this {@link HeldLease#id}. The key is deleted when the
+         * lease ends.
+         */
         public Write lease(long id) {
             return new Write(wire.getPut().toBuilder().setLease(id));
         }

@@ -40,9 +40,10 @@ public final class TxnOutcome {
     }
 
     /**
-     * Returns one listing for each read that ran, in order. The optional is empty if the
-     * transaction contains a write and was retried after a lost answer, because the cluster does
-     * not keep the values for a retry. The keys can then be read at {@link #revision}.
+     * Returns one listing for each read that ran, in order. The result is empty if the transaction
+     * contains a write and was retried after a lost answer. The cluster answers such a retry from a
+     * stored result, which lacks the values that were read. In that case, read the keys again at
+     * {@link #revision}.
      */
     public Optional<List<KeyListing>> reads() {
         if (wire.getResultsOmitted()) {

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A transaction: conditions, the operations to run if all of them hold, and the operations to run
- * otherwise. All its changes share one revision. Instances are immutable.
+ * A transaction to send to the cluster. It consists of conditions and two lists of operations. The
+ * first list runs if all conditions hold, and the second list runs otherwise. All changes of a
+ * transaction have the same revision. Instances are immutable.
  */
 public final class TxnRequest {
     final List<TxnCondition> conditions;

@@ -3,10 +3,10 @@ package io.raftd.client.api;
 import java.util.List;
 
 /**
- * The next events of a watch.
+ * A group of events that a {@link KeyWatch} delivers together.
  *
- * @param revision the watch's position. After any batch that is not {@link Kind#INITIAL}, a new
- *     watch can continue from {@code revision + 1}.
+ * @param revision the revision of the store that the watch has reached. A new watch can continue
+ *     from {@code revision + 1}, unless this batch has the kind {@link Kind#INITIAL}.
  */
 public record WatchBatch(Kind kind, List<KeyEvent> events, long revision) {
     /** Copies the list. */
@@ -16,13 +16,19 @@ public record WatchBatch(Kind kind, List<KeyEvent> events, long revision) {
 
     /** What a batch contains. */
     public enum Kind {
-        /** Some of the keys that existed at the batch's revision, as puts in key order. */
+        /**
+         * Part of the initial listing, which has the keys that existed at the batch's revision.
+         * Each key is reported as a put, in key order.
+         */
         INITIAL,
         /** No events. All initial keys have been delivered. */
         SYNCED,
         /** Changes in order. A revision is never split over two batches. */
         CHANGES,
-        /** No events. Only other keys have changed up to the batch's revision. */
+        /**
+         * No events. The watch has reached the batch's revision without finding more changes to the
+         * watched keys.
+         */
         PROGRESS
     }
 }

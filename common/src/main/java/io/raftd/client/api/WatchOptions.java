@@ -1,11 +1,14 @@
 package io.raftd.client.api;
 
 /**
- * Says where a watch starts and what it delivers.
+ * The options of a watch, which streams the changes to keys. They set where the watch starts and
+ * what it delivers.
  *
- * @param firstRevision the first revision to deliver, or 0 for the next one
- * @param listsKeys whether the existing keys come first; {@code firstRevision} must then be 0
- * @param previous whether events have {@link KeyEvent#previous}
+ * @param firstRevision the first revision to deliver, or 0 to start with the next change
+ * @param listsKeys whether the watch delivers the existing keys before any changes. If true,
+ *     {@code firstRevision} must be 0.
+ * @param previous whether each event includes the key's state before the change
+ *     ({@link KeyEvent#previous})
  */
 public record WatchOptions(long firstRevision, boolean listsKeys, boolean previous) {
     /** Checks the revision. */

@@ -8,8 +8,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills a {@link KeyWatch} with the initial keys and then with changes. Its state belongs to the
- * I/O thread.
+ * Fetches the events for a {@link KeyWatch} from the cluster. It first lists the existing keys, if
+ * the options ask for them, and then streams the changes. The state of this class is accessed only
+ * on the client's I/O thread.
  */
 final class WatchSource implements ClusterCalls.Resource {
     /** How often an idle node must show that it is alive and has a leader, in ms. */
@@ -90,7 +91,7 @@ final class WatchSource implements ClusterCalls.Resource {
         close();
     }
 
-    /** Stops fetching for good. Any thread may call this. */
+    /** Stops fetching permanently. Any thread may call this. */
     void close() {
         calls.wire.execute(() -> {
             closed = true;

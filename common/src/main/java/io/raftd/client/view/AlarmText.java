@@ -9,7 +9,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Explains a node's alarm to an operator. This is the only place with the texts of alarms.
+ * The text that explains one of a node's alarms to an operator. All alarm texts are defined in this
+ * file.
  *
  * @param state a few words for a table cell, such as "disk full"
  * @param critical whether the node has stopped doing its work

@@ -6,14 +6,18 @@ import io.raftd.text.Phrases;
 import java.util.List;
 
 /**
- * Decides whether a cluster's backup is overdue. A node misses the backups that are made while it
- * is down, so this class uses the newest backup that any node reports. Each age is measured on a
- * single node's clock.
+ * Decides whether a cluster's backup is overdue. Each node reports the time of the last backup that
+ * it was told about. A node that was down may not know of the latest backup, so this class uses the
+ * newest backup that any node reports. A backup's age is computed from the clock of the reporting
+ * node alone.
  */
 final class BackupAge {
     private BackupAge() {}
 
-    /** Returns a reason if the last backup is older than twice the shortest configured interval. */
+    /**
+     * Returns a warning if the last backup is older than twice the backup interval. If the nodes
+     * have different intervals, the shortest interval counts.
+     */
     static List<Reason> reasons(List<Status> nodes) {
         long interval = Long.MAX_VALUE;
         long age = Long.MAX_VALUE;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state and health of a cluster, derived from one status poll of its nodes.
  *
- * @param leader the leader that a quorum of voters confirms, or null
+ * @param leader the node that a quorum of voters reports as the leader, or null
  * @param term the leader's term. If there is no leader, this is the highest reported term. If no
  *     member answered, it is null.
  * @param lease the settings of the read lease, or null if the leader contacts a quorum for every
@@ -54,7 +54,8 @@ public record ClusterView(
     }
 
     /**
-     * Builds a view of the cluster that most of the answering nodes belong to.
+     * Builds a view from the nodes' answers. If the nodes belong to different clusters, the view
+     * shows the cluster that has the most answering nodes.
      *
      * @param maxLag the number of entries by which a voter may lag in a healthy cluster
      */

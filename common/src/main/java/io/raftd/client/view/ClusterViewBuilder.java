@@ -236,7 +236,7 @@ final class ClusterViewBuilder {
         return "was not asked";
     }
 
-    /** Describes the node that answers at a member's address in place of that member. */
+    /** Explains that a different node or data directory answered at a member's address. */
     private static String otherReplica(MemberInfo member, Status other) {
         return other.getNode().equals(member.getNode())
                 ? "it runs with a different data directory"

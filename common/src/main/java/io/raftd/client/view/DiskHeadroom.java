@@ -16,8 +16,8 @@ public record DiskHeadroom(long freeBytes, long neededBytes) {
     }
 
     /**
-     * Returns whether the node has less free space than it needs. Returns false if both the log
-     * size and the free space are 0, because the node has then not reported these values.
+     * Returns whether the node has less free space than it needs. If both the log size and the free
+     * space are 0, the node has not reported them, and the result is false.
      */
     public boolean isLow() {
         return freeBytes < neededBytes && (freeBytes > 0 || neededBytes > SPARE_BYTES);

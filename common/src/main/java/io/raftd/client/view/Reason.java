@@ -36,7 +36,7 @@ public record Reason(Code code, @Nullable String node, String message) {
         CERTIFICATE_EXPIRES,
         CERTIFICATE_UNUSABLE,
         ACCEPTS_PLAIN,
-        /** The last good backup is older than twice the interval of backups. */
+        /** The last good backup is older than twice the configured backup interval. */
         BACKUP_OVERDUE;
 
         /**

@@ -25,7 +25,8 @@ public record StateSize(long bytes, long limit) {
     }
 
     /**
-     * Returns the largest size and smallest limit of these nodes, or null if none reports a limit.
+     * Returns the largest size and the smallest limit that these nodes report. Returns null if no
+     * node reports a limit.
      */
     static @Nullable StateSize of(List<Status> nodes) {
         long bytes = 0;

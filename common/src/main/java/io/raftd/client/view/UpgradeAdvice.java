@@ -20,8 +20,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names the nodes that are too old for transactions, leases and watches. An old node can only say
- * that it does not know such a request, so the client asks all nodes what they support.
+ * Improves the error message of a request that failed because some nodes run a release without
+ * transactions, leases and watches. An old node reports only that it does not know the request.
+ * This class therefore asks all nodes what they support, and names the nodes that need an upgrade.
  */
 public final class UpgradeAdvice {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -31,8 +32,9 @@ public final class UpgradeAdvice {
     private UpgradeAdvice() {}
 
     /**
-     * Takes the outcome of a transaction, lease or history request. If old nodes made it fail,
-     * returns REFUSED with their names. Otherwise returns the same outcome.
+     * Examines the outcome of a transaction, lease or history request. If the request failed
+     * because of old nodes, returns a REFUSED outcome that names those nodes. Otherwise returns the
+     * same outcome.
      */
     public static Outcome explain(ClusterClient client, Outcome outcome) {
         return mayNeedUpgrade(outcome)
