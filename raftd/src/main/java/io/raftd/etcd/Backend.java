@@ -9,7 +9,10 @@ import io.raftd.watch.Watches;
 
 import java.util.UUID;
 
-/** The node as all calls see it: its identity, its revision, and the memory for large results. */
+/**
+ * Gives the calls of the etcd-compatible API access to this raftd node. It supplies the ids and the
+ * revision for response headers, and limits the memory that large results may use.
+ */
 final class Backend {
     private static final long MAX_RESULT_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
@@ -23,7 +26,9 @@ final class Backend {
     private long resultBytes;
 
     /**
-     * The highest revision in any header. It is ahead of the node's state after a forwarded write.
+     * The highest revision that this node has sent in a response header. It can be higher than the
+     * revision of the node's own state, because the leader may answer a forwarded write before this
+     * node has applied the write.
      */
     private long announced;
 
@@ -72,8 +77,9 @@ final class Backend {
     }
 
     /**
-     * Returns whether a read may skip the leader. It may if this node has applied all writes that
-     * it has confirmed to clients, or if there is no leader to catch up with.
+     * Returns whether a read may use this node's state without contacting the leader. That is
+     * allowed if this node has applied all writes that it has confirmed to clients. It is also
+     * allowed if there is no leader to catch up with.
      */
     boolean allowsStaleRead() {
         return announced <= watches.totals().revision() || !hasLeader();
@@ -89,7 +95,8 @@ final class Backend {
             UUID cluster = node.status().cluster();
             clusterId = cluster == null ? 0 : id(cluster);
         }
-        // Clients take 0 for a missing value, even from a node that has no cluster or no data yet.
+        // Clients treat 0 as a missing value. So the cluster id and the revision must not be 0,
+        // even if the node has no cluster or no data yet.
         return ResponseHeader.newBuilder()
                 .setClusterId(clusterId == 0 ? memberId : clusterId)
                 .setMemberId(memberId)

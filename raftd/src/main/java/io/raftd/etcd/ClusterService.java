@@ -15,7 +15,10 @@ import io.raftd.raft.ReplicaId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reports the members, the status and the alarms. Every role may read them. */
+/**
+ * Serves the methods of etcd's API that report the cluster's members, this node's status and this
+ * node's alarms. Clients with any access role may call these methods.
+ */
 final class ClusterService {
     private ClusterService() {}
 
@@ -50,7 +53,7 @@ final class ClusterService {
     static void status(EtcdCall call) {
         NodeStatus now = call.backend().status();
         Configuration members = now.membership().configuration();
-        // Some clients divide by the size.
+        // Never report a size of 0, because some clients divide by the size.
         long bytes = Math.max(1, now.machine().size().bytes());
         StatusResponse.Builder response = StatusResponse.newBuilder()
                 .setHeader(call.backend().header())
@@ -75,8 +78,8 @@ final class ClusterService {
     }
 
     /**
-     * Lists this node's alarms. Clients cannot set or clear an alarm, because it lasts as long as
-     * its cause.
+     * Lists this node's alarms. Clients cannot set or clear an alarm, because a raftd alarm is
+     * active exactly as long as its cause exists.
      */
     static void alarm(EtcdCall call, AlarmRequest request) {
         if (request.getAction() != AlarmRequest.AlarmAction.GET) {

@@ -15,8 +15,8 @@ import io.raftd.watch.Watcher;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves an Observe call: it streams each new leader of an election, and each value that the leader
- * proclaims.
+ * Serves one Observe call of etcd's Election service. The call streams each new leader of an
+ * application's election, and each value that the leader publishes with Proclaim.
  */
 final class ElectionObserver implements RpcListener, Watcher.Patient {
     private final EtcdCall call;

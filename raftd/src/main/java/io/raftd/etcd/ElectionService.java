@@ -13,15 +13,19 @@ import io.raftd.etcd.wire.TxnRequest;
 import io.raftd.etcd.wire.UnlockRequest;
 import io.raftd.etcd.wire.UnlockResponse;
 
-/** Serves the methods of etcd's Lock and Election services that do not wait. */
+/**
+ * Serves the methods of etcd's Lock and Election services that answer without waiting for a lock:
+ * Unlock, Proclaim, Resign and Leader.
+ */
 final class ElectionService {
     private static final RpcStatus MISSING_KEY = unknown("\"leader\" field must be provided");
 
     private ElectionService() {}
 
     /**
-     * In these services, etcd reports an error of the store with the usual text, but with the code
-     * UNKNOWN. raftd does the same, except that errors which call for a retry keep their code.
+     * Returns a copy of the call that reports errors as etcd does in these services. An error from
+     * the store keeps its text, but its code becomes UNKNOWN. Unlike etcd, raftd keeps the code
+     * UNAVAILABLE, because that code tells the client to retry.
      */
     static EtcdCall likeEtcd(EtcdCall call) {
         return call.catching(error ->

@@ -48,13 +48,16 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Lists the methods of etcd's API, and starts the right service for each call. */
+/**
+ * raftd's implementation of etcd's v3 API. This class lists the supported methods, and passes each
+ * incoming call to the class that serves its method.
+ */
 public final class EtcdApi implements RpcApi {
     private static final long TICK_MS = 100;
 
     /**
-     * Streams that require a leader end after 3 s without one, so that their clients try another
-     * node.
+     * A client can mark a stream as requiring a leader. Such a stream ends when this node has known
+     * no leader for this many ticks (3 s), so that the client tries another node.
      */
     private static final int MAX_LEADERLESS_TICKS = 30;
 
@@ -248,8 +251,9 @@ public final class EtcdApi implements RpcApi {
 
     private RpcListener start(EtcdCall call) {
         RpcMethod method = call.rpc().method();
-        // A client never retries a refused watch. But it resumes its watches just after a leader
-        // has died or this node has restarted, when no leader is known yet.
+        // A new stream may wait briefly for a leader. Clients reopen their watches just after a
+        // leader has died or this node has restarted, when no leader is known yet. If the node
+        // refused such a watch, the client would never retry it.
         boolean mayWait = method.kind() != Kind.UNARY && leaderlessTicks < MAX_LEADERLESS_TICKS;
         if (!backend.hasLeader() && call.requiresLeader() && !mayWait) {
             call.fail(EtcdErrors.NO_LEADER);

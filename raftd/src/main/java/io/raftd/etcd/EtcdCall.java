@@ -17,7 +17,8 @@ import io.raftd.server.LocalRequests;
 import java.util.function.Consumer;
 
 /**
- * A call in progress, which sends native requests with the rights of its caller.
+ * A call of etcd's API that this node is serving. To serve the call, a service uses this record to
+ * send requests in raftd's own protocol. Those requests run with the access rights of the caller.
  *
  * @param onError receives the error of a request that fails
  */
@@ -28,7 +29,7 @@ record EtcdCall(Backend backend, Caller caller, RpcCall rpc, Consumer<RpcStatus>
             .setHistory(HistoryOp.newBuilder().setEnable(HistoryOp.Enable.getDefaultInstance()))
             .build();
 
-    /** Returns the same call with another receiver of errors. */
+    /** Returns a copy of this call that passes its errors to {@code handler}. */
     EtcdCall catching(Consumer<RpcStatus> handler) {
         return new EtcdCall(backend, caller, rpc, handler);
     }
@@ -45,19 +46,25 @@ record EtcdCall(Backend backend, Caller caller, RpcCall rpc, Consumer<RpcStatus>
         return backend.header(revision);
     }
 
-    /** Returns whether the client prefers an error to waiting at a node without a leader. */
+    /**
+     * Returns whether the client has asked for an error, instead of a wait, if this node has no
+     * leader.
+     */
     boolean requiresLeader() {
         return "true".equals(rpc.metadata("hasleader"));
     }
 
-    /** Sends a request about keys or leases, and passes on a successful response. */
+    /**
+     * Sends a request about keys or leases, once this node keeps a history of changes (see
+     * {@link #withHistory}). Passes a successful response to {@code then}.
+     */
     void ask(Request request, Consumer<Response> then) {
         if (authorize(request)) {
             withHistory(() -> send(request, (response, body) -> then.accept(response)));
         }
     }
 
-    /** Works like {@link #ask}, but leaves the cluster's feature level as it is. */
+    /** Works like {@link #ask}, but does not enable the history of changes. */
     void inspect(Request request, LocalRequests.Receiver then) {
         if (authorize(request)) {
             send(request, then);
@@ -65,9 +72,9 @@ record EtcdCall(Backend backend, Caller caller, RpcCall rpc, Consumer<RpcStatus>
     }
 
     /**
-     * Runs an action once this node keeps a history. A client may watch from any revision that it
-     * has seen, so even its first read raises the cluster's feature level to the one that has a
-     * history.
+     * Runs an action once this node keeps a history of changes. If necessary, first enables the
+     * history by raising the cluster's feature level. Even a read needs the history, because the
+     * client may later start a watch from the revision that the read returned.
      */
     void withHistory(Runnable action) {
         if (backend.keepsHistory()) {

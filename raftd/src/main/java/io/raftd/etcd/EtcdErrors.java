@@ -7,8 +7,8 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.text.TerminalText;
 
 /**
- * The errors of etcd's API. Clients compare the texts that begin with "etcdserver", so these must
- * not change.
+ * The errors that raftd returns from its etcd-compatible API. The messages that begin with
+ * "etcdserver" must not change, because clients recognize errors by comparing these messages.
  */
 final class EtcdErrors {
     static final RpcStatus EMPTY_KEY = invalid("key is not provided");
@@ -35,7 +35,7 @@ final class EtcdErrors {
 
     private EtcdErrors() {}
 
-    /** Translates a native response that reports an error. */
+    /** Translates an error response of raftd's own protocol to an etcd error. */
     static RpcStatus of(Response response) {
         return switch (response.getRejection().getCause()) {
             case COMPACTED ->
@@ -70,8 +70,8 @@ final class EtcdErrors {
     }
 
     /**
-     * Returns the error for a gRPC or JSON path that raftd does not serve. It names the command to
-     * use instead.
+     * Returns the error for a gRPC or JSON path that raftd does not serve. The error names the
+     * raftctl command to use instead.
      */
     static RpcStatus unimplemented(String path) {
         String method = path.startsWith("/v3/") ? path : path.substring(path.lastIndexOf('/') + 1);

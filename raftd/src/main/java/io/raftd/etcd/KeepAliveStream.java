@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Renews leases and answers in the order of the requests. The requests that arrive during one
- * renewal share the next one.
+ * Serves one LeaseKeepAlive stream of etcd's API. It renews the requested leases, and sends the
+ * responses in the order of the requests. Requests that arrive while a renewal is in progress are
+ * combined into the next renewal.
  */
 final class KeepAliveStream implements RpcListener {
     private static final int MAX_QUEUED = 1024;

@@ -25,11 +25,17 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Serves etcd's KV service. Every call except a compaction becomes a native transaction. */
+/**
+ * Serves etcd's KV service. Every call except a compaction is translated to a transaction in
+ * raftd's own protocol.
+ */
 final class KvService {
     private static final int MAX_WRITE_BYTES = 1536 << 10;
 
-    /** The key that health checks read. Reading it does not raise the feature level. */
+    /**
+     * The key that health checks read. Reading any other key makes the cluster enable its history
+     * of changes, which prevents a downgrade. A health check must not have that effect.
+     */
     private static final ByteString HEALTH = ByteString.copyFromUtf8("health");
 
     private KvService() {}
@@ -85,8 +91,9 @@ final class KvService {
     }
 
     /**
-     * If both the key and the lease are missing, etcd reports the lease for a put, but the key for
-     * a transaction.
+     * Returns a copy of the call that reports a missing lease in preference to a missing key. If
+     * both are missing, etcd reports the missing lease for a single put. For a transaction, etcd
+     * reports the missing key, and so does raftd's store.
      */
     private static EtcdCall blamingLeaseFirst(EtcdCall call, long lease) {
         return call.catching(error -> {
@@ -142,7 +149,8 @@ final class KvService {
         HistoryOp.Builder op = HistoryOp.newBuilder()
                 .setCompact(HistoryOp.Compact.newBuilder()
                         .setRevision(Math.max(0, request.getRevision())));
-        // A compaction takes no revision, so only a barrier shows that this node has applied it.
+        // A compaction does not increase the revision, so the revision cannot show whether this
+        // node has applied it. A barrier request waits until this node has caught up.
         call.ask(
                 Request.newBuilder().setHistory(op).build(),
                 compacted -> call.ask(

@@ -15,7 +15,10 @@ import io.raftd.protocol.wire.KeyValue;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
 
-/** Translates valid requests about keys to native transactions, and native items back. */
+/**
+ * Translates etcd's key-value requests to transactions in raftd's own protocol. It also translates
+ * raftd's items to etcd's key-value pairs. The requests must already have been validated.
+ */
 final class KvTranslation {
     private KvTranslation() {}
 
@@ -42,7 +45,7 @@ final class KvTranslation {
             case LEASE -> compare.getLease();
             case VALUE, UNRECOGNIZED -> 0;
         };
-        // Both protocols number the targets and relations alike.
+        // Both protocols use the same enum numbers for the targets and the relations.
         return Txn.Compare.newBuilder()
                 .setKeys(span(compare.getKey(), compare.getRangeEnd()))
                 .setTargetValue(compare.getTargetValue())

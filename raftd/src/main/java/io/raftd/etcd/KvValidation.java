@@ -11,8 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the first error in a request, in the order in which etcd checks. The methods return null
- * for a valid request.
+ * Validates the requests of etcd's KV service. The checks run in the same order as in etcd, so an
+ * invalid request gets the same error. Each method returns the first error, or null for a valid
+ * request.
  */
 final class KvValidation {
     private KvValidation() {}

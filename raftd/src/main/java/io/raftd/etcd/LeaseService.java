@@ -67,7 +67,8 @@ final class LeaseService {
                             .setTTL(-1);
                     if (id != 0 && found.getLeasesCount() > 0) {
                         LeaseList.Entry lease = found.getLeases(0);
-                        // Some time has always passed since the renewal, and etcd rounds down.
+                        // etcd rounds the remaining time down, and some time has always passed
+                        // since the renewal. Subtract 1 ms to get the same result.
                         response.setTTL((lease.getRemainingMs() - 1) / 1000)
                                 .setGrantedTTL(seconds(lease.getTtlMs()))
                                 .addAllKeys(lease.getKeysList());
@@ -99,8 +100,9 @@ final class LeaseService {
     }
 
     /**
-     * The request carries the caller's prefix, because a leader does not see the certificate of a
-     * follower's client.
+     * Sends a lease operation, and adds the key prefix to which the caller's certificate is
+     * restricted. A follower may forward the request to the leader, which cannot see that
+     * certificate.
      */
     static void ask(EtcdCall call, LeaseOp.Builder op, Consumer<Response> then) {
         call.ask(
@@ -111,8 +113,8 @@ final class LeaseService {
     }
 
     /**
-     * Converts a granted time to live. The result is at least 1, because 0 means that a lease has
-     * ended.
+     * Converts a granted time to live to seconds. The result is at least 1, because 0 means that a
+     * lease has ended.
      */
     static long seconds(long ttlMs) {
         return Math.max(1, ttlMs / 1000);

@@ -14,8 +14,9 @@ import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.KeySpan;
 
 /**
- * Builds the requests on the queue of a lock or election. Each contender has the key
- * {@code NAME/LEASE}, and the oldest key wins.
+ * Builds the key-value requests that implement etcd's locks and elections. Each contender for a
+ * lock or an election creates a key {@code NAME/LEASE}. These keys form a queue, and the contender
+ * with the oldest key wins.
  */
 final class QueueKeys {
     private QueueKeys() {}
@@ -39,7 +40,7 @@ final class QueueKeys {
                 .build();
     }
 
-    /** Reads the key directly ahead of a contender. */
+    /** Returns an operation that reads the key directly ahead of a contender in the queue. */
     static RequestOp predecessor(LeaderKey own) {
         return RequestOp.newBuilder()
                 .setRequestRange(oldest(own.getName()).toBuilder()
@@ -49,7 +50,10 @@ final class QueueKeys {
                 .build();
     }
 
-    /** Runs an operation if the contender's key has the expected create revision. */
+    /**
+     * Returns a transaction that runs {@code op} only if the contender's key has the expected
+     * create revision.
+     */
     static TxnRequest ifUnchanged(LeaderKey own, RequestOp op) {
         return TxnRequest.newBuilder()
                 .addCompare(Compare.newBuilder()

@@ -28,11 +28,12 @@ import io.raftd.watch.Watcher;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves a Lock or Campaign call: it joins the queue and answers when no older key is left. A call
- * that ends before then leaves the queue.
+ * Serves one Lock or Campaign call of etcd's API. The call adds a key to the queue of the lock or
+ * election, and is answered when the queue has no older key. If the call ends before that, its key
+ * is removed from the queue.
  */
 final class QueueWaiter implements RpcListener, Watcher.Patient {
-    /** The lease for a request without one. Nobody renews it. */
+    /** The lease to create for a request that names no lease. Nobody renews this lease. */
     private static final LeaseGrantRequest DEFAULT_LEASE =
             LeaseGrantRequest.newBuilder().setTTL(60).build();
 
@@ -42,7 +43,7 @@ final class QueueWaiter implements RpcListener, Watcher.Patient {
     private final EtcdCall call;
     private boolean campaign;
 
-    /** This call's key, or null while it is not known to be in the queue. */
+    /** This call's key, or null if the key is not known to be in the queue. */
     private @Nullable LeaderKey queued;
 
     private @Nullable Watch watch;
@@ -159,9 +160,10 @@ final class QueueWaiter implements RpcListener, Watcher.Patient {
     }
 
     /**
-     * Deletes the key, even if the call has ended. The deletion does not wait for the cluster to
-     * elect a leader, because the client may meanwhile take the lock with the same key at another
-     * node. If the deletion fails, the key remains until its lease ends.
+     * Deletes this call's key, even if the call has ended. If this node knows no leader, the
+     * deletion is not retried. A late deletion would be unsafe, because the client may meanwhile
+     * have taken the lock with the same key through another node. If the deletion fails, the key
+     * remains until its lease ends.
      */
     private void leave(Runnable then) {
         stopWatching();

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads the rest of the ranges that one native response has cut off. Each range is read at a fixed
- * revision, so the result is still atomic.
+ * Completes the key ranges of an etcd call that did not fit into one response from raftd's store.
+ * It reads the remaining keys page by page. All pages of a range are read at the same revision, so
+ * the result is still atomic.
  */
 final class RangePager {
     private final EtcdCall call;
@@ -23,7 +24,10 @@ final class RangePager {
         this.then = then;
     }
 
-    /** Completes all parts and then runs the action, or fails the call. */
+    /**
+     * Reads the missing pages of all ranges, and then runs {@code then}. Fails the call on an
+     * error.
+     */
     void run() {
         for (Part part : parts) {
             if (!part.selection.isComplete()) {

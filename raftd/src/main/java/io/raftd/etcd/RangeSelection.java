@@ -18,8 +18,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Filters, sorts and limits the items of a range, which the store returns in pages and in the order
- * of their keys.
+ * Builds the result of one etcd Range request. The store returns the items page by page, in key
+ * order. This class applies the request's filters, sort order and limit to those items.
  */
 final class RangeSelection {
     /** The approximate heap size of an item without its key and value. */
@@ -43,7 +43,10 @@ final class RangeSelection {
         return Txn.Op.newBuilder().setRange(page(span(), 0).setCount(true));
     }
 
-    /** Returns the read that continues a range whose first page was read at this revision. */
+    /**
+     * Returns the operation that reads the next page. {@code revision} is the revision at which the
+     * first page was read.
+     */
     Txn.Op.Builder nextPage(long revision) {
         KeySpan rest = lastKey == null
                 ? span()
@@ -68,7 +71,10 @@ final class RangeSelection {
         return range;
     }
 
-    /** Given a sort target but no order, etcd sorts only the first {@code limit + 1} keys. */
+    /**
+     * Returns whether the read must not stop at the request's limit. A sort target without a sort
+     * order does not count, because etcd then sorts only the first {@code limit + 1} keys.
+     */
     private boolean readsAll() {
         return limit == 0
                 || (isSorted() && request.getSortOrder() != SortOrder.NONE)

@@ -14,7 +14,11 @@ import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.protocol.wire.SnapshotRead;
 import io.raftd.protocol.wire.SnapshotTake;
 
-/** Takes a snapshot on this node and streams its file, followed by a {@link SectorPadding}. */
+/**
+ * Serves one Snapshot call of etcd's API. It takes a snapshot on this node and streams the file to
+ * the client. The stream ends with the padding and checksum that etcd's clients expect
+ * ({@link SectorPadding}).
+ */
 final class SnapshotStream implements RpcListener {
     private static final int CHUNK_BYTES = 128 << 10;
 
@@ -27,7 +31,10 @@ final class SnapshotStream implements RpcListener {
         this.call = call;
     }
 
-    /** Catches up with the leader first. A node without a leader still gives what it has. */
+    /**
+     * Catches up with the leader, and then takes the snapshot. A node without a leader takes a
+     * snapshot of its current state.
+     */
     @Override
     public void onRequest(Message request) {
         Runnable take = () -> take(call.backend().status().log().appliedIndex());

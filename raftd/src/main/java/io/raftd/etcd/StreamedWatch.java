@@ -16,14 +16,21 @@ import io.raftd.watch.Watcher;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One watch of a {@link WatchStream}. It turns changes into events. */
+/**
+ * One of the watches that an etcd client has created on a {@link WatchStream}. It converts the
+ * store's changes to etcd's watch events, and sends them to the client.
+ */
 final class StreamedWatch implements Watcher.Patient {
-    /** A response ends at the first chance after this size. Many clients accept only 4 MiB. */
+    /**
+     * When a response reaches this size, the remaining events go into a new response as soon as a
+     * split is allowed. Many clients accept at most 4 MiB per response.
+     */
     private static final int RESPONSE_BYTES = 1 << 20;
 
     /**
-     * The time between progress reports. etcd's 10 minutes would be too long, because a busy
-     * cluster's history covers less time than that.
+     * The time between progress reports. A client that reconnects resumes at the last reported
+     * revision, which must still be in the history. etcd's interval of 10 minutes would be too
+     * long, because a busy cluster's history covers less time than that.
      */
     private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -62,7 +69,10 @@ final class StreamedWatch implements Watcher.Patient {
         call.backend().watches().close(requireNonNull(watch));
     }
 
-    /** A client resumes at the reported progress, so a watch reports none before its start. */
+    /**
+     * Returns whether the watch starts after this revision. Such a revision must not be reported as
+     * progress, because a client that reconnects would resume there, before the requested start.
+     */
     boolean startsAfter(long revision) {
         return start > revision;
     }
@@ -72,7 +82,9 @@ final class StreamedWatch implements Watcher.Patient {
         return call.backend().watches().through(requireNonNull(watch));
     }
 
-    /** Reports the progress of a silent watch if the client has asked for that. */
+    /**
+     * Sends a progress report if the watch has been idle and the client has asked for such reports.
+     */
     void notifyProgress(long now) {
         if (progress
                 && now - sentAt >= PROGRESS_NS

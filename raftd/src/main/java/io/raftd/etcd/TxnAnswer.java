@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Builds the response to a transaction from its native result. Items that did not fit into that
- * result are read from the history.
+ * Builds etcd's response to a transaction from the result that raftd's store returned. That result
+ * has a size limit, so its lists of items may be cut off. This class reads the missing items from
+ * the store's history of changes.
  */
 final class TxnAnswer {
     private final TxnRequest request;
@@ -28,11 +29,13 @@ final class TxnAnswer {
     /** The items of each range, put and delete that ran, in order. */
     private final List<RangePager.Part> parts = new ArrayList<>();
 
-    /** Whether a range was cut off at the transaction's final revision. */
+    /** Whether a range that ran after one of the transaction's writes was cut off. */
     private boolean rangeCutOff;
 
     /**
-     * Whether a cut-off operation saw a state between two writes, which the history does not have.
+     * Whether the missing items cannot be recovered. This happens if an operation was cut off and
+     * ran between two writes of the transaction. The history does not keep such intermediate
+     * states.
      */
     private boolean inexact;
 
@@ -50,7 +53,7 @@ final class TxnAnswer {
             call.fail(EtcdErrors.RESULT_LOST);
             return;
         }
-        // After a write, no error may suggest that nothing has changed.
+        // If the transaction has written, any error must say that the write took effect.
         EtcdCall reading =
                 written ? call.catching(error -> call.fail(EtcdErrors.RESULT_LOST)) : call;
         new RangePager(reading, parts, () -> {
@@ -133,7 +136,8 @@ final class TxnAnswer {
             items.getKvsList().forEach(put::setPrevKv);
             return ResponseOp.newBuilder().setResponsePut(put);
         }
-        // The history also has the keys that an earlier operation of the transaction deleted.
+        // Too many items mean that the history returned keys which an earlier operation of this
+        // transaction had already deleted.
         inexact |= items.getKvsCount() > items.getCount();
         return ResponseOp.newBuilder()
                 .setResponseDeleteRange(DeleteRangeResponse.newBuilder()

@@ -35,15 +35,18 @@ final class WatchStream implements RpcListener {
     private final Map<Long, StreamedWatch> watches = new HashMap<>();
 
     /**
-     * The ids of the latest watches that a compaction has ended. etcd still confirms their
-     * cancellation.
+     * The ids of the latest watches that a compaction has ended. If the client cancels such a
+     * watch, this stream confirms the cancellation, as etcd does.
      */
     private final Set<Long> compacted = new LinkedHashSet<>();
 
     private final Future<?> ticking;
     private long nextId;
 
-    /** The revision that the answer to a progress request must reach, or 0 if none is due. */
+    /**
+     * The revision that the answer to a progress request must reach, or 0 if no such request is
+     * pending.
+     */
     private long progressDue;
 
     WatchStream(EtcdCall started) {
@@ -160,7 +163,9 @@ final class WatchStream implements RpcListener {
             progressDue = 0;
             return;
         }
-        // A revision below that of any sent event would make a client repeat it after a reconnect.
+        // All watches must have reached the same revision. If the reported revision were lower than
+        // the revision of an event already sent, the client would receive that event again after a
+        // reconnect.
         var through =
                 watches.values().stream().mapToLong(StreamedWatch::through).summaryStatistics();
         if (through.getMin() >= progressDue && through.getMin() == through.getMax()) {

@@ -48,8 +48,8 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A gRPC client with one connection and one thread. Any number of calls can be in flight. It
- * neither retries nor reconnects. This class is thread-safe.
+ * A gRPC client with one connection and one thread. Any number of calls can be in flight. The
+ * client neither retries nor reconnects. This class is thread-safe.
  */
 public final class GrpcClient implements AutoCloseable {
     private static final long MAX_TIMEOUT_MS = 99_999_999;
@@ -151,8 +151,8 @@ public final class GrpcClient implements AutoCloseable {
     }
 
     /**
-     * Starts a unary call. Only the server enforces its timeout. The future completes on the
-     * client's thread, and fails with a {@link GrpcException}.
+     * Starts a unary call. The call's timeout is enforced by the server, not by this client. The
+     * future completes on the client's thread, and fails with a {@link GrpcException}.
      */
     public <R> CompletableFuture<R> callAsync(String path, Message request, Parser<R> parser) {
         Unary<R> call = new Unary<>(this, parser);

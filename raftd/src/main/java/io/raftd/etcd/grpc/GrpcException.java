@@ -5,7 +5,7 @@ import io.raftd.etcd.rpc.RpcStatus;
 
 import java.io.IOException;
 
-/** A call's failure, with its gRPC status. */
+/** Thrown when a gRPC call fails. It carries the call's status code and message. */
 public final class GrpcException extends IOException {
     private static final long serialVersionUID = 1;
 

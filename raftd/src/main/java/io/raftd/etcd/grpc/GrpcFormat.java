@@ -29,7 +29,7 @@ public final class GrpcFormat {
     /** A message starts with a compression flag and its length. */
     private static final int PREFIX_BYTES = 5;
 
-    /** Larger messages are encoded outside the heap. */
+    /** A message above this size is encoded into an off-heap buffer. */
     private static final int MAX_HEAP_BYTES = 4 << 10;
 
     /** Keeps the trailers below the 8 KiB that clients accept, even if each byte is escaped. */
@@ -37,7 +37,7 @@ public final class GrpcFormat {
 
     private static final int MAX_TIMEOUT_DIGITS = 8;
 
-    /** Converts the bytes of one message. */
+    /** Parses the bytes of one message. */
     @FunctionalInterface
     public interface BodyParser<M> {
         M parse(byte[] body) throws IOException, GrpcException;
@@ -96,7 +96,7 @@ public final class GrpcFormat {
         }
     }
 
-    /** Adds a status to trailers, and returns them. */
+    /** Adds a status to the trailers (a response's last headers), and returns the trailers. */
     public static Http2Headers withStatus(Http2Headers trailers, RpcStatus status) {
         trailers.add(STATUS, AsciiString.of(Integer.toString(status.code().number())));
         byte[] text = status.message().getBytes(UTF_8);
@@ -127,7 +127,10 @@ public final class GrpcFormat {
         }
     }
 
-    /** Converts a timeout such as {@code 250m} to milliseconds, at least 1. Null gives 0. */
+    /**
+     * Converts a timeout such as {@code 250m} to milliseconds. The result is at least 1, or 0 if
+     * the text is null.
+     */
     public static long timeoutMillis(@Nullable CharSequence text) throws GrpcException {
         if (text == null) {
             return 0;

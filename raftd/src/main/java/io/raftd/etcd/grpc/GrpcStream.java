@@ -12,8 +12,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's streaming call. If its responses are not taken, flow control stops the server. Any
- * thread except the client's event loop may use it.
+ * The client's side of a streaming gRPC call. If the caller does not fetch the responses with
+ * {@link #next}, flow control stops the server from sending more. Any thread except the client's
+ * event loop may use this class.
  */
 public final class GrpcStream<R> implements AutoCloseable {
     final OutgoingCall<R> call;
@@ -69,8 +70,8 @@ public final class GrpcStream<R> implements AutoCloseable {
     /**
      * Waits for the next response. Returns null if the call has ended successfully.
      *
-     * @throws GrpcException if the call has failed, or with {@code DEADLINE_EXCEEDED} if nothing
-     *     arrives in time. The call stays open after a timeout.
+     * @throws GrpcException if the call has failed, or if nothing arrives in time. A timeout has
+     *     the code {@code DEADLINE_EXCEEDED}. The call stays open after a timeout.
      */
     public @Nullable R next(Duration timeout) throws GrpcException, InterruptedException {
         Optional<R> next = responses.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);

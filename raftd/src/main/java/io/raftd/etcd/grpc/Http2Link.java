@@ -24,9 +24,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Either end of an HTTP/2 connection. Netty parses the frames and compresses the headers. This
- * class keeps the streams, and lets them take turns within the peer's flow-control windows.
- * Priorities are ignored. Use it only on the event loop.
+ * The client's or the server's end of an HTTP/2 connection. Netty parses the frames and compresses
+ * the headers. This class tracks the open streams, and sends their data in turn, as far as the
+ * peer's flow-control windows allow. Stream priorities are ignored. Use this class only on the
+ * event loop.
  */
 public final class Http2Link extends ByteToMessageDecoder {
     static final int STREAM_WINDOW = 1 << 20;
@@ -35,8 +36,9 @@ public final class Http2Link extends ByteToMessageDecoder {
     private static final int MAX_HEADER_BYTES = 16 << 10;
 
     /**
-     * A server stops reading when this many bytes wait for the socket. Data alone never reaches
-     * this limit, but the answers to pings and to refused calls can.
+     * A server stops reading when this many bytes are waiting to be written to the socket. DATA
+     * frames alone never reach this limit, but the answers to pings and to refused calls can reach
+     * it.
      */
     private static final int MAX_UNWRITTEN = 192 << 10;
 
@@ -48,7 +50,7 @@ public final class Http2Link extends ByteToMessageDecoder {
         /** Asks for a call of {@link Http2Link#flush} after the event loop's current task. */
         void requestFlush();
 
-        /** Reports the peer's first settings, which show that it speaks HTTP/2. */
+        /** Reports the peer's first settings, which show that the peer speaks HTTP/2. */
         void onReady();
 
         /** Tells a server of a new stream, which the server must {@link Http2Link#open}. */
@@ -193,7 +195,9 @@ public final class Http2Link extends ByteToMessageDecoder {
         ctx.fireChannelWritabilityChanged();
     }
 
-    /** Replaces the inherited method, which would read on while reading is paused. */
+    /**
+     * Overrides the inherited method, which would request more input even while reading is paused.
+     */
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
         discardSomeReadBytes();
@@ -245,7 +249,10 @@ public final class Http2Link extends ByteToMessageDecoder {
         }
     }
 
-    /** Handles the peer's frames. It ignores those for closed streams, which can be in transit. */
+    /**
+     * Handles the peer's frames. Frames for a closed stream are ignored, because the peer may have
+     * sent them before it learned that the stream was closed.
+     */
     private final class Inbound extends Http2FrameAdapter {
         @Override
         public void onHeadersRead(

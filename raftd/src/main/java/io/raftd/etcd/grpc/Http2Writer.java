@@ -15,8 +15,9 @@ import io.netty.handler.codec.http2.Http2Settings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the HTTP/2 frames of one connection into a shared buffer. Netty's own writer needs several
- * buffers and promises for each frame, and a call has at least three frames.
+ * Writes the HTTP/2 frames of one connection into a shared buffer. This class replaces Netty's
+ * frame writer, which allocates several buffers and promises for each frame. That cost adds up,
+ * because a gRPC call has at least three frames.
  */
 final class Http2Writer {
     /** The largest payload that every peer accepts. */
@@ -38,7 +39,10 @@ final class Http2Writer {
         this.onOutput = onOutput;
     }
 
-    /** Shrinks the header table. It never grows, so the peer cannot make it use more memory. */
+    /**
+     * Shrinks the table for header compression. The table never grows, so the peer cannot increase
+     * this writer's memory use.
+     */
     void limitHeaderTable(long size) {
         tableSize = Math.min(tableSize, size);
     }

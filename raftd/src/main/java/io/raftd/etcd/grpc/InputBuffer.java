@@ -3,19 +3,25 @@ package io.raftd.etcd.grpc;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
-/** Keeps the received bytes of a call that could not be decoded yet. */
+/**
+ * Buffers the input of one call. It keeps the received bytes that have not been decoded yet, such
+ * as the start of an incomplete message.
+ */
 public final class InputBuffer {
     private ByteBuf kept = Unpooled.EMPTY_BUFFER;
 
     /**
-     * Returns the kept bytes followed by {@code data}. Read from the result, and pass it to
-     * {@link #keep}.
+     * Returns the kept bytes followed by {@code data}. Read from the returned buffer, and then pass
+     * that buffer to {@link #keep}.
      */
     public ByteBuf with(ByteBuf data) {
         return kept.isReadable() ? kept.writeBytes(data) : data;
     }
 
-    /** Keeps the unread bytes of a buffer. They are on the heap, and need no release. */
+    /**
+     * Keeps the unread bytes of a buffer. The kept bytes are on the heap, so they need not be
+     * released.
+     */
     @SuppressWarnings("ReferenceEquality")
     public void keep(ByteBuf rest) {
         if (!rest.isReadable()) {

@@ -6,7 +6,10 @@ import io.netty.handler.codec.http2.Http2Headers;
 
 import org.jspecify.annotations.Nullable;
 
-/** One stream of an {@link Http2Link}, with its flow control. Use it only on the event loop. */
+/**
+ * One stream of an HTTP/2 connection ({@link Http2Link}). It queues the stream's output and tracks
+ * the stream's flow-control windows. Use this class only on the event loop.
+ */
 public final class LinkStream {
     /** Receives the events of a stream. */
     public interface Receiver {
@@ -31,7 +34,7 @@ public final class LinkStream {
 
     boolean inputEnded;
 
-    /** The received bytes for which the peer has not yet got a window update. */
+    /** The number of bytes received since the last window update was sent to the peer. */
     int unacknowledged;
 
     private final Http2Link link;
@@ -76,7 +79,9 @@ public final class LinkStream {
         link.schedule(this);
     }
 
-    /** Lets the peer send more, because the bytes received so far have been dealt with. */
+    /**
+     * Reports that the bytes received so far have been processed, so that the peer may send more.
+     */
     public void acknowledge() {
         if (unacknowledged >= Http2Link.STREAM_WINDOW / 2 && !closed && !inputEnded) {
             link.writer.windowUpdate(id, unacknowledged);
@@ -106,7 +111,8 @@ public final class LinkStream {
     }
 
     /**
-     * Writes up to {@code limit} bytes, and the end of the stream if it is due. Returns the count.
+     * Writes up to {@code limit} queued bytes, and returns the number of bytes written. Also ends
+     * the stream if an end was requested and no bytes remain.
      */
     int write(long limit) {
         if (closed) {

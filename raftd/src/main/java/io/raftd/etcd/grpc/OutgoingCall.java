@@ -10,7 +10,10 @@ import io.raftd.etcd.rpc.RpcStatus;
 
 import org.jspecify.annotations.Nullable;
 
-/** Decodes the responses and the status of a client's call, on the client's event loop. */
+/**
+ * The base class for a gRPC call that a client makes. It decodes the server's responses and final
+ * status, and passes them to the subclass. It runs on the client's event loop.
+ */
 abstract class OutgoingCall<R> implements LinkStream.Receiver {
     private static final int MAX_RESPONSE_BYTES = 256 << 20;
 

@@ -5,13 +5,16 @@ import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.function.LongConsumer;
 
-/** The bytes of one call that wait for the other side to read. */
+/** Queues the outgoing bytes of one call until the other side is ready to receive them. */
 public final class OutputQueue {
     private final ArrayDeque<ByteBuf> buffers = new ArrayDeque<>(2);
     private final LongConsumer onChange;
     private long bytes;
 
-    /** Creates a queue that reports each change of its size, as a difference in bytes. */
+    /**
+     * Creates a queue. Whenever its size changes, {@code onChange} receives the difference in
+     * bytes.
+     */
     public OutputQueue(LongConsumer onChange) {
         this.onChange = onChange;
     }
@@ -24,7 +27,7 @@ public final class OutputQueue {
         return bytes == 0;
     }
 
-    /** Appends a buffer that is not empty. The queue releases it. */
+    /** Appends a buffer that is not empty. The queue will release the buffer. */
     public void add(ByteBuf buffer) {
         buffers.add(buffer);
         changed(buffer.readableBytes());

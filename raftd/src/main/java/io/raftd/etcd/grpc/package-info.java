@@ -1,4 +1,7 @@
-/** The parts of HTTP/2 and gRPC that a server and a client share, and a small gRPC client. */
+/**
+ * The HTTP/2 and gRPC code that both servers and clients need. This package also has a small gRPC
+ * client.
+ */
 @NullMarked
 package io.raftd.etcd.grpc;
 

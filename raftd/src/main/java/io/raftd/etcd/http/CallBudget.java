@@ -1,16 +1,17 @@
 package io.raftd.etcd.http;
 
 /**
- * Limits the memory of all calls on a node. Requests and responses each have the same limit. A
- * connection that uses little memory can still make small calls when others have reached the limit.
+ * Limits the memory that the gRPC and JSON calls on a node may use together. Requests and responses
+ * are counted separately, and the same limit applies to each total. When other connections have
+ * reached the limit, a connection that uses little memory can still make small calls.
  */
 final class CallBudget {
-    /** The charge for an open call, apart from its headers and requests. */
+    /** The number of bytes counted for each open call, in addition to its headers and requests. */
     static final int CALL_BYTES = 1 << 10;
 
     private static final int SMALL_BYTES = 16 << 10;
 
-    /** A stream has no room while this many of its bytes are queued. */
+    /** A stream must stop producing responses while it has this many bytes queued. */
     private static final int STREAM_BYTES = 256 << 10;
 
     private final long limit;
@@ -29,17 +30,23 @@ final class CallBudget {
         return Math.toIntExact(2 * limit);
     }
 
-    /** Returns whether streams must wait, and clients that do not read must give way. */
+    /**
+     * Returns whether memory for responses is low. If so, streams must wait, and clients that do
+     * not read their responses are disconnected.
+     */
     boolean isShortForResponses() {
         return responses > limit / 2;
     }
 
-    /** Returns whether clients that do not finish their requests must give way. */
+    /**
+     * Returns whether memory for requests is low. If so, calls with a stalled, incomplete request
+     * are aborted.
+     */
     boolean isShortForRequests() {
         return requests > limit / 2;
     }
 
-    /** The memory of one connection. */
+    /** Tracks the memory that one connection uses. */
     final class Account {
         private long ownRequests;
         private long ownResponses;
@@ -57,7 +64,10 @@ final class CallBudget {
             return true;
         }
 
-        /** Counts unread response bytes. The number is negative when they leave the node. */
+        /**
+         * Adds to the count of response bytes that are waiting to be sent. A negative number
+         * subtracts bytes that have been sent or dropped.
+         */
         void addUnread(long bytes) {
             ownResponses += bytes;
             responses += bytes;
@@ -68,7 +78,10 @@ final class CallBudget {
             return isShortForResponses() ? isSmall(queued, 2L * bytes) : queued < STREAM_BYTES;
         }
 
-        /** Returns whether a response may be queued. One response can exceed the limit. */
+        /**
+         * Returns whether a response may be queued. Any response is accepted while the total is
+         * below the limit, so the total can exceed the limit by one response.
+         */
         boolean accepts(long queued, int bytes) {
             return responses < limit || isSmall(queued, bytes);
         }

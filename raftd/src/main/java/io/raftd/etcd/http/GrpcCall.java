@@ -20,13 +20,16 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A call on an HTTP/2 stream. */
+/**
+ * The server's side of one gRPC call. It decodes the requests from an HTTP/2 stream, and writes the
+ * responses and the status to that stream.
+ */
 final class GrpcCall extends IncomingCall implements LinkStream.Receiver {
     private static final Http2Headers RESPONSE = responseHeaders(HttpResponseStatus.OK);
     private static final Http2Headers SUCCESS =
             GrpcFormat.withStatus(new DefaultHttp2Headers(), RpcStatus.OK);
 
-    /** The memory of a header, apart from its text. */
+    /** The approximate heap size of a header without its text, in bytes. */
     private static final int HEADER_OVERHEAD = 64;
 
     private final LinkStream stream;

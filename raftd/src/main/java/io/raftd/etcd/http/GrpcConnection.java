@@ -6,7 +6,10 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.raftd.etcd.grpc.Http2Link;
 import io.raftd.security.Caller;
 
-/** A connection that carries gRPC calls, one on each HTTP/2 stream. */
+/**
+ * The server's side of a gRPC connection. Each HTTP/2 stream that the client opens carries one
+ * call.
+ */
 final class GrpcConnection extends RpcConnection implements Http2Link.Owner {
     private final Http2Link link;
 

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Answers {@code GET /health} as etcd does: a healthy node has no alarm, knows a leader, and can
- * read. The checks run with full rights, so that a caller without access to keys gets a real
- * answer.
+ * read. The checks run with full access rights, so that the result does not depend on the caller's
+ * rights.
  */
 final class HealthPage {
     private static final String TIMEOUT = "5S";
@@ -61,7 +61,8 @@ final class HealthPage {
                 return;
             }
         }
-        // Reading a key would raise the cluster's feature level, which prevents a downgrade.
+        // Test reading by listing the members. Reading a key would switch on newer cluster features
+        // (a higher feature level), which prevents a downgrade.
         call(
                 "/v3/cluster/member/list",
                 MemberListRequest.newBuilder().setLinearizable(!serializable).build(),

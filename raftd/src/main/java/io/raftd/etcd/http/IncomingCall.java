@@ -19,8 +19,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The life cycle of a call in either protocol. A call is open until it has a status. It is released
- * when its output has been written or dropped, and uses memory until then.
+ * The base class for a call that this node serves, over gRPC or as JSON over HTTP/1. It passes the
+ * call's requests to a service, and enforces the deadline and the memory limits.
+ *
+ * <p>A call is open until it has a final status. The call keeps its memory until its output has
+ * been written or dropped. The call is then released.
  */
 abstract class IncomingCall implements RpcCall {
     private static final RpcStatus TOO_MANY =
@@ -30,11 +33,14 @@ abstract class IncomingCall implements RpcCall {
     private static final RpcStatus UNFINISHED =
             new RpcStatus(RpcCode.UNAVAILABLE, "raftd: the request arrives too slowly");
 
-    /** A write may have taken effect, so this status must not say that the request was refused. */
+    /**
+     * The status of a call whose response is dropped for lack of memory. The call may be a write
+     * that has taken effect, so this status must not say that the request was refused.
+     */
     private static final RpcStatus UNREAD = new RpcStatus(
             RpcCode.UNAVAILABLE, "raftd: too many answers are waiting for clients to read them");
 
-    /** A client makes progress when it has sent or read this many bytes. */
+    /** A client counts as stalled unless it regularly sends or reads at least this many bytes. */
     private static final int PROGRESS_BYTES = 64 << 10;
 
     private static final int NO_ROOM_WANTED = -1;
@@ -68,8 +74,8 @@ abstract class IncomingCall implements RpcCall {
     abstract @Nullable Message decode(ByteBuf in) throws GrpcException;
 
     /**
-     * Handles input that ends within a request, or before a unary request. Returns a request to use
-     * instead, or throws.
+     * Handles input that ends too early: in the middle of a request, or before the only request of
+     * a call. Returns a request to use instead, or throws.
      */
     Message missingRequest(boolean partial) throws GrpcException {
         throw new GrpcException(RpcCode.INTERNAL, "unexpected EOF");
@@ -150,7 +156,10 @@ abstract class IncomingCall implements RpcCall {
         }
     }
 
-    /** Returns whether requests must wait, for the service or for the client to read answers. */
+    /**
+     * Returns whether further requests must be held back. This is the case if the service has
+     * paused the input, or if the client has too many unread responses.
+     */
     final boolean holdsInput() {
         return open
                 && expectsInput
@@ -167,7 +176,8 @@ abstract class IncomingCall implements RpcCall {
     }
 
     /**
-     * Reserves memory until the call is released, or fails the call. Returns whether it is open.
+     * Reserves memory until the call is released. Fails the call if the memory is not available.
+     * Returns whether the call is still open.
      */
     private boolean reserve(int bytes) {
         if (open && connection.account.reserve(bytes)) {
@@ -183,7 +193,10 @@ abstract class IncomingCall implements RpcCall {
         transferred += Math.max(0, -bytes);
     }
 
-    /** Delivers held requests, and reports room. The call waits again if that is not possible. */
+    /**
+     * Delivers the requests that were held back, and tells the service if there is room for its
+     * next response. If either step is not possible yet, the call keeps waiting.
+     */
     final void resume() {
         receive(Unpooled.EMPTY_BUFFER, false);
         if (roomWanted != NO_ROOM_WANTED && hasRoom(roomWanted)) {
@@ -192,7 +205,10 @@ abstract class IncomingCall implements RpcCall {
         }
     }
 
-    /** Ends the call if its deadline has passed, or if it is stalled and holds scarce memory. */
+    /**
+     * Ends the call if its deadline has passed. Also ends a stalled call if the node is short of
+     * memory, or if the request has been stalled for too long.
+     */
     final void sweep(long now) {
         if (timeoutMillis > 0 && TimeUnit.NANOSECONDS.toMillis(now - startedAt) >= timeoutMillis) {
             abort(LATE);
@@ -213,8 +229,8 @@ abstract class IncomingCall implements RpcCall {
                 abort(UNFINISHED);
             }
         } else if (budget.isShortForResponses() || budget.isShortForRequests()) {
-            // Clients resume their watches after a disconnect, but not all do after a stream's
-            // reset.
+            // Close the whole connection. All clients resume their watches after a disconnect, but
+            // some do not resume after a stream is reset.
             release();
             connection.channel.close();
         }

@@ -25,7 +25,10 @@ import java.io.Writer;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** An HTTP/1 request and its response. Each message of a stream is one line in its own chunk. */
+/**
+ * One call of etcd's JSON API, which consists of an HTTP/1 request and its response. In a streaming
+ * response, each message is one line of JSON in its own HTTP chunk.
+ */
 final class JsonCall extends IncomingCall {
     static final String JSON = "application/json";
     static final String TEXT = "text/plain; charset=utf-8";
@@ -56,7 +59,7 @@ final class JsonCall extends IncomingCall {
                 HttpObjectDecoder.DEFAULT_MAX_HEADER_SIZE);
     }
 
-    /** Answers a request that calls no method. */
+    /** Answers with a complete page, for a request that does not call an API method. */
     void page(HttpResponseStatus status, String type, String body) {
         if (isOpen()) {
             write(status, type, bytes(body));
@@ -127,7 +130,10 @@ final class JsonCall extends IncomingCall {
         http.requestFlush();
     }
 
-    /** Builds of etcd 3.5 name the fields of an error differently, so an error has all of them. */
+    /**
+     * Formats an error as JSON. Different builds of etcd 3.5 use different field names in an error,
+     * so the result includes all of those fields.
+     */
     private String error(RpcStatus status) {
         JsonObject error = new JsonObject();
         if (streaming) {
@@ -160,7 +166,10 @@ final class JsonCall extends IncomingCall {
         };
     }
 
-    /** HTTP/1.0 has no chunks. There, a stream ends with its connection. */
+    /**
+     * Returns whether the response is sent in chunks. HTTP/1.0 has no chunks, so an HTTP/1.0 stream
+     * ends when the connection closes.
+     */
     private boolean isChunked() {
         return streaming && request.protocolVersion().isKeepAliveDefault();
     }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts etcd's messages to and from JSON, as etcd does: 64-bit numbers are strings, bytes are
- * base64, default values are left out, and unknown fields are ignored. It builds no JSON tree,
- * which would need many times the memory of the text.
+ * base64, default values are left out, and unknown fields are ignored. The codec works without a
+ * JSON tree, because a tree would need many times as much memory as the text.
  */
 final class JsonCodec {
     private static final int MAX_PATH_LENGTH = 200;
@@ -47,7 +47,10 @@ final class JsonCodec {
         }
     }
 
-    /** Shortens the reader's path, because the name of a field can fill the whole request. */
+    /**
+     * Returns the reader's JSON path for an error message. The path is shortened, because a field
+     * name can be as long as the whole request.
+     */
     private static String path(JsonReader in) {
         String path = in.getPath();
         return path.length() > MAX_PATH_LENGTH ? path.substring(0, MAX_PATH_LENGTH) + "..." : path;

@@ -17,7 +17,10 @@ import io.raftd.security.Caller;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An HTTP/1 connection. It has one call at a time, and leaves pipelined requests undecoded. */
+/**
+ * The server's side of an HTTP/1 connection to etcd's JSON API. It serves one call at a time. A
+ * pipelined request is not decoded until the previous call has finished.
+ */
 final class JsonConnection extends RpcConnection {
     private static final int WRITE_BYTES = 64 << 10;
 
@@ -109,7 +112,10 @@ final class JsonConnection extends RpcConnection {
         return inBody ? call != null && call.holdsInput() : call != null || closing;
     }
 
-    /** Stops reading only when it has bytes that must wait, so that a disconnect is noticed. */
+    /**
+     * Decodes requests, and pauses reading from the socket when input arrives that cannot be
+     * handled yet. It does not pause earlier, because a disconnect is noticed only while reading.
+     */
     private final class Decoder extends HttpRequestDecoder {
         @Override
         protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out)
@@ -121,7 +127,10 @@ final class JsonConnection extends RpcConnection {
             }
         }
 
-        /** Replaces the inherited method, which would read on while reading is paused. */
+        /**
+         * Overrides the inherited method, which would request more input even while reading is
+         * paused.
+         */
         @Override
         public void channelReadComplete(ChannelHandlerContext ctx) {
             discardSomeReadBytes();

@@ -12,7 +12,10 @@ import io.raftd.etcd.rpc.RpcStatus;
 
 import java.util.List;
 
-/** Decides what answers an HTTP/1 request. */
+/**
+ * Routes an HTTP/1 request to a method of etcd's JSON API, to {@code /version} or {@code /health},
+ * or to an error page.
+ */
 final class JsonRouter {
     private static final String VERSION = "{\"etcdserver\":\"%s\",\"etcdcluster\":\"%s.0\"}"
             .formatted(
@@ -29,7 +32,8 @@ final class JsonRouter {
         if (request.decoderResult().isFailure()) {
             call.page(HttpResponseStatus.BAD_REQUEST, JsonCall.TEXT, "400 Bad Request\n");
         } else if (request.headers().contains(HttpHeaderNames.ORIGIN)) {
-            // Any web page could otherwise write to a node on the loopback address of its visitor.
+            // Browsers set the Origin header. Without this check, any web page could make a
+            // visitor's browser write to a node that runs on the visitor's machine.
             call.page(
                     HttpResponseStatus.FORBIDDEN,
                     JsonCall.TEXT,

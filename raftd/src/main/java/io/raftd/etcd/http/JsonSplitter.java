@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the JSON objects in a request body that arrives in pieces. It looks at each byte once. */
 final class JsonSplitter {
-    /** Leaves room for the largest request in base64. */
+    /**
+     * The size limit of one JSON object. The largest request still fits when it is encoded in
+     * base64.
+     */
     private static final int MAX_BYTES = 2 * RpcApi.MAX_REQUEST_BYTES;
 
     private int scanned;

@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the {@link RpcServer} when the first HTTP client connects. A node without such clients
- * therefore loads none of the classes for HTTP and for etcd's messages.
+ * Creates the server for etcd's API ({@link RpcServer}) only when the first HTTP client connects. A
+ * node without such clients therefore loads none of the classes for HTTP and for etcd's messages.
  */
 public final class LazyRpcServer {
     private static final long MEMORY = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 7);

@@ -13,8 +13,8 @@ import io.raftd.etcd.rpc.RpcCode;
 import java.io.IOException;
 
 /**
- * Limits the fields of a request. A field of two bytes can take hundreds of bytes once it is
- * parsed, so the limit on a request's size does not protect the heap.
+ * Limits the number of fields in a request, to protect the heap. The limit on a request's size is
+ * not enough, because a field of two bytes can take hundreds of bytes once it is parsed.
  */
 final class RequestFields {
     static final int MAX_NESTING = 100;
@@ -38,7 +38,10 @@ final class RequestFields {
         }
     }
 
-    /** Counts the fields down to the depth at which the parser refuses a message. */
+    /**
+     * Counts the fields, including nested fields. The count stops at the nesting depth beyond which
+     * the parser refuses a message anyway.
+     */
     private static int count(CodedInputStream in, Descriptor type, int depth) throws IOException {
         int fields = 0;
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {

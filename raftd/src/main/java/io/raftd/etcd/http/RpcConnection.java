@@ -17,10 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A client's connection in either protocol. It holds the calls, and flushes their output together.
+ * The base class for a client's connection to the etcd-compatible API, over gRPC or as JSON over
+ * HTTP/1. It tracks the connection's calls, and flushes their output together.
  */
 abstract class RpcConnection extends ChannelInboundHandlerAdapter {
-    /** How long a client may leave its socket unread, or a request unfinished. */
+    /**
+     * How long a client may stall, either by not reading its socket or by not finishing a request.
+     */
     static final long STALL_NS = TimeUnit.SECONDS.toNanos(60);
 
     /** How long a client may make no progress while the node is short of memory. */
@@ -37,7 +40,9 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
     /** The calls that are open or have queued output. */
     final Set<IncomingCall> calls = new LinkedHashSet<>();
 
-    /** The calls that wait for room, or that have undelivered requests. */
+    /**
+     * The calls that wait for memory for their next response, or that have undelivered requests.
+     */
     final Set<IncomingCall> waiting = new LinkedHashSet<>();
 
     private final long openedAt = System.nanoTime();
@@ -47,7 +52,8 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
     private boolean flushDue;
 
     /**
-     * Whether the next flush continues a long transfer, which must not keep the loop from its I/O.
+     * Whether the next flush continues a long transfer. Such a flush is scheduled so that the event
+     * loop can serve other sockets first.
      */
     private boolean continuing;
 
@@ -72,7 +78,10 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
         greeted = true;
     }
 
-    /** Flushes after the event loop's current task, so that a turn's answers share one write. */
+    /**
+     * Schedules a flush after the event loop's current task, so that all responses from that task
+     * share one socket write.
+     */
     public final void requestFlush() {
         if (!flushDue) {
             flushDue = true;

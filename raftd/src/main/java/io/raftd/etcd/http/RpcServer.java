@@ -18,7 +18,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the HTTP connections of a node, checks their timeouts, and ends them at shutdown. */
+/**
+ * The server for a node's etcd-compatible API. It tracks the gRPC and JSON connections, checks
+ * their timeouts, and closes the connections at shutdown.
+ */
 final class RpcServer {
     private static final long SWEEP_MS = 50;
     private static final RpcStatus STOPPED =
@@ -37,7 +40,8 @@ final class RpcServer {
     private @Nullable Future<?> sweeping;
 
     /**
-     * Creates a server. {@code memory} limits the bytes of requests, and also those of responses.
+     * Creates a server. All requests together may use {@code memory} bytes, and all responses
+     * together may use the same amount.
      */
     RpcServer(EventLoop loop, RpcApi api, long memory) {
         this.loop = loop;

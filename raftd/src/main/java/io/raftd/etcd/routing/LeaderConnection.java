@@ -19,18 +19,22 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests that this node has forwarded to one leader. Each request is sent at most once, and
- * gets exactly one response.
+ * A connection over which this node forwards client requests to one leader. Each request is sent at
+ * most once, and gets exactly one response.
  */
 final class LeaderConnection implements ForwardingLink.Receiver {
     /**
-     * The limit for unanswered requests. Each counts {@link #OVERHEAD} bytes more than its size.
+     * The limit for the total size of unanswered requests. Each request counts as its own size plus
+     * {@link #OVERHEAD} bytes.
      */
     private static final long MAX_BYTES = 8 << 20;
 
     private static final int OVERHEAD = 512;
 
-    /** A working leader answers within 5 s, if only with a timeout. */
+    /**
+     * How long to wait for the leader. A working leader answers every request within 5 s, even if
+     * the answer is only a timeout error.
+     */
     private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(7);
 
     private final ReplicaId leader;

@@ -19,9 +19,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes reads to this node and writes to the leader. A request that was refused without any effect
- * is retried, so clients do not notice a short election. A write with an unknown outcome is
- * repeated only if that is harmless.
+ * Routes the requests of etcd clients. This node serves the reads itself, and sends the writes to
+ * the leader. A request that was refused without any effect is retried, so clients do not notice a
+ * short election. A write with an unknown outcome is repeated only if repeating it is harmless.
  */
 public final class RequestRouter {
     /** How long a request is retried. This is etcd's default timeout for requests. */
@@ -97,7 +97,7 @@ public final class RequestRouter {
                 || Permissions.neededFor(request) == AccessRole.WRITER;
     }
 
-    /** The attempts to get one request answered. */
+    /** Sends one request, and retries it until there is a final answer. */
     private final class Delivery implements LocalRequests.Receiver {
         private final Caller caller;
         private final Request request;
@@ -123,7 +123,8 @@ public final class RequestRouter {
                     && !request.getTxn().getStale()
                     && !request.hasSnapshotTake()
                     && !request.hasSnapshotRead()) {
-                // Fail here, because the node would count each attempt as a failed request.
+                // Fail without passing the request to the node. Otherwise the node's metrics would
+                // count each retry as a failed request.
                 LeaderConnection.fail(this, ErrorCode.NO_LEADER);
             } else if (leader == null || leader.equals(self) || !needsLeader(request)) {
                 local.send(caller, request, this);

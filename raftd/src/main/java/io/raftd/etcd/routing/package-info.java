@@ -1,6 +1,7 @@
 /**
- * Gets a native request answered, whichever node leads. etcd's clients send any request to any node
- * and do not follow redirects, so a follower forwards their writes.
+ * Routes the requests of etcd clients to a node that can serve them. etcd's clients send any
+ * request to any node and do not follow redirects, so a follower forwards their writes to the
+ * leader.
  */
 @NullMarked
 package io.raftd.etcd.routing;

@@ -4,9 +4,13 @@ import io.raftd.security.Caller;
 
 import java.util.List;
 
-/** The methods that a node serves. A node creates its API when the first HTTP client connects. */
+/**
+ * The etcd-compatible API of a node, as the gRPC and JSON transports see it. The API lists its
+ * methods, and creates a service for each connection. A node creates its API when the first HTTP
+ * client connects.
+ */
 public interface RpcApi {
-    /** The version of etcd whose behaviour the API keeps. */
+    /** The version of etcd whose behaviour the API reproduces. */
     String ETCD_VERSION = "3.5.16";
 
     /**
@@ -16,12 +20,12 @@ public interface RpcApi {
     int MAX_REQUEST_BYTES = 2 << 20;
 
     /**
-     * Lists the methods. {@code GET /health} is answered from {@code Maintenance/Alarm},
+     * Lists the methods. {@code GET /health} is answered by calling {@code Maintenance/Alarm},
      * {@code Maintenance/Status} and {@code Cluster/MemberList}.
      */
     List<RpcMethod> methods();
 
-    /** Returns the answer to a call of a gRPC or JSON path that {@link #methods} does not list. */
+    /** Returns the error for a gRPC or JSON path that {@link #methods} does not list. */
     default RpcStatus unknownMethod(String path) {
         return new RpcStatus(RpcCode.UNIMPLEMENTED, "unknown method " + path);
     }

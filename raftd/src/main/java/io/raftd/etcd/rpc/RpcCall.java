@@ -5,15 +5,18 @@ import com.google.protobuf.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call, as its service sees it. The transport flushes the responses, enforces the deadline, and
- * limits the number of open calls and the bytes of their requests. A call that has ended ignores
- * {@link #send} and {@link #close}.
+ * One gRPC or JSON call, as seen by the service that answers it. The transport (the HTTP layer)
+ * flushes the responses, enforces the deadline, and limits the number of open calls and the bytes
+ * of their requests. A call that has ended ignores {@link #send} and {@link #close}.
  */
 public interface RpcCall {
     /** Returns the called method. It is the same instance as in {@link RpcApi#methods}. */
     RpcMethod method();
 
-    /** Returns the metadata with a lower-case name such as {@code hasleader}, or null. */
+    /**
+     * Returns the value of a metadata entry, or null. The name must be in lower case, such as
+     * {@code hasleader}.
+     */
     @Nullable
     String metadata(String name);
 
@@ -24,9 +27,9 @@ public interface RpcCall {
     boolean isOpen();
 
     /**
-     * Returns whether a stream should send a response of about this size now. After false, the
-     * listener gets {@link RpcListener#onRoom} once. If the client keeps reading, there will
-     * eventually be room for a response of any size.
+     * Returns whether a stream has room for a response of about this size now. If the result is
+     * false, {@link RpcListener#onRoom} is called once when there is room. If the client keeps
+     * reading, there will eventually be room for a response of any size.
      */
     boolean hasRoom(int bytes);
 
@@ -36,7 +39,7 @@ public interface RpcCall {
      */
     void send(Message response);
 
-    /** Holds back the further requests of a bidirectional call, or delivers them again. */
+    /** Pauses or resumes the delivery of a bidirectional call's requests. */
     void pauseInput(boolean paused);
 
     /** Ends the call after the queued responses. */

@@ -3,18 +3,24 @@ package io.raftd.etcd.rpc;
 import com.google.protobuf.Message;
 
 /**
- * Receives the events of one call. No event follows {@link RpcCall#close} or {@link #onCancel}, and
- * no event is delivered from within a method of {@link RpcCall}.
+ * Receives the events of one gRPC or JSON call, on behalf of the service that answers the call. No
+ * event follows {@link RpcCall#close} or {@link #onCancel}, and no event is delivered from within a
+ * method of {@link RpcCall}.
  */
 @FunctionalInterface
 public interface RpcListener {
-    /** Receives a request of the method's type. Only a bidirectional call has more than one. */
+    /**
+     * Receives a request of the method's type. Only a bidirectional call has more than one request.
+     */
     void onRequest(Message request);
 
     /** Reports that a bidirectional call has no more requests. The call stays open. */
     default void onHalfClose() {}
 
-    /** Reports that there is room again, after {@link RpcCall#hasRoom} has returned false. */
+    /**
+     * Reports that the call has room for another response, after {@link RpcCall#hasRoom} has
+     * returned false.
+     */
     default void onRoom() {}
 
     /**

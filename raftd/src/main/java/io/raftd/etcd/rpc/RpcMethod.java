@@ -5,7 +5,7 @@ import com.google.protobuf.Message;
 import java.util.List;
 
 /**
- * A method of the API.
+ * Describes one method of the etcd-compatible API, which clients can call over gRPC or as JSON.
  *
  * @param path the gRPC path, such as {@code /etcdserverpb.KV/Range}
  * @param request the default instance of the request type

@@ -1,6 +1,6 @@
 package io.raftd.etcd.rpc;
 
-/** Serves the calls of one connection. */
+/** Serves the gRPC or JSON calls that arrive on one client connection. */
 @FunctionalInterface
 public interface RpcService {
     /**

@@ -1,6 +1,9 @@
 package io.raftd.etcd.rpc;
 
-/** The outcome of a call. etcd's clients recognize an error by its message as well as its code. */
+/**
+ * The final status of a gRPC or JSON call. etcd's clients recognize an error by its message as well
+ * as its code.
+ */
 public record RpcStatus(RpcCode code, String message) {
     public static final RpcStatus OK = new RpcStatus(RpcCode.OK, "");
 
