@@ -5,8 +5,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Counts all durations since the process started in a few fixed buckets. Unlike those of a
- * {@link Histogram}, these counts only grow, so a monitoring system can add them up across nodes.
+ * Counts durations in a few fixed buckets, for export to a monitoring system. The counts cover the
+ * whole life of the process, whereas a {@link Histogram} covers only recent values. The counts only
+ * grow, so a monitoring system can add them up across nodes.
  */
 public final class DurationBuckets {
     /** The inclusive upper bounds, in seconds. Alert rules depend on these values. */
@@ -50,7 +51,7 @@ public final class DurationBuckets {
         return BOUNDS.clone();
     }
 
-    /** Returns the count of each bucket, which excludes the buckets below it. */
+    /** Returns the count of each bucket. The counts are not cumulative. */
     public long[] counts() {
         long[] copy = new long[BOUNDS.length];
         Arrays.setAll(copy, counts::get);

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Counts and times the answers to one type of request. The event loop records, and any thread may
- * read.
+ * Counts and times the answers to one type of request. Only the event loop records answers. Any
+ * thread may read the results.
  */
 public final class RequestMeter {
     private final AtomicLongArray answers = new AtomicLongArray(ErrorCode.values().length);
@@ -24,7 +24,10 @@ public final class RequestMeter {
         return meters;
     }
 
-    /** Records an answer that was ready {@code ns} after its request had arrived. */
+    /**
+     * Records an answer. {@code ns} is the time from the request's arrival until the answer was
+     * ready.
+     */
     public void record(ResponseOrBuilder answer, long ns) {
         int code = answer.getPreciseCode() == 0 ? answer.getCode() : answer.getPreciseCode();
         answers.lazySet(code, answers.get(code) + 1);

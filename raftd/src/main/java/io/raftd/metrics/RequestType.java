@@ -2,7 +2,10 @@ package io.raftd.metrics;
 
 import io.raftd.protocol.wire.Request;
 
-/** The groups in which client requests are counted. The names are public, as labels of metrics. */
+/**
+ * The categories by which the metrics count client requests. The names appear as metric labels, so
+ * they are part of the public interface.
+ */
 public enum RequestType {
     GET,
     SCAN,

@@ -11,22 +11,28 @@ import java.util.Map;
 /**
  * Collects the values of one scrape in the text format of Prometheus, version 0.0.4.
  *
- * <p>Scrapes are rare, so the JVM interprets this code for hours. It therefore does little more
- * than append prepared strings. Prometheus's library validates, sorts and escapes every name in
- * each scrape, which costs twice as much.
+ * <p>Scrapes are rare, so the JVM runs this code in its slow interpreter for hours before compiling
+ * it. The code therefore does little more than append prepared strings. Prometheus's own library
+ * would cost twice as much, because it validates, sorts and escapes every name in each scrape.
  */
 final class Exposition {
     static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-    /** For each bucket, the text from its bound up to its value. */
+    /**
+     * For each histogram bucket, the {@code le} label and the text that follows it, up to the
+     * count.
+     */
     private static final String[] BUCKETS = Arrays.stream(DurationBuckets.bounds())
             .mapToObj(bound -> "le=\"" + plain(bound) + "\"} ")
             .toArray(String[]::new);
 
-    /** The format requires that the lines of one metric stay together. */
+    /** The text of each metric. The format requires that the lines of one metric stay together. */
     private final Map<Metric, StringBuilder> texts = new EnumMap<>(Metric.class);
 
-    /** Adds a value. Here and below, {@code labels} alternates between names and values. */
+    /**
+     * Adds a value. In all methods of this class, {@code labels} holds label names and label values
+     * in alternation.
+     */
     void gauge(Metric metric, Number value, String... labels) {
         line(text(metric, "gauge"), metric.exportedName(), labels, value);
     }
@@ -93,7 +99,7 @@ final class Exposition {
         return text;
     }
 
-    /** Formats a bound without an exponent, because people type it in queries. */
+    /** Formats a bound without an exponent, because people type the bounds in their queries. */
     private static String plain(double bound) {
         return Double.isInfinite(bound)
                 ? "+Inf"

@@ -2,7 +2,10 @@ package io.raftd.monitoring;
 
 import java.util.Locale;
 
-/** The exported metrics. A released name never changes: add a new metric beside the old one. */
+/**
+ * The metrics that a node exports to Prometheus, each with its help text. Never rename a metric
+ * that has been released. Add a new metric instead, and keep the old metric.
+ */
 enum Metric {
     RAFTD_BUILD_INFO("Always 1. The labels give the release and the node id."),
     RAFTD_HAS_LEADER("1 if this node knows a leader, otherwise 0."),
@@ -52,7 +55,9 @@ enum Metric {
         return exportedName;
     }
 
-    /** Returns the comment lines that precede the values, up to the metric's type. */
+    /**
+     * Returns the metric's HELP line and the start of its TYPE line. The caller appends the type.
+     */
     String header() {
         return header;
     }

@@ -21,16 +21,17 @@ import org.slf4j.LoggerFactory;
  * Serves {@code /metrics}, {@code /livez} and {@code /readyz} over plain HTTP.
  *
  * <p>A supervisor restarts a node that fails {@code /livez}. So that check fails only if the event
- * loop is blocked. It passes without a quorum, despite alarms, and while the node reads its log.
+ * loop is blocked. The check still passes if the cluster has no quorum, if the node has alarms, or
+ * if the node is reading its log at startup.
  */
 public final class MetricsServer implements NodeMonitor, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(MetricsServer.class);
     private static final Duration LOOP_TIMEOUT = Duration.ofSeconds(3);
 
     /**
-     * The JDK's server takes its limits only from system properties. Each request has a thread of
-     * its own, so that a stalled client delays no probe. The limit on connections therefore also
-     * limits the number of threads.
+     * The JDK's server takes its limits only from system properties. Each request has its own
+     * thread, so that a stalled client cannot delay a health check. The limit on connections
+     * therefore also limits the number of threads.
      */
     private static final Map<String, String> LIMITS = Map.of(
             "jdk.httpserver.maxConnections", "64",

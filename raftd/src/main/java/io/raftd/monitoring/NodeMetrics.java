@@ -16,12 +16,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Derives the {@code raftd_} metrics from a sample of a node. */
+/**
+ * Computes the Prometheus metrics whose names start with {@code raftd_} from a sample of a node's
+ * state.
+ */
 final class NodeMetrics {
     /** The default of {@code raftctl health --max-lag}. */
     private static final long MAX_LAG = 10_000;
 
-    /** The reasons that only a client can find, because it asks several nodes. */
+    /**
+     * The health problems that a node cannot detect by itself. Only a client that asks several
+     * nodes can detect them.
+     */
     private static final Set<Reason.Code> CLIENT_REASONS = Set.of(
             Reason.Code.NO_QUORUM,
             Reason.Code.NOT_SERVING,
@@ -33,8 +39,9 @@ final class NodeMetrics {
     private final Exposition out;
 
     /**
-     * {@code diskFreeBytes} replaces the sample's value, which the node measures only when it
-     * writes.
+     * Creates the metrics for one sample. {@code diskFreeBytes} replaces the free space in the
+     * sample. The sample's value may be out of date, because the node measures the free space only
+     * when it writes.
      */
     NodeMetrics(NodeSample sample, long diskFreeBytes, Exposition out) {
         this.sample = sample;
@@ -69,7 +76,8 @@ final class NodeMetrics {
     private void replication() {
         out.gauge(Metric.RAFTD_VOTERS, status.getVotersCount());
         out.gauge(Metric.RAFTD_CAN_LOSE, sample.condition().canLose());
-        // While a disk is replaced, two peers have the same id. The one that runs is of interest.
+        // While a member's disk is being replaced, two peers have the same node id. Report the peer
+        // that answered most recently.
         Map<String, PeerStatus> peers = new HashMap<>();
         for (PeerStatus peer : status.getPeersList()) {
             peers.merge(peer.getNode(), peer, (a, b) -> silence(a) <= silence(b) ? a : b);
@@ -139,7 +147,10 @@ final class NodeMetrics {
         out.gauge(Metric.RAFTD_BACKUP_TIMESTAMP_SECONDS, status.getBackupTimeMs() / 1000);
     }
 
-    /** Returns the reasons of {@code health --local}, and those that a leader sees in its peers. */
+    /**
+     * Returns the health problems that {@code raftctl health --local} would report. On a leader,
+     * the result also has the problems that the leader sees in its peers.
+     */
     private Set<Reason.Code> reasons() {
         Set<Reason.Code> found = EnumSet.noneOf(Reason.Code.class);
         ClusterView.ofNode(Sighting.answered(status.getAddress(), status, 0), MAX_LAG)

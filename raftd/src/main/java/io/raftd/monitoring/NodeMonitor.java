@@ -1,6 +1,9 @@
 package io.raftd.monitoring;
 
-/** Follows a node from its start to its stop. Any thread may call these methods. None blocks. */
+/**
+ * A listener that is told when a node has started and when the node begins to stop. Any thread may
+ * call these methods, and they do not block.
+ */
 public interface NodeMonitor {
     /** Reports that the log is recovered and the port is bound. There may be no quorum yet. */
     void started(NodeSampler node);

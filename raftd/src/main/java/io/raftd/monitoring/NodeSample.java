@@ -6,13 +6,16 @@ import io.raftd.text.TerminalText;
 
 import org.jspecify.annotations.Nullable;
 
-/** The state of a running node at one moment, as taken on its event loop. */
+/**
+ * The state of a running node at one moment, for metrics and health checks. The node's event loop
+ * takes the sample.
+ */
 public record NodeSample(Status status, NodeCondition condition, NodeTotals totals) {
     boolean leads() {
         return status.getRole().equals("leader");
     }
 
-    /** Returns why clients should avoid this node, or null if it is ready for them. */
+    /** Returns why clients should avoid this node, or null if the node is ready to serve them. */
     @Nullable
     String notReady() {
         if (status.getLeader().isEmpty()) {

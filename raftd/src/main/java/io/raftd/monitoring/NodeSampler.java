@@ -10,8 +10,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets other threads take a sample of a node. The event loop takes the sample between two turns, so
- * a sample also proves that the loop runs. A blocked loop has at most one such task in its queue.
+ * Lets other threads get a sample of a node's state. The sample is taken by a task on the node's
+ * event loop, so a sample also proves that the loop is running. Concurrent callers share one task,
+ * so tasks do not pile up while the loop is blocked.
  */
 public final class NodeSampler {
     private final Executor loop;
@@ -24,7 +25,7 @@ public final class NodeSampler {
         this.node = node;
     }
 
-    /** Returns a new sample, or null if the loop does not take one in time. */
+    /** Returns a new sample, or null if the loop does not take the sample in time. */
     @Nullable
     NodeSample sample(Duration timeout) {
         try {

@@ -7,8 +7,9 @@ import io.raftd.metrics.RequestType;
 import java.util.Map;
 
 /**
- * What a node has counted since its process started. The buckets and meters keep counting, and any
- * thread may read them.
+ * The counters and latency measurements of a node since its process started, for export as metrics.
+ * The {@link DurationBuckets} and {@link RequestMeter} objects are live, so their values keep
+ * changing. Any thread may read them.
  */
 public record NodeTotals(
         long leaderChanges,

@@ -15,19 +15,26 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends datagrams to the service manager, as sd_notify(3) does. The JDK has no Unix datagram
- * sockets, so this class uses Netty's native library. Without that library it runs
- * {@code systemd-notify}, whose messages systemd accepts only with {@code NotifyAccess=all}.
+ * sockets, so this class uses Netty's native library. If that library is not available, this class
+ * runs the program {@code systemd-notify} instead. systemd accepts that program's messages only if
+ * the unit has {@code NotifyAccess=all}.
  */
 final class NotifySocket {
     private final String name;
 
-    /** Stays open, so that a lack of file descriptors cannot starve the watchdog. */
+    /**
+     * The socket stays open, so that the node can notify systemd's watchdog even when the process
+     * has run out of file descriptors.
+     */
     private final @Nullable Socket socket =
             Epoll.isAvailable() ? Socket.newSocketDomainDgram() : null;
 
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(4096);
 
-    /** {@code name} is a path, or {@code @} and a name in the abstract namespace. */
+    /**
+     * Creates a sender for the socket {@code name}. The name is a file path, or starts with
+     * {@code @} for a socket in the abstract namespace.
+     */
     NotifySocket(String name) {
         this.name = name;
     }

@@ -6,11 +6,14 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.util.List;
 
-/** Measures the JVM and its process. */
+/** Exports the metrics of the JVM process: garbage collection, memory and file descriptors. */
 final class ProcessMetrics {
     private static final File DESCRIPTORS = new File("/proc/self/fd");
 
-    /** The beans of concurrent collections are left out, because those do not pause the node. */
+    /**
+     * The garbage collectors to report. Beans whose names end in "Cycles" are left out, because
+     * they measure concurrent work that does not pause the node.
+     */
     private final List<GarbageCollectorMXBean> collectors =
             ManagementFactory.getGarbageCollectorMXBeans().stream()
                     .filter(collector -> !collector.getName().endsWith("Cycles"))
@@ -45,7 +48,8 @@ final class ProcessMetrics {
 
     /** Returns the number of open file descriptors, or 0 if it is unknown. */
     private static long openDescriptors() {
-        // Since Linux 6.2 the directory's size is the count, which saves listing every connection.
+        // Since Linux 6.2, the size of this directory is the number of open descriptors. Reading
+        // the size is cheaper than listing the directory, which has an entry for every connection.
         long size = DESCRIPTORS.length();
         String[] names = size > 0 ? null : DESCRIPTORS.list();
         return names == null ? size : names.length;

@@ -20,9 +20,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps systemd informed about a node that runs in a unit of {@code Type=notify}.
  *
- * <p>The start timeout is extended for as long as the node makes progress in reading its data.
- * After the start, the watchdog is fed only when the event loop has just answered. Neither
- * readiness nor the watchdog depends on a quorum, because a restart cannot bring other nodes back.
+ * <p>While the node starts, this class extends systemd's start timeout as long as the node makes
+ * progress in reading its data. After the start, this class feeds systemd's watchdog (sends
+ * {@code WATCHDOG=1}), but only when the event loop has just responded. Neither readiness nor the
+ * watchdog depends on a quorum, because restarting this node cannot bring other nodes back.
  */
 public final class SystemdNotifier implements NodeMonitor {
     private static final Logger log = LoggerFactory.getLogger(SystemdNotifier.class);
@@ -103,7 +104,9 @@ public final class SystemdNotifier implements NodeMonitor {
         });
     }
 
-    /** Sends what has changed. The next call repeats a message that could not be sent. */
+    /**
+     * Sends any change of the node's state to systemd. If sending fails, the next call tries again.
+     */
     void report() {
         try {
             if (stopping) {

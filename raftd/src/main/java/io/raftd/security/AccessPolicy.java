@@ -17,7 +17,8 @@ import javax.security.auth.x500.X500Principal;
  * The access rules in a node's configuration. A rule selects certificates by their common name, or
  * by their whole subject such as {@code CN=backup,O=Example}.
  *
- * @param roles the roles of certificates that do not state a role themselves
+ * @param roles maps each rule to a role. These roles apply only to certificates that do not state a
+ *     role themselves.
  * @param denied the rules that select the certificates to refuse
  */
 public record AccessPolicy(Map<String, AccessRole> roles, List<String> denied) {

@@ -9,14 +9,14 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns refusals and administrative requests into {@code access} events. This class is thread-safe
- * and does no I/O.
+ * Records refused connections, refused requests and administrative requests as {@code access}
+ * events in the node's event journal. This class is thread-safe and does no I/O.
  *
  * <p>The event journal has a fixed size, so a flood of events would displace older ones. The trail
- * therefore limits what it records between two calls of {@link #endPeriod}. It records the first
- * occurrence of an event at once, and only counts the repetitions. After {@value #MAX_DISTINCT}
- * different events, it drops new events that report a refusal. It never drops the event of a
- * permitted request.
+ * therefore limits what it records in each period, which is the time between two calls of
+ * {@link #endPeriod}. It records the first occurrence of an event at once, and only counts the
+ * repetitions. After {@value #MAX_DISTINCT} different events, it drops new events that report a
+ * refusal. It never drops the event of a permitted request.
  */
 public final class AuditTrail {
     static final int MAX_DISTINCT = 64;
@@ -31,8 +31,8 @@ public final class AuditTrail {
     static final int MAX_CONNECTS = 16;
 
     /**
-     * Repeated log reads are counted for this many periods, because an open dashboard reads the log
-     * all the time.
+     * Repeated requests to read the Raft log are summed up over this many periods instead of one,
+     * because an open dashboard reads the log all the time.
      */
     static final int LOG_READ_PERIODS = 60;
 

@@ -15,8 +15,10 @@ import javax.net.ssl.SSLException;
  *
  * <ul>
  *   <li>The other side sends more than {@link #MAX_BYTES} bytes. SslHandler would buffer the input
- *       without limit while it waits for another thread to do the handshake's cryptography. An HTTP
- *       client may send a large request that early, so reading first pauses at the limit.
+ *       without limit while it waits for another thread to do the handshake's cryptography. A valid
+ *       HTTP client may send a large request before it is authenticated. The guard therefore pauses
+ *       reading at the limit, and fails the handshake only if more input is delivered despite the
+ *       pause.
  *   <li>A node answers without TLS. SslHandler would mistake the unencrypted raftd frame for the
  *       start of an SSL 2 record, and would wait for the rest of that record.
  * </ul>

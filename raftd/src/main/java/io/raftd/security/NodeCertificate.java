@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Holds the certificate, key and CAs that a node uses. When the files change, the node switches to
- * the new certificate only if it passes the checks that the node's peers would make. This class is
- * thread-safe.
+ * the new certificate only if that certificate passes the checks that the node's peers would make.
+ * This class is thread-safe.
  */
 public final class NodeCertificate {
     private static final Logger log = LoggerFactory.getLogger(NodeCertificate.class);
@@ -29,8 +29,8 @@ public final class NodeCertificate {
     private volatile TlsStatus status;
 
     /**
-     * Loads the TLS files, and checks that the certificate is valid for the node id {@code node}
-     * and for {@code host}, where peers reach the node.
+     * Loads the TLS files, and checks that the certificate is valid for this node. {@code node} is
+     * the node's id, and {@code host} is the host at which peers reach the node.
      */
     public NodeCertificate(TlsFiles files, String node, String host) throws TlsException {
         this.node = node;
@@ -49,7 +49,9 @@ public final class NodeCertificate {
         return status;
     }
 
-    /** Rereads the files and returns whether the node switched to new ones. This call may block. */
+    /**
+     * Rereads the files and returns whether the node switched to new files. This call may block.
+     */
     synchronized boolean reload() {
         try {
             TlsCredentials loaded = credentials.reload();

@@ -226,8 +226,9 @@ public final class NodeTls {
     }
 
     /**
-     * Checks all admitted connections again. The connections are listed on the handshake thread, so
-     * the list includes any connection that the thread is admitting at the time of this call.
+     * Checks all admitted connections again. The iteration runs on the handshake thread, after that
+     * thread's current task. It therefore includes a connection that is being admitted at the time
+     * of this call.
      */
     private void recheckAll() {
         thread.execute(() -> admitted.forEach((channel, facts) ->
@@ -236,10 +237,11 @@ public final class NodeTls {
 
     /**
      * Closes a connection whose rights have changed. The node sends no refusal, because the other
-     * side may have a new certificate and should reconnect. A certificate's validity period is
-     * compared with the time of the handshake, not with the current time. A node that reloads its
-     * own certificate therefore stays connected to peers whose certificates have expired since the
-     * handshake.
+     * side may have a new certificate and should reconnect.
+     *
+     * <p>A certificate's validity period is compared with the time of the handshake, not with the
+     * current time. A node that reloads its own certificate therefore stays connected to peers
+     * whose certificates have expired since the handshake.
      */
     private void recheck(Channel channel, Admitted facts) {
         boolean unchanged = false;

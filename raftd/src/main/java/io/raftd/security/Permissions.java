@@ -59,7 +59,8 @@ public final class Permissions {
     public static @Nullable String check(Caller caller, Request request) {
         String refusal = refusal(caller, request);
         if (refusal != null) {
-            // Monitors can read the audit trail, so it must not quote the key prefix.
+            // The audit trail must not quote the key prefix, because clients with the monitor role
+            // can read the trail but may not see keys.
             boolean roleSuffices = caller.role().includes(neededFor(request));
             caller.record(
                     action(request), ErrorCode.DENIED, roleSuffices ? OUTSIDE_PREFIX : refusal);
@@ -67,7 +68,11 @@ public final class Permissions {
         return refusal;
     }
 
-    /** Audits a denial by the store. Only the store knows which keys a revocation would delete. */
+    /**
+     * Records in the audit trail that the store has refused to revoke a lease with keys outside the
+     * caller's prefix. {@link #check} cannot detect this case, because only the store knows the
+     * keys of a lease.
+     */
     public static void auditAnswer(Caller caller, ResponseOrBuilder answer) {
         if (!caller.prefix().isEmpty()
                 && answer.getRejection().getCause() == Rejection.Cause.OUTSIDE_PREFIX) {
@@ -103,7 +108,8 @@ public final class Permissions {
     }
 
     private static boolean staysWithin(Request request, ByteString prefix) {
-        // The key of a lock is the only key outside the prefix that a write may depend on.
+        // A fence makes a write conditional on a key. That key must be within the prefix, or must
+        // be the key of a lock.
         ByteString fence = request.getFence().getKey();
         if (request.hasFence()
                 && !fence.startsWith(prefix)
@@ -113,7 +119,7 @@ public final class Permissions {
         HistoryOp history = request.getHistory();
         return switch (request.getOpCase()) {
             case TXN -> staysWithin(request.getTxn(), prefix);
-            // Only the store knows the keys of a lease, so it checks them.
+            // Only the store knows the keys of a lease, so the store checks them.
             case LEASE -> true;
             case HISTORY ->
                 switch (history.getKindCase()) {
@@ -142,13 +148,19 @@ public final class Permissions {
         return covers(prefix, ByteString.copyFrom(Txns.range(keys).commonPrefix()));
     }
 
-    /** A certificate's prefix applies to keys, and to the names of locks. */
+    /**
+     * Returns whether a certificate's prefix allows a key. The key must start with the prefix, or
+     * must belong to a lock whose name starts with the prefix.
+     */
     private static boolean covers(ByteString prefix, ByteString key) {
         return key.startsWith(prefix)
                 || LockKeys.belongsTo(key.toByteArray(), prefix.toByteArray());
     }
 
-    /** Returns the common prefix of all keys that any other request can touch. */
+    /**
+     * Returns the common prefix of all keys that the request can touch. This method does not handle
+     * transaction, lease or history requests.
+     */
     private static ByteString scope(Request request) {
         return switch (request.getOpCase()) {
             case GET -> request.getGet().getKey();

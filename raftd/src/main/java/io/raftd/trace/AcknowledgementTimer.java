@@ -5,8 +5,9 @@ import io.raftd.raft.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Supplies and receives the times that travel with acknowledgements. The transport calls it on the
- * event loop.
+ * Exchanges timing data between followers and the leader, for tracing writes. A follower attaches
+ * its {@link FollowerTimes} to its acknowledgement of log entries, and the leader receives them.
+ * The network transport calls these methods on the event loop.
  */
 public interface AcknowledgementTimer {
     AcknowledgementTimer NONE = new AcknowledgementTimer() {};
@@ -16,6 +17,9 @@ public interface AcknowledgementTimer {
         return null;
     }
 
-    /** Reports a follower's acknowledgement. An older version of raftd sends no times. */
+    /**
+     * Reports a follower's acknowledgement. {@code times} is null if the follower sent no times,
+     * for example because it runs an older version of raftd.
+     */
     default void received(Message.AppendReply reply, @Nullable FollowerTimes times) {}
 }

@@ -1,13 +1,14 @@
 package io.raftd.trace;
 
 /**
- * Keeps a few numbers for each of the latest batches of log entries, in index order and without
- * allocating.
+ * A ring buffer that stores a few numbers, such as timestamps, for each recent batch of log
+ * entries. Each batch has one row, and the rows are in the order of their log indexes. Adding a
+ * batch allocates no memory.
  */
 final class BatchRing {
     static final int CAPACITY = 4096;
 
-    /** The row number that stands for a batch which the ring does not have. */
+    /** The row number that means "no such batch". */
     static final long NONE = -1;
 
     /** Each row starts with the first and the last index of its batch. */
@@ -24,12 +25,12 @@ final class BatchRing {
     }
 
     /**
-     * Adds a batch and returns its row. Like the log, the ring first drops the batches that the new
-     * one overwrites.
+     * Adds a batch and returns its row. If the new batch overwrites log entries, the ring first
+     * drops the batches that contain those entries.
      *
-     * <p>A full ring evicts its oldest batch only if that batch is applied, and otherwise returns
-     * {@link #NONE}. Without this rule, a busy node would forget exactly the slow writes before
-     * they finish.
+     * <p>If the ring is full, it evicts its oldest batch, provided that this batch has been
+     * applied. Otherwise the new batch is not stored, and the result is {@link #NONE}. Without this
+     * rule, a busy node would lose the times of slow writes before those writes finish.
      */
     long add(long first, long last, long applied) {
         while (end > oldest && last(end - 1) >= first) {

@@ -4,8 +4,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers when this node queued, fsynced and applied its latest batches. Only {@link #fsynced}
- * runs outside the event loop.
+ * Remembers when this node queued, fsynced and applied its latest batches of log entries, for
+ * tracing writes. Only {@link #fsynced} runs outside the event loop.
  */
 final class LocalTimes {
     private static final int START = 0;
@@ -17,8 +17,9 @@ final class LocalTimes {
     private long applied;
     private long latestWrite;
 
-    // The disk thread hands over one fsync in these fields, and writes the volatile field last.
-    // One slot suffices, because the event loop empties it before it starts the next disk job.
+    // The disk thread passes the times of one fsync to the event loop in these fields. It writes
+    // the volatile field last. One set of fields is enough, because the event loop collects the
+    // values before it starts the next disk job.
     private long fsyncStart;
     private long fsyncEnd;
     private long fsyncFirst;
@@ -38,7 +39,10 @@ final class LocalTimes {
         fsyncLast = last;
     }
 
-    /** Takes over the times of a finished fsync. Call this in every turn. */
+    /**
+     * Collects the times of a finished fsync from the disk thread. Call this in every iteration of
+     * the event loop.
+     */
     void collectFsync() {
         long last = fsyncLast;
         if (last != 0) {

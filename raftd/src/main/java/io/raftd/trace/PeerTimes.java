@@ -3,8 +3,9 @@ package io.raftd.trace;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers when a leader first sent its latest batches to one follower, and how that follower
- * acknowledged them.
+ * Holds a leader's timing data for one follower, for tracing writes. For each recent batch of log
+ * entries, it records when the leader first sent the batch and when the follower acknowledged the
+ * batch. It also keeps the durations that the follower reported.
  */
 final class PeerTimes {
     private static final int TIME = 0;
@@ -41,8 +42,8 @@ final class PeerTimes {
     }
 
     /**
-     * Adds the follower's steps for one entry. Returns false if no acknowledgement of it was
-     * recorded.
+     * Adds the follower's steps for one log entry to {@code steps}. Returns false if no
+     * acknowledgement of that entry was recorded.
      */
     boolean describe(long index, StepSequence steps) {
         long reply = replies.find(index);
@@ -63,10 +64,12 @@ final class PeerTimes {
 
     /**
      * Subtracts the follower's times from the round trip, and attributes the rest to the network.
-     * The follower's times come from another clock, so they are cut to fit into the round trip.
+     * The follower's times come from another clock, so they are shortened if they exceed the round
+     * trip.
      */
     private void splitRoundTrip(long reply, StepSequence steps) {
-        // The follower timed the first entry of its fsync. An entry sent later waited less.
+        // The follower reports the queue time of the first entry in its fsync. An entry that was
+        // sent later spent less time in that queue.
         long timed = sends.find(replies.get(reply, TIMED_INDEX));
         long sentLater = timed == BatchRing.NONE ? 0 : steps.end() - sends.get(timed, TIME);
         long trip = replies.get(reply, TIME) - steps.end();

@@ -10,9 +10,12 @@ import java.util.Map;
 import java.util.function.ObjLongConsumer;
 
 /**
- * Turns slow writes into events, without flooding the journal. The cause of a slow write is its
- * slowest step and that step's node. The first {@value #BURST} events of a cause are recorded at
- * once. After that, one event per minute counts the writes and describes the slowest of them. A
+ * Records slow writes as events in the node's journal, without flooding the journal. Slow writes
+ * are grouped by cause. A cause consists of the write's slowest step and the node on which that
+ * step ran.
+ *
+ * <p>The first {@value #BURST} events of a cause are recorded at once. After that, the cause gets
+ * one event per minute, which gives the number of slow writes and describes the slowest write. A
  * cause is forgotten after a minute without a slow write.
  */
 final class SlowWrites {
@@ -42,7 +45,7 @@ final class SlowWrites {
 
     /**
      * Reports {@code count} slow writes that were applied together. {@code trace} describes the
-     * slowest.
+     * slowest of those writes.
      */
     void add(WriteTrace trace, long count, long now) {
         Step step = trace.getSlowest();
@@ -67,7 +70,7 @@ final class SlowWrites {
         causes.values().removeIf(cause -> now - cause.recordedAt >= PERIOD_US);
     }
 
-    /** Records all counted writes. */
+    /** Records an event for each cause that has slow writes not yet reported. */
     void flush(long now) {
         causes.values().forEach(cause -> record(cause, now));
     }

@@ -7,7 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Builds consecutive steps of a write on one node. Each step starts where the previous one ended.
+ * Builds one node's part of a write's trace. That part is a sequence of timed steps, such as
+ * "queue" or "fsync". Each step starts when the previous step ends.
  */
 final class StepSequence {
     private final String node;
@@ -39,7 +40,10 @@ final class StepSequence {
         return this;
     }
 
-    /** Marks the latest step as one half of a round trip. */
+    /**
+     * Marks the latest step's duration as an estimate, namely half of a measured network round
+     * trip.
+     */
     StepSequence estimated() {
         steps.get(steps.size() - 1).setEstimated(true);
         return this;
@@ -49,7 +53,10 @@ final class StepSequence {
         return end;
     }
 
-    /** Appends the steps to a trace. Only critical steps compete for the trace's slowest step. */
+    /**
+     * Appends the steps to a trace. {@code critical} says whether the write had to wait for these
+     * steps. Only a critical step can become the trace's slowest step.
+     */
     void addTo(WriteTrace.Builder trace, boolean critical) {
         for (Step.Builder step : steps) {
             trace.addSteps(step.setCritical(critical));

@@ -9,13 +9,19 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Combines a leader's own times with those of its followers into the trace of one write. */
+/**
+ * Builds the trace of one write, which shows how long each step took. The trace combines the times
+ * that the leader measured with the times that its followers reported.
+ */
 record TraceAssembler(
         ReplicaId leader,
         Configuration configuration,
         LocalTimes local,
         Map<ReplicaId, PeerTimes> peers) {
-    /** Returns null if the write is not applied yet, or if its times are not known. */
+    /**
+     * Returns the trace of the write at this log index. Returns null if the write is not applied
+     * yet, or if its times are not known.
+     */
     @Nullable
     WriteTrace assemble(long term, long index) {
         LocalTimes.Span queue = local.queue(index);
@@ -42,8 +48,9 @@ record TraceAssembler(
     }
 
     /**
-     * Adds the steps in which each member stored the write. The last voter to finish before the
-     * commit completed the quorum, so its steps are critical. Returns when that voter finished.
+     * Adds the steps in which each member stored the write. The write had to wait for the voter
+     * that completed the quorum, so that voter's steps are marked as critical. That voter is the
+     * last voter that finished before the commit. Returns the time at which it finished.
      */
     private long addReplicas(WriteTrace.Builder trace, LocalTimes.Span queue, long committedAt) {
         List<ReplicaId> replicas = new ArrayList<>(peers.keySet());

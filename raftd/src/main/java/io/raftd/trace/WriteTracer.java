@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Times the steps of every batch of writes, on leaders and on followers, and reports slow writes.
- * Use it only on the event loop.
+ * Use this class only on the event loop.
  */
 public final class WriteTracer implements TurnObserver, AcknowledgementTimer {
     private static final long NEVER = Long.MIN_VALUE;
@@ -35,7 +35,10 @@ public final class WriteTracer implements TurnObserver, AcknowledgementTimer {
     /** Null unless this node leads. */
     private @Nullable TraceAssembler assembler;
 
-    /** When the first write of the coming turn arrived, from a client or from the leader. */
+    /**
+     * The arrival time of the first write that the event loop's next turn will process. The write
+     * may come from a client or from the leader.
+     */
     private long arrivedAt = NEVER;
 
     private LongConsumer commitTimes = ns -> {};
@@ -47,7 +50,7 @@ public final class WriteTracer implements TurnObserver, AcknowledgementTimer {
      * Creates a tracer.
      *
      * @param nanoTime a monotonic clock that any thread may read
-     * @param limit a write that takes longer is slow
+     * @param limit the duration above which a write counts as slow
      * @param journal receives the fields and the term of each event about slow writes
      */
     public WriteTracer(
@@ -61,8 +64,8 @@ public final class WriteTracer implements TurnObserver, AcknowledgementTimer {
     }
 
     /**
-     * Sets the listener that gets the time from proposal to commit, in ns, for each batch of this
-     * leader.
+     * Sets a listener for commit latencies. While this node leads, the listener receives each
+     * batch's time from proposal to commit, in ns.
      */
     public void onCommit(LongConsumer listener) {
         commitTimes = listener;
@@ -96,7 +99,8 @@ public final class WriteTracer implements TurnObserver, AcknowledgementTimer {
             local.clear();
             peers.clear();
         }
-        // Every change of the configuration comes with an event.
+        // Reread the configuration after any Raft event, because every configuration change causes
+        // an event.
         if (term != 0 && (assembler == null || !ready.events().isEmpty())) {
             lead(configuration);
         }
@@ -181,12 +185,12 @@ public final class WriteTracer implements TurnObserver, AcknowledgementTimer {
                 : assembler.assemble(leaderTerm, index == 0 ? local.latestWrite() : index);
     }
 
-    /** Records the events about slow writes that are due. Call this about once a second. */
+    /** Writes the slow-write events that are due to the journal. Call this about once a second. */
     public void tick() {
         slowWrites.tick(clock.getAsLong());
     }
 
-    /** Records the slow writes that have only been counted so far. */
+    /** Writes events for the slow writes that have been counted but are not in the journal yet. */
     public void flush() {
         slowWrites.flush(clock.getAsLong());
     }

@@ -6,7 +6,10 @@ import io.raftd.kv.Change;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An open watch on a range of keys. */
+/**
+ * The state of one open watch, which is a subscription to the changes in a range of keys.
+ * {@link Watches} updates this state, and delivers the changes to the watch's {@link Watcher}.
+ */
 public final class Watch {
     final KeyRange keys;
     final boolean previous;
@@ -15,18 +18,24 @@ public final class Watch {
     /** The first revision that may still need to be delivered. */
     long next;
 
-    /** The changes that a current watch has collected in this turn. */
+    /**
+     * The changes collected in this turn of the event loop. Only a CURRENT watch collects changes.
+     */
     List<Change> collected = new ArrayList<>();
 
     /** The size of the changes that were collected, or that arrived while the watch was blocked. */
     long waitingBytes;
 
-    /** The size of the page that the watcher had no room for, or 0. */
+    /** The size of the page of changes that the watcher could not accept yet, or 0. */
     long blockedPageBytes;
 
     State state = State.CURRENT;
 
-    /** A blocked watch lags because its watcher has no room. */
+    /**
+     * A CURRENT watch receives changes as they are applied. A LAGGING watch must first catch up
+     * from the store's history. A BLOCKED watch also has to catch up, but its watcher cannot accept
+     * more changes yet.
+     */
     enum State {
         CURRENT,
         LAGGING,

@@ -11,8 +11,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Finds the watches on a key without looking at all watches. Watches are grouped by the common
- * prefix of their range, so a search costs one lookup for each prefix length in use.
+ * An index that finds the watches whose key range contains a given key, without examining every
+ * watch. Each watch is filed under the prefix that all keys in its range share. A search therefore
+ * costs one lookup for each prefix length in use.
  */
 final class WatchIndex {
     private final TreeMap<Integer, Map<ByteBuffer, Set<Watch>>> byLength = new TreeMap<>();

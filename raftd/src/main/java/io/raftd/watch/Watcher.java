@@ -2,11 +2,14 @@ package io.raftd.watch;
 
 import io.raftd.kv.QueryResult;
 
-/** The receiver of one watch. Its methods run on the event loop, and may open and close watches. */
+/**
+ * Receives the changes of one watch, a page at a time. A watch is a subscription to the changes in
+ * a range of keys. These methods run on the event loop, and may open and close watches.
+ */
 public interface Watcher {
     /**
-     * Returns whether a page of this size can be sent now. Call {@link Watches#resume} when there
-     * is room again.
+     * Returns whether a page of this size can be sent now. After returning false, the watcher must
+     * call {@link Watches#resume} when it has room again.
      */
     boolean hasRoom(long bytes);
 
@@ -14,18 +17,20 @@ public interface Watcher {
     void changes(QueryResult.Changes page);
 
     /**
-     * The watch has ended, because the changes before revision {@code oldest} are no longer kept.
+     * Reports that the watch has ended, because the changes before revision {@code oldest} are no
+     * longer kept.
      */
     void compacted(long oldest);
 
     /**
-     * The watch has ended, because more than {@link Watches#MAX_WAITING_BYTES} were waiting for
-     * room.
+     * Reports that the watch has ended, because more than {@link Watches#MAX_WAITING_BYTES} bytes
+     * of changes arrived while the watcher had no room.
      */
     void tooSlow();
 
     /**
-     * A watcher that may be slow for as long as the history has the changes that it still needs.
+     * A watcher whose watch is never ended for being slow. The watch can lag as long as the store's
+     * history still has the undelivered changes.
      */
     interface Patient extends Watcher {
         @Override

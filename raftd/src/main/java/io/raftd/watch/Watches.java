@@ -15,8 +15,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All watches of one node. The store must report each change to {@link #changed}, and
- * {@link #deliver} must run after each turn of the node. Use this class only on the event loop.
+ * Holds all watches of one node, and delivers the store's changes to their watchers. A "current"
+ * watch receives changes as they are applied. A "lagging" watch first catches up from the store's
+ * history. A lagging watch is "blocked" while its watcher has no room for more changes.
+ *
+ * <p>The store must report each change to {@link #changed}. {@link #deliver} must run after each
+ * turn of the node's event loop. Use this class only on the event loop.
  */
 public final class Watches {
     /**
@@ -72,11 +76,11 @@ public final class Watches {
     }
 
     /**
-     * Opens a watch, or returns null if there are too many. The watcher is first called by the next
-     * {@link #deliver}.
+     * Opens a watch, or returns null if the watches would exceed their memory limit. The watcher is
+     * first called by the next {@link #deliver}.
      *
-     * @param from the first revision to deliver, or 0 for the one after the store's revision
-     * @param previous whether the watcher sends the previous items too
+     * @param from the first revision to deliver, or 0 to start with the store's next revision
+     * @param previous whether the watcher also sends each key's previous item to its client
      */
     public @Nullable Watch open(KeyRange keys, long from, boolean previous, Watcher watcher) {
         if (bytes + bytes(keys) > maxBytes) {
@@ -119,7 +123,7 @@ public final class Watches {
         return watch.isCurrent() ? Math.max(delivered, watch.next - 1) : watch.next - 1;
     }
 
-    /** Lets blocked watches try again soon. */
+    /** Requests a turn of the event loop, in which blocked watches check for room again. */
     public void resume() {
         if (!lagging.isEmpty()) {
             requestTurn.run();
@@ -146,7 +150,10 @@ public final class Watches {
         watch.waitingBytes += change.bytes(watch.previous);
     }
 
-    /** Delivers the changes of the last turn, and lets lagging watches catch up by some pages. */
+    /**
+     * Delivers the changes of the last turn, and reads a limited number of history pages for the
+     * lagging watches.
+     */
     public void deliver() {
         if (open.isEmpty()) {
             touched.clear();
