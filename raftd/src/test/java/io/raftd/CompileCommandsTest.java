@@ -8,7 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the launcher's commands for the JIT compiler. The JVM silently ignores an outdated name.
+ * Checks that the launcher's directives for the JIT compiler name methods that exist. The JVM would
+ * silently ignore a directive with an outdated method name.
  */
 class CompileCommandsTest {
     @Test

@@ -16,7 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests raftd's TOML file as people save and mistype it. */
+/**
+ * Tests how raftd reads its TOML configuration file, including files with typos and files saved by
+ * different editors.
+ */
 class ConfigFileTest {
     private static final String NODE = "id = \"n1\"\nlisten = \"127.0.0.1:7001\"\ndata = \"/d\"\n";
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Pins the exact text of the common errors that keep a node from starting. */
+/** Checks the exact text of the common errors that keep a node from starting. */
 class StartErrorsTranscriptTest {
     private static DaemonConfig config(String listen) {
         return DaemonConfig.of(SettingValues.of(

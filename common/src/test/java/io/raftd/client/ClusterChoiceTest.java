@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests which cluster a request goes to when the endpoints lead to two clusters. */
+/**
+ * Tests which cluster a request goes to when the client's endpoints belong to two different
+ * clusters.
+ */
 class ClusterChoiceTest {
     private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(5);
     private static final Endpoint A = new Endpoint("a", 1);

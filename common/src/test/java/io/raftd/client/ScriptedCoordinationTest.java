@@ -88,7 +88,10 @@ class ScriptedCoordinationTest {
         node.close();
     }
 
-    /** Grants lease 7, never confirms a renewal, and leaves the watches to the test. */
+    /**
+     * Answers a request as the scripted node. A new lease gets the id 7, and a renewal gets no
+     * answer. A watch is stored in {@link #watches}, so that the test can answer it.
+     */
     private void serve(Request request, byte[] body, ScriptedNode.Exchange exchange)
             throws IOException {
         Response.Builder response = Response.newBuilder();

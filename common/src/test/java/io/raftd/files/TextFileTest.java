@@ -9,7 +9,7 @@ import java.nio.charset.Charset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks that a text reads the same however an editor saved it. */
+/** Checks that a text file is read as the same text, no matter how an editor saved the file. */
 class TextFileTest {
     private static TextFile saved(String text, String charset) {
         return new TextFile(new ByteArrayInputStream(text.getBytes(Charset.forName(charset))), "f");

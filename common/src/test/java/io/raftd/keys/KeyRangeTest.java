@@ -7,7 +7,10 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Compares ranges with brute force over all short keys of a few critical bytes. */
+/**
+ * Tests {@link KeyRange} against a brute-force search. The search tries all short keys that can be
+ * built from a few edge-case byte values.
+ */
 class KeyRangeTest {
     private static final byte[] BYTES = {0, 1, 2, 0x7f, (byte) 0x80, (byte) 0xfe, (byte) 0xff};
 

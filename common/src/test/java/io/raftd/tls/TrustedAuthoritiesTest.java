@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Issues certificates, and checks which of them are trusted and for what. */
+/** Tests which certificates {@link TrustedAuthorities} accepts, and for which purposes. */
 class TrustedAuthoritiesTest {
     private static final Validity YEAR = Validity.days(365);
     private static final CertificateClaims N1 =

@@ -84,7 +84,7 @@ class ControlCharactersTest {
 
     private static FakeCluster cluster() {
         ByteString bytes = ByteString.copyFromUtf8(CONTROLS);
-        // kv get keeps the line ends of a value, because the value is all that it prints.
+        // Leave out the newline. "kv get" prints only the value, and so does not escape newlines.
         byte[] value = CONTROLS.replace("\n", "").getBytes(StandardCharsets.UTF_8);
         return new FakeCluster()
                 .on(

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Tests that raftctl understands the habits of etcdctl, Consul and kubectl users. */
+/** Tests that raftctl translates commands typed in the style of etcdctl, Consul or kubectl. */
 class ForeignCommandsTest {
     private static final CommandSpec ROOT = CommandSpecs.all();
 

@@ -10,9 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Records commands with their output, and compares the record with a file in
- * {@code src/test/resources/transcripts}. Lines from standard error start with {@code 2>}. Run the
- * tests with {@code -Dgolden.update=true} to rewrite the files.
+ * Builds a transcript of commands and their output. Then compares that transcript with the expected
+ * transcript, which is a file in {@code src/test/resources/transcripts}. Lines from standard error
+ * start with {@code 2>}. Run the tests with {@code -Dgolden.update=true} to rewrite the files.
  */
 public final class GoldenTranscript {
     private final StringBuilder text = new StringBuilder();
@@ -47,7 +47,7 @@ public final class GoldenTranscript {
         return this;
     }
 
-    /** Fails unless the record equals the file {@code name.txt}. */
+    /** Fails unless the transcript equals the file {@code name.txt}. */
     public void verify(String name) {
         String actual = text.toString();
         for (var replacement : replacements.entrySet()) {

@@ -2,7 +2,10 @@ package io.raftctl.cli;
 
 import org.junit.jupiter.api.Test;
 
-/** Compares the help, and the answers to ordinary mistakes, with golden transcripts. */
+/**
+ * Compares raftctl's help texts and its messages for common usage errors with the expected output,
+ * which is stored in transcript files.
+ */
 class UsageTranscriptTest {
     @Test
     void helpMatchesTranscript() {

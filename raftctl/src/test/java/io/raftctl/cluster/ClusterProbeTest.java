@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks the clock offsets that a poll of all nodes reports. */
+/** Checks the clock offsets that {@link ClusterProbe} reports after it has polled all nodes. */
 class ClusterProbeTest {
     @Test
     void silentNodeDoesNotSkewTheClockOffsetsOfOthers() throws IOException {

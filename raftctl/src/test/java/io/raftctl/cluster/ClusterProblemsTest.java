@@ -12,7 +12,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the problems and table cells that the dashboard shares with {@code status}. */
+/**
+ * Tests the problem descriptions and table cells that appear both in the dashboard and in
+ * {@code raftctl status}.
+ */
 class ClusterProblemsTest {
     private final FakeCluster cluster = new FakeCluster();
     private final Status.Builder n1 = cluster.node(1).status();

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Compares the output of status, health, doctor and wait with golden transcripts. */
+/**
+ * Compares the output of the commands {@code status}, {@code health}, {@code doctor} and
+ * {@code wait} with the expected output, which is stored in transcript files.
+ */
 class ClusterTranscriptTest {
     private final FakeCluster cluster = new FakeCluster();
     private final Cli cli = cluster.cli().with("RAFTCTL_TIMEOUT", "30s");

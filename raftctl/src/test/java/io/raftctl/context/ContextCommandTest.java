@@ -17,7 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests how contexts and the files of an installed node select a cluster. */
+/**
+ * Tests how raftctl chooses a cluster. It can use a context (a saved set of connection settings),
+ * or the files of a node that is installed on the same machine.
+ */
 class ContextCommandTest {
     private final FakeCluster prod = new FakeCluster();
     private final FakeCluster test = new FakeCluster().leader("n2");

@@ -95,7 +95,9 @@ class RecordingTest {
         assertThat(lines).map(line -> reader.read(line).locks()).isEqualTo(surveys);
     }
 
-    /** Returns a log tail. Different values of {@code salt} give different checksums. */
+    /**
+     * Returns the last entries of a log. Different values of {@code salt} give different checksums.
+     */
     private static LogTail tail(long from, long to, int salt) {
         return new LogTail(
                 to - 1,

@@ -16,7 +16,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dpage=REGEX} selects pages by their path.
  */
 class ConsoleExamplesIT {
-    /** The sandbox with one local cluster, shared by all pages that start no nodes of their own. */
+    /**
+     * A sandbox that runs one local cluster. All pages that start no nodes of their own use this
+     * sandbox.
+     */
     private static ExampleSandbox shared;
 
     @BeforeAll

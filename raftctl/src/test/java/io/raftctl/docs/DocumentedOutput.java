@@ -18,7 +18,10 @@ final class DocumentedOutput {
     private static final String NODES = "\\bn\\d( n\\d)*\\b";
     private static final String ROLE_CELL = "(?<=  )(leader|follower)(?=  )";
 
-    /** Matches a number with its unit. Counts of voters do not vary, so they are left out. */
+    /**
+     * Matches a number with its unit. A number of voters does not match, because that number is the
+     * same in every run and must be compared.
+     */
     private static final String QUANTITY = "(?<!can lose )(?!(\\d of )?\\d voter)"
             + "(\\d+([.,]\\d+)*( ?([KMGT]iB|B|[mµu]?s|m)(?![a-z]))?)+";
 

@@ -39,7 +39,10 @@ final class ExampleSandbox implements AutoCloseable {
         return STARTS_NODES.matcher(example.command()).find();
     }
 
-    /** Runs the commands in one shell and a new directory. Fails if any result is not as shown. */
+    /**
+     * Runs the commands in one shell and a new directory. Fails if any result differs from the
+     * documented result.
+     */
     void verify(List<ConsoleExample> examples) throws IOException, InterruptedException {
         Path results = Files.createTempDirectory(home, "results");
         Process shell = start(Files.writeString(results.resolve("script"), script(examples)));

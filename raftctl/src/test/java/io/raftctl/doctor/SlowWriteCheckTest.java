@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests how {@code raftctl doctor} sums up slow writes. */
+/** Tests how {@code raftctl doctor} summarizes slow writes. */
 class SlowWriteCheckTest {
     private final FactsFixture fixture = new FactsFixture();
 

@@ -10,7 +10,7 @@ import io.raftctl.output.TextStyle;
 import java.io.ByteArrayOutputStream;
 import org.junit.jupiter.api.Test;
 
-/** Pins the text of every step of {@code raftctl drill}, using an in-memory cluster. */
+/** Checks the exact text of every step of {@code raftctl drill}, using an in-memory cluster. */
 class DrillTranscriptTest {
     @Test
     void everyDrillNarratesItsSteps() {

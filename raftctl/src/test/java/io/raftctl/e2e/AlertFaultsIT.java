@@ -34,9 +34,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * For each alert, causes the matching fault in a real cluster, and scrapes the metrics before,
- * during and after the fault. Promtool then checks that the alert fires only during the fault. The
- * tests need root, because the cluster has a file system of its own.
+ * Tests the monitoring alerts on a real cluster. Each test causes the fault that should trigger an
+ * alert, and scrapes the metrics before, during and after the fault. Prometheus's checker,
+ * promtool, then verifies that the alert fires only during the fault. The tests need root, because
+ * they mount a file system for the cluster.
  */
 @Tag("monitoring")
 class AlertFaultsIT {
@@ -79,7 +80,8 @@ class AlertFaultsIT {
     }
 
     /**
-     * A part of a recording: {@code first} runs once, and {@code eachMinute} before each scrape.
+     * One phase of a test, such as the time during the fault. {@code first} runs when the phase
+     * starts. {@code eachMinute} runs before each scrape, and each scrape counts as one minute.
      */
     private record Phase(Executable first, Executable eachMinute) {}
 
@@ -181,7 +183,7 @@ class AlertFaultsIT {
     @ParameterizedTest
     @CsvSource({"RaftdFsyncSlow, 150", "RaftdRequestsSlow, 550"})
     void slowDisks(String alert, int ms) throws Throwable {
-        // A leader hands over if its disk is slow compared with the election timeout.
+        // With a shorter election timeout, the slow disk would make the leader transfer leadership.
         cluster.start(daemons, "--election-timeout=4s");
         record(
                 alert,

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests backups, the endpoints file and the support bundle with real nodes. */
+/**
+ * Tests three features with real nodes: backups, the file that lists the cluster's endpoints, and
+ * the support bundle (an archive of diagnostic data).
+ */
 class BackupAndBundleIT {
     private static final String SECRET = "swordfish";
 

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests what restores and a recovery do to revisions, the history, locks and expiring keys. */
+/**
+ * Tests how restoring a backup or recovering a cluster affects revisions, the history of changes,
+ * locks and expiring keys.
+ */
 class CoordinationBackupIT {
     private static final long SKIPPED = 1_000_000_000;
     private static final Duration TTL = Duration.ofHours(1);
@@ -97,7 +100,7 @@ class CoordinationBackupIT {
                 client.timeToLive(client.get("expiring").orElseThrow().lease()).orElseThrow());
     }
 
-    /** Waits until the log records that the lease has used a part of its ttl. */
+    /** Waits until the log records that part of the lease's time to live has passed. */
     private void ageLease() {
         try (RaftdClient client = connect()) {
             await().atMost(ProcessCluster.BOUND).until(() -> leaseAge(client).toMillis() > 1500);
@@ -146,7 +149,10 @@ class CoordinationBackupIT {
         }
     }
 
-    /** Resumes a watch whose command fails, so that its place stays where it is. */
+    /**
+     * Resumes a watch and checks its first event. The watch runs the command {@code false} for that
+     * event. Because this command fails, the watch's saved position does not advance.
+     */
     private void assertFirstEvent(String event) {
         Ended ended = daemons.inside("kv", "watch", "--resume", file("place"), "--", "false");
         assertThat(ended.err()).contains("exited with 1 on the " + event);

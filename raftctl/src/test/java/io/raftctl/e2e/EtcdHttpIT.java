@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reaches etcd's API on real nodes with curl and gRPC, with and without TLS. */
+/** Tests that real nodes serve etcd's API to curl and to a gRPC client, with and without TLS. */
 class EtcdHttpIT {
     private static final String PUT = "/etcdserverpb.KV/Put";
     private static final ByteString KEY = ByteString.copyFromUtf8("app/k");
@@ -57,7 +57,10 @@ class EtcdHttpIT {
         }
     }
 
-    /** Returns the body and the HTTP status. Single quotes stand for double quotes. */
+    /**
+     * Runs curl, and returns the response body and the HTTP status. Single quotes stand for double
+     * quotes.
+     */
     private String curl(String arguments) throws IOException {
         return ExternalTool.run(
                         directory,

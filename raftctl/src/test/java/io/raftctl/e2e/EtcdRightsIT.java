@@ -37,7 +37,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Uses etcd's API at a follower under TLS, and restores a snapshot that the API has delivered. */
+/**
+ * Tests access rights when a client calls etcd's API on a follower over TLS. Also tests restoring a
+ * snapshot that was downloaded through that API.
+ */
 class EtcdRightsIT {
     private static final String DENIED = "etcdserver: permission denied";
     private static final int LARGE = (1536 << 10) - 64;
@@ -49,8 +52,8 @@ class EtcdRightsIT {
     private Path directory;
 
     /**
-     * The nodes' certificates are those of another PKI, so they give the follower no role at the
-     * leader.
+     * The nodes' certificates name no role, like certificates from a tool other than raftctl. The
+     * follower's own certificate therefore gives it no client rights on the leader.
      */
     @Test
     void followerActsWithTheRightsOfItsClient() throws Exception {

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests transactions, the history, fences, export and import against a real node. */
+/**
+ * Tests {@code raftctl kv} against a real node: transactions, the history of changes, export,
+ * import, and fenced writes (writes that require a valid lock token).
+ */
 class KvVerbsIT {
     @RegisterExtension
     final LaunchedDaemons daemons = new LaunchedDaemons();

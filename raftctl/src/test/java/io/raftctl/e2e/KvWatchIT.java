@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs {@code raftctl kv watch} as a process, and kills it or the nodes. */
+/**
+ * Tests {@code raftctl kv watch} as a real process. Some tests kill that process, and others kill
+ * the nodes.
+ */
 class KvWatchIT {
     private static final String RECORD = "echo $RAFTCTL_EVENT $RAFTCTL_KEY $(cat)";
 
@@ -73,7 +76,10 @@ class KvWatchIT {
                         lines -> lines.size() >= count);
     }
 
-    /** Waits for the watch's exit, checks all output since the last check, and discards it. */
+    /**
+     * Waits for the watch to exit. Then checks the output that has appeared since the last check,
+     * and discards that output.
+     */
     private void assertEnds(Process watch, int exit, String... lines) throws IOException {
         await().atMost(ProcessCluster.BOUND).until(() -> !watch.isAlive());
         assertThat(watch.exitValue()).as(Files.readString(temp.resolve("err"))).isEqualTo(exit);
@@ -125,7 +131,11 @@ class KvWatchIT {
         assertThat(Path.of(file)).hasContent("my notes");
     }
 
-    /** Fails once among the present keys, and once inside a transaction. */
+    /**
+     * Checks that a resumed watch repeats only the command that failed. The command first fails
+     * while the watch lists the existing keys. It fails again while the watch reports the changes
+     * of one transaction.
+     */
     private void repeatsOnlyFailedCommands() throws IOException {
         String options = "f/ --resume f";
         kv("txn --put f/a 1 --put f/b 2");
@@ -144,14 +154,18 @@ class KvWatchIT {
         assertPrints(watch(options, RECORD), "put f/c 4", "delete f/b");
     }
 
-    /** The commands ignore TERM, so each one that has printed its line has succeeded. */
+    /**
+     * Kills the watch repeatedly, and checks that each change is still handled exactly once. The
+     * command that handles a change ignores SIGTERM, so it always succeeds once it has printed its
+     * line.
+     */
     private void survivesKills() throws IOException {
         List<String> expected = new ArrayList<>();
         Random random = new Random(1);
         for (int round = 0; round < Integer.getInteger("watch.kills", 4); round++) {
             kv("txn --put k/a " + round + " --put k/b " + round);
             expected.addAll(List.of("put k/a " + round, "put k/b " + round));
-            // In the first round, the command outlasts the start of the next watch.
+            // In the first round, the command is still running when the next watch starts.
             Process watch = watch(
                     "k/ --resume k",
                     "trap '' TERM",

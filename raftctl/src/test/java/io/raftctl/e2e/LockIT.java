@@ -31,15 +31,24 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs {@code lock}, {@code elect}, {@code once} and {@code locks} against three real nodes. */
+/**
+ * Runs the raftctl commands {@code lock}, {@code elect}, {@code once} and {@code locks} against
+ * three real nodes.
+ */
 @Timeout(180)
 class LockIT {
-    /** The length of the outage in seconds. If it is set, the holder has the default ttl. */
+    /**
+     * The length of the cluster outage in seconds. If this property is set, the lock holder uses
+     * the default time to live.
+     */
     private static final int OUTAGE = Integer.getInteger("lock.outage", 0);
 
     private static final String SHORT = " --ttl 2500ms --grace 300ms";
 
-    /** Fails if any process of another holder is alive, because they all inherit the file lock. */
+    /**
+     * Shell code that fails if a process of another lock holder is still alive. The code takes a
+     * file lock, which all child processes of a holder inherit.
+     */
     private static final String ALONE = "exec 9>exclusive; flock -n 9 || exit 99; ";
 
     private static final String STUBBORN = ALONE + "trap '' TERM; ";
@@ -402,7 +411,8 @@ class LockIT {
     }
 
     /**
-     * Returns the page's code block that contains a text, adapted to this cluster and directory.
+     * Returns the code block in locks.md that contains {@code text}. The block's addresses and
+     * paths are replaced with those of this test.
      */
     private String example(String text) throws IOException {
         return Pattern.compile("(?s)```\\w+\n(.*?)```")

@@ -19,7 +19,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Starts lock verbs in the background, in this JVM or as processes, and ends them after a test. */
+/**
+ * Runs raftctl's lock commands in the background, either in this JVM or as processes. Stops the
+ * commands after the test.
+ */
 final class LockJobs implements AutoCloseable {
     static final String RAFTCTL = Launchers.ROOT.resolve("raftctl/bin/raftctl").toString();
 
@@ -62,7 +65,10 @@ final class LockJobs implements AutoCloseable {
         return start(() -> cli().run(words(verb, script)));
     }
 
-    /** Uses a {@link VerbThread}, so that the verb leaves this JVM's signal handlers alone. */
+    /**
+     * Starts a command on a {@link VerbThread}, so that the command does not change this JVM's
+     * signal handlers.
+     */
     <T> CompletableFuture<T> start(Supplier<T> verb) {
         return CompletableFuture.supplyAsync(verb, task -> {
             Thread thread = new VerbThread(() -> {
@@ -80,7 +86,7 @@ final class LockJobs implements AutoCloseable {
 
     /** Starts a program, whose output is appended to the file "output". */
     Process execute(String... command) throws IOException {
-        // The build may run in the background, where INT and HUP are ignored.
+        // Reset the signal handling, because a background build ignores SIGINT and SIGHUP.
         ProcessBuilder builder = new ProcessBuilder("env", "--default-signal")
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
@@ -98,7 +104,7 @@ final class LockJobs implements AutoCloseable {
         assertThat(process.waitFor()).as("%s", lines("output")).isEqualTo(exit);
     }
 
-    /** Signals processes, of which some may have exited. */
+    /** Sends a signal to the processes. Some of them may have exited already. */
     void signal(String name, List<ProcessHandle> targets) throws IOException, InterruptedException {
         execute(
                         "sh",

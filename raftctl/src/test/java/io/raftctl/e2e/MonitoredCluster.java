@@ -62,7 +62,7 @@ final class MonitoredCluster {
         await().atMost(BOUND).untilAsserted(() -> assertThat(get(id, "/readyz")).startsWith(start));
     }
 
-    /** Returns the status code and the body, with a blank between them. */
+    /** Returns the status code and the body, separated by a space. */
     String get(String id, String path) throws IOException {
         return get(id, path, BOUND);
     }

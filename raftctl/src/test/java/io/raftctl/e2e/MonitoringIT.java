@@ -121,7 +121,10 @@ class MonitoringIT {
         assertThat(cluster.get(leader, "/readyz")).isEqualTo("200 ok\n");
     }
 
-    /** Waits for this answer to {@code /readyz}, and fails if {@code /livez} fails meanwhile. */
+    /**
+     * Waits until {@code /readyz} answers with {@code readiness}. Fails if {@code /livez} reports a
+     * failure in the meantime.
+     */
     private void awaitLiveUntil(String readiness, String... ids) {
         await().atMost(BOUND).until(() -> {
             boolean reached = true;
@@ -143,7 +146,10 @@ class MonitoringIT {
         awaitLiveUntil("200 ok", "n3");
     }
 
-    /** The figure covers the whole process, including the compilation of the code that scrapes. */
+    /**
+     * The measured time covers the node's whole process. It includes the JIT compilation of the
+     * code that serves the metrics.
+     */
     @Test
     @Tag("monitoring")
     void scrapeCostsAtMostFiveMillisecondsOfProcessorTime() throws IOException {

@@ -25,9 +25,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Secures three real daemons the way an operator would. {@code raftctl tls} writes to
- * {@code directory/pki}, and each node gets its own copy of its files. Commands use the certificate
- * of {@code client}.
+ * A test cluster of three real daemons, set up for TLS the way an operator would do it.
+ * {@code raftctl tls} writes the certificates to {@code directory/pki}, and each node gets a copy
+ * of its own files. Commands use the certificate of {@code client}.
  */
 public record SecuredCluster(LaunchedDaemons daemons, Path directory, String client)
         implements ProcessCluster {

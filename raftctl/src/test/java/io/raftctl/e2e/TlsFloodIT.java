@@ -45,8 +45,8 @@ class TlsFloodIT {
         requireNonNull(cluster.reach(ProcessCluster.BOUND).tls())
                 .newClientEngine()
                 .wrap(ByteBuffer.allocate(0), hello);
-        // A connection sends nothing, or stops within its first message, or stops after it.
-        // Every fifth connection instead keeps sending that message byte by byte.
+        // Most connections go silent before, during or after their first message. Every fifth
+        // connection instead keeps sending that message, one byte at a time.
         int[] lengths = {0, 1, hello.position() / 2, hello.position()};
 
         try (BackgroundWriter load = new BackgroundWriter(cluster);

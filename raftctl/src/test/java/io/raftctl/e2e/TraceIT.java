@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Slows down the disks and links of a real cluster, and checks that traces, events and doctor name
- * the cause.
+ * Slows down the disks and network links of a real cluster. Checks that write traces, events and
+ * {@code raftctl doctor} all report the cause of the delay.
  */
 class TraceIT {
     private static final int DELAY_MS = 600;

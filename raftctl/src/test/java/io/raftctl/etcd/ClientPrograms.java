@@ -65,7 +65,10 @@ final class ClientPrograms implements BeforeEachCallback, AfterEachCallback {
         directory = Files.createTempDirectory("clients");
     }
 
-    /** Repeats a check until it passes. The pace is slow, because a check may start a program. */
+    /**
+     * Repeats a check until it passes. The pauses between checks are long, because each check may
+     * start a program.
+     */
     static void eventually(ThrowingRunnable check) {
         await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).untilAsserted(check);
     }
@@ -82,8 +85,8 @@ final class ClientPrograms implements BeforeEachCallback, AfterEachCallback {
     }
 
     /**
-     * Starts a program. Whitespace separates the {@code words}; each of {@code more} is one
-     * argument.
+     * Starts a program. {@code words} is split into arguments at whitespace. Each element of
+     * {@code more} is passed as one argument.
      */
     Started start(String program, String words, String... more) throws IOException {
         List<String> command = new ArrayList<>(List.of(program));

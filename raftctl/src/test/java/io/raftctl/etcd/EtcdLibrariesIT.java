@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Runs programs that use python-etcd3 and jetcd against a follower. The programs check the answers.
+ * Tests two etcd client libraries, python-etcd3 and jetcd, against a raftd follower. Each test runs
+ * a program that uses one library and checks the answers.
  */
 @Tag("etcd")
 class EtcdLibrariesIT {

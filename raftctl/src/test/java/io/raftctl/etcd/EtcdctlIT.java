@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Runs etcdctl, and with it etcd's Go client, against three nodes. */
+/**
+ * Tests etcdctl against three raftd nodes. This also tests etcd's Go client, which etcdctl uses.
+ */
 @Tag("etcd")
 class EtcdctlIT {
     private static final String WATCHED_NODE = "n3";
@@ -93,7 +95,7 @@ class EtcdctlIT {
         third.awaitOutput("held");
         assertThat(fourth.output()).isEmpty();
         release(third);
-        // The key of a/b is older, and would block this waiter if it were below a/.
+        // The lock a/b has an older key. That key must not count as a holder of the lock a.
         fourth.awaitOutput("/raftctl/locks/a/");
 
         assertThat(nestedWaiter.output()).isEmpty();
@@ -105,7 +107,7 @@ class EtcdctlIT {
     void watchesAndALeaseSurviveThreeLeaderKillsAndACompaction() throws Exception {
         String follower = daemons.get(WATCHED_NODE).address();
         Started keeper = etcdctl(follower, "lease keep-alive " + putWithLease("kept"));
-        // The second watch loses its own node, and must resume.
+        // The second watch uses n1, which will be killed. That watch must resume.
         List<Started> watches = List.of(
                 etcdctl(follower, "watch --rev=1 counter"),
                 etcdctl(daemons.get("n1").address(), "watch --rev=1 counter"));

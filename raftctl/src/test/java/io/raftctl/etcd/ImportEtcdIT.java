@@ -35,8 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Imports from a second raftd, which speaks etcd's API. The Maven profile {@code etcd} also imports
- * from a real etcd.
+ * Tests {@code raftctl import etcd}. The source of the import is a second raftd, which serves
+ * etcd's API. With the Maven profile {@code etcd}, the tests also import from a real etcd.
  */
 class ImportEtcdIT {
     @RegisterExtension
@@ -71,7 +71,10 @@ class ImportEtcdIT {
                 LeaseGrantResponse.parser());
     }
 
-    /** Writes 307 keys. The holder of the lock sorts after its waiter. */
+    /**
+     * Writes 307 keys. Two of them belong to a lock, and the holder's key sorts after the waiter's
+     * key.
+     */
     private static void fill(GrpcClient etcd) throws Exception {
         for (int i = 0; i < 300; i++) {
             put(etcd, bytes("app/" + i), bytes("v" + i), 0);
@@ -149,7 +152,8 @@ class ImportEtcdIT {
             assertFailed(run(from), 2, "Overwrite 1 key ('app/7') in raftd?", "--yes");
             assertThat(contents(raftd)).hasSize(2);
 
-            // The launcher must add Netty, and --to must override RAFTCTL_ENDPOINTS.
+            // Use the launcher script, to check that it puts Netty on the class path. Also check
+            // that --to overrides RAFTCTL_ENDPOINTS.
             assertThat(source.ctl("import", "etcd", from, "--to", daemons.endpoints(), "--yes"))
                     .isEqualTo(new Ended(0, """
                     Imported 307 keys from revision 308 of etcd

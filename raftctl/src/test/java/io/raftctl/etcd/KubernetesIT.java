@@ -37,8 +37,9 @@ class KubernetesIT {
     private final String token = UUID.randomUUID().toString();
 
     /**
-     * With its cache, the server relies on progress notifications. Without it, raftd serves every
-     * page and watch.
+     * Runs with the API server's watch cache on and off. With the cache on, the server relies on
+     * raftd's progress notifications. With the cache off, raftd itself serves every page of a list
+     * and every watch.
      */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

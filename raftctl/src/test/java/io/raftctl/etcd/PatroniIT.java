@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Runs two PostgreSQL servers under Patroni, which uses etcd's JSON API. */
+/**
+ * Tests raftd as the store for Patroni, a failover manager for PostgreSQL. Patroni manages two
+ * PostgreSQL servers, and calls raftd through etcd's JSON API.
+ */
 @Tag("etcd")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class PatroniIT {
@@ -56,7 +59,7 @@ class PatroniIT {
         awaitRows(0, 2);
         awaitReplica(0);
 
-        // Patroni must ride out the loss of raftd's leader, and keep its primary.
+        // When raftd's leader fails, Patroni must keep the same PostgreSQL server as primary.
         String leaderKey = daemons.look("kv", "get", "/service/pair/leader")
                 .get("createRevision")
                 .getAsString();
@@ -167,7 +170,10 @@ class PatroniIT {
         eventually(() -> assertThat(sql(node, "select pg_is_in_recovery()")).isEqualTo("f"));
     }
 
-    /** A switchover forks PostgreSQL's history unless the replica is already streaming. */
+    /**
+     * Waits until the replica is streaming from the primary. If a switchover came before that
+     * point, the two PostgreSQL servers would have diverging histories.
+     */
     private void awaitReplica(int node) {
         eventually(() -> assertThat(sql(1 - node, "select state from pg_stat_replication"))
                 .isEqualTo("streaming"));

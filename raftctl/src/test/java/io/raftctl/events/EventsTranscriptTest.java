@@ -21,7 +21,10 @@ class EventsTranscriptTest {
         cluster.close();
     }
 
-    /** Adds an event of today. The line has its time, node, term, type and fields. */
+    /**
+     * Adds an event with today's date. {@code line} holds the event's time, node, term, type and
+     * fields, separated by spaces.
+     */
     private void add(String line) {
         String[] words = line.split(" ", -1);
         long timeMs = Instant.parse(LocalDate.now(ZoneOffset.UTC) + "T" + words[0] + "Z")

@@ -13,15 +13,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests when the launchers create start-up archives, and which ones they use. The tests run a fake
- * {@code java}.
+ * Tests when the launcher scripts create start-up archives (JVM class-data archives), and which
+ * archives the scripts use. The tests run a fake {@code java}.
  */
 class ArchivesIT {
     private static final String CTL = "raftctl/bin/raftctl";
     private static final String DAEMON = "raftd/bin/raftd";
     private static final String FLAG = "-XX:SharedArchiveFile=";
 
-    /** Creates empty class lists and archives, and otherwise prints its first flag. */
+    /**
+     * A fake {@code java}. If it is asked for a class list or an archive, it creates an empty file.
+     * Otherwise it prints its first flag.
+     */
     private static final String JAVA = """
             case "$*" in
             -XX:DumpLoadedClassList=*) : >"${1#*=}" ;;
@@ -117,7 +120,10 @@ class ArchivesIT {
         assertThat(networks).doesNotExist();
     }
 
-    /** Installs a newer Java, and returns the file in which its nodes note their namespaces. */
+    /**
+     * Installs a newer fake Java. When this Java is asked to run a node, it appends its network
+     * namespace to a file. Returns that file.
+     */
     private Path recordNetworksOfNodes() throws Exception {
         String note = "case $* in *--listen*) readlink /proc/self/ns/net >>~/networks ;; esac\n";
         checkout.java("jvm/other", "21", note + JAVA);

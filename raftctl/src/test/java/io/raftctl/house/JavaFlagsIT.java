@@ -24,9 +24,9 @@ class JavaFlagsIT {
 
     /**
      * A fake {@code java} that prints its flags. Like a real JVM, it rejects unknown flags, and
-     * flags that lack their {@code -XX:+Unlock...} option. The placeholder {@code %1$s} takes the
-     * status of {@link #TRIM} in the simulated Java version: "unknown", "experimental", "product"
-     * or "dropped".
+     * flags that lack their {@code -XX:+Unlock...} option. Replace the placeholder {@code %1$s}
+     * with the status of {@link #TRIM} in the simulated Java version: "unknown", "experimental",
+     * "product" or "dropped".
      */
     private static final String STRICT = """
             refuse() {

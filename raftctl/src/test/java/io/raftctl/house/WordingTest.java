@@ -50,7 +50,7 @@ class WordingTest {
     private static final Pattern TEXT_FILE =
             Pattern.compile("[^.]*|.*[.](java|proto|md|txt|sh|bash|fish|[158])");
 
-    /** Matches what separates two words, even across lines of a comment. */
+    /** Matches the characters between two words, including a line break within a comment. */
     private static final Pattern GAP = Pattern.compile("[\\s*/#\"+]+");
 
     @Test

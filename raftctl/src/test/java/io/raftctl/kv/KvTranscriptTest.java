@@ -12,7 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Compares the errors and tables of the kv verbs with golden transcripts. */
+/**
+ * Compares the errors and tables that {@code raftctl kv} prints with the expected output, which is
+ * stored in transcript files.
+ */
 class KvTranscriptTest {
     private final FakeCluster cluster = new FakeCluster();
     private final GoldenTranscript transcript =

@@ -6,7 +6,10 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks when a holder renews its lock and when its command gets the two signals. */
+/**
+ * Checks the timing of {@code raftctl lock}: how often the holder renews the lock, and when the
+ * holder's command gets SIGTERM and SIGKILL if the renewals fail.
+ */
 class LockTimesTest {
     @ParameterizedTest
     @CsvSource({

@@ -13,7 +13,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Compares the output of the member, leader and read-lease verbs with golden transcripts. */
+/**
+ * Compares the output of the commands {@code member}, {@code leader} and {@code read-lease} with
+ * the expected output, which is stored in transcript files.
+ */
 class MemberTranscriptTest {
     private final FakeCluster cluster = new FakeCluster();
     private final FakeNode n4 = cluster.start("n4");
@@ -33,7 +36,7 @@ class MemberTranscriptTest {
         cluster.close();
     }
 
-    /** Records a command, and answers its question with yes. */
+    /** Runs and records a command. If the command asks for confirmation, the answer is yes. */
     private void run(String command) {
         transcript.run(
                 cluster.cli()

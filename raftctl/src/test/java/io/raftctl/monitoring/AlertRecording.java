@@ -14,9 +14,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Turns the scrapes of a real cluster into a rule test for promtool. The values stay as they were
- * scraped, but each round of scrapes counts as one minute. The test keeps only the metrics that the
- * rule uses.
+ * Converts the metrics scraped from a real cluster into a test for one alert rule. Prometheus's
+ * checker, promtool, runs that test. The values stay as they were scraped, but each round of
+ * scrapes counts as one minute. The test keeps only the metrics that the rule uses.
  */
 public final class AlertRecording {
     static final Path DIRECTORY = Launchers.ROOT.resolve("raftctl/src/test/resources/alerts");
@@ -59,8 +59,8 @@ public final class AlertRecording {
     }
 
     /**
-     * Writes the rule test and runs it. With {@code -Dalerts.update=true}, it replaces the stored
-     * one.
+     * Writes the rule test and runs it. With {@code -Dalerts.update=true}, the new test replaces
+     * the checked-in test.
      */
     public void check(String fault) throws IOException {
         Path directory = Boolean.getBoolean("alerts.update")
@@ -81,7 +81,10 @@ public final class AlertRecording {
         Promtool.run("", "test", "rules", Files.writeString(file, yaml).toString());
     }
 
-    /** Lists the values in promtool's notation, in which {@code 7+0x2} means 7 and 2 more of it. */
+    /**
+     * Lists the values in promtool's notation, in which {@code 7+0x2} means the value 7 followed by
+     * two repetitions.
+     */
     private String values(String series) {
         List<String> words = new ArrayList<>();
         int end = 0;

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the alert rules that the packages contain. */
+/** Reads the Prometheus alert rules that are shipped with raftd. */
 public final class AlertRules {
     public static final Path FILE =
             Launchers.ROOT.resolve("raftctl/src/dist/monitoring/alerts.yaml");

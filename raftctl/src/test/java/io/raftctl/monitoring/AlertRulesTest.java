@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the alert rules against the recordings of {@code AlertFaultsIT}, and checks the dashboard.
+ * Tests the Prometheus alert rules against the metrics that {@code AlertFaultsIT} has recorded.
+ * Also checks the monitoring dashboard.
  */
 class AlertRulesTest {
     @Test

@@ -9,7 +9,7 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs the checker that comes with Prometheus. */
+/** Runs promtool, the Prometheus tool that checks metrics and alert rules. */
 public final class Promtool {
     private Promtool() {}
 

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The answer of a node to {@code /metrics}. */
+/** A node's response to a request for {@code /metrics}, in the text format of Prometheus. */
 public record Scrape(String text) {
     /** Returns the value of each series. A series is a name with its labels, as in the text. */
     Map<String, String> samples() {
@@ -20,7 +20,7 @@ public record Scrape(String text) {
         return samples;
     }
 
-    /** Returns the value of a series, in which single quotes stand for double quotes. */
+    /** Returns the value of a series. In the argument, single quotes stand for double quotes. */
     public double value(String series) {
         String value = samples().get(series.replace('\'', '\"'));
         assertThat(value).as("%s in:%n%s", series, text).isNotNull();

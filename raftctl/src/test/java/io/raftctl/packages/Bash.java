@@ -10,7 +10,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs scripts in a directory of this machine, or in a container. */
+/**
+ * Runs bash scripts for the package tests, either in a directory of this machine or in a container.
+ */
 record Bash(List<String> prefix) {
     static Bash in(Path directory) {
         return new Bash(List.of("env", "--chdir=" + directory));
@@ -29,7 +31,7 @@ record Bash(List<String> prefix) {
                 "PATH=/usr/local/bin:/usr/sbin:/usr/bin"));
     }
 
-    /** Returns a shell in the same place, for another user. */
+    /** Returns a shell that runs scripts in the same place as this shell, but as another user. */
     Bash as(String user) {
         return new Bash(with("runuser", "-u", user, "--", "env", "--chdir=/"));
     }

@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The packages of the checkout's last commit, built once from a fresh clone. */
+/**
+ * Provides raftd's installation packages to tests. The packages are built once, from a fresh clone
+ * of the checkout's last commit.
+ */
 final class BuiltPackages {
     private BuiltPackages() {}
 
@@ -17,7 +20,7 @@ final class BuiltPackages {
         return Files.exists(dist(clone)) ? dist(clone) : build(clone, ":");
     }
 
-    /** Builds the packages in a new clone, after the shell command {@code setup}. */
+    /** Runs the shell command {@code setup}, and then builds the packages in a new clone. */
     static Path build(Path clone, String setup) throws IOException, InterruptedException {
         Bash.in(Sources.ROOT).run("""
                 %1$s

@@ -30,7 +30,7 @@ class ContainerImageIT {
                 PageScript.of("containers.md", "Kubernetes").replaceAll(".*kubectl.*", "");
         host.run("export PATH=" + image + "/opt/raftd/bin:$PATH RAFTCTL_JAVA_OPTS=-Xshare:auto\n"
                 + commands);
-        // Volumes and secrets have these owners and modes in a pod with fsGroup.
+        // Use the owners and modes that Kubernetes gives volumes and secrets if fsGroup is set.
         host.run("""
                 chgrp -R 10001 pki; chmod -R g+rX pki
                 install -d -m 2775 -g 10001 data{0,1,2} run{0,1,2}
@@ -64,7 +64,10 @@ class ContainerImageIT {
                 .doesNotContain("lifecycle:");
     }
 
-    /** Returns the image's files. The base image is the tests' own Debian. */
+    /**
+     * Builds the image and returns the directory with its files. The base image is the minimal
+     * Debian that all package tests use.
+     */
     private static Path buildImage(Bash host) throws Exception {
         host.run("""
                 b() {

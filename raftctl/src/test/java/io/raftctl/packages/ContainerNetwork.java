@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Containers that each have a network namespace, and that can reach only each other. */
+/**
+ * Starts containers for the package tests, and connects them in a private network. Each container
+ * has its own network namespace, and can reach only the other containers.
+ */
 final class ContainerNetwork {
     private static final Path SCRIPTS = Sources.ROOT.resolve("raftctl/src/test/resources/packages");
 
@@ -34,7 +37,9 @@ final class ContainerNetwork {
         return image;
     }
 
-    /** Boots a fresh Debian at 10.0.0.{@code number}. It has the packages in /dist. */
+    /**
+     * Boots a fresh Debian at 10.0.0.{@code number}. The container has raftd's packages in /dist.
+     */
     Bash boot(int number) throws IOException, InterruptedException {
         String packages = "--bind-ro=" + BuiltPackages.directory() + ":/dist";
         Bash machine = Bash.inside(start(number, debian(), List.of(packages, "--boot"), "systemd"));
@@ -42,7 +47,10 @@ final class ContainerNetwork {
         return machine;
     }
 
-    /** Runs systemd-nspawn, and returns the container's process 1 once that is {@code program}. */
+    /**
+     * Starts a container with systemd-nspawn. Waits until the container's process 1 runs
+     * {@code program}, and returns that process.
+     */
     ProcessHandle start(int number, Path image, List<String> arguments, String program)
             throws IOException {
         Path log = directory.resolve(number + ".log");

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests raftd as it often runs in a container: with a uid that has no name. */
+/** Tests raftd under a uid that has no user name. This is common in containers. */
 class DataOwnerIT {
     @TempDir
     private Path directory;

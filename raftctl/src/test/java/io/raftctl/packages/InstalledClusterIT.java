@@ -15,8 +15,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows the install page on three servers that run systemd. The tests are the stages of that
- * cluster's life, so they run in order.
+ * Runs the commands of the documentation page install.md on three servers with systemd. Each test
+ * continues with the cluster that the previous test left, so the tests run in a fixed order.
  */
 @Tag("packages")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -24,7 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 class InstalledClusterIT {
     private static final String PID = "systemctl show -P MainPID raftd";
 
-    /** Makes a later release whose jars have other names, so that the upgrade deletes all jars. */
+    /**
+     * Builds a package with a higher version and renamed jars. An upgrade to this package deletes
+     * all of the old jars.
+     */
     private static final String REPACK = """
             dpkg-deb --raw-extract /dist/*_all.deb new
             sed -i '/^Version/s/$/.1/' new/DEBIAN/control
@@ -37,7 +40,10 @@ class InstalledClusterIT {
             )
             dpkg-deb -Znone --build new new.deb""";
 
-    /** Makes n1 run code for the first time, as the leader and as a follower. */
+    /**
+     * Uses many features, so that n1 runs code that it has not run before, both as the leader and
+     * as a follower.
+     */
     private static final String VERBS = """
             raftctl shell <<EOF
             leader transfer n1
@@ -78,7 +84,10 @@ class InstalledClusterIT {
             printf 'GET /metrics HTTP/1.0\\r\\n\\r\\n' >&3
             grep raftd_build_info <&3""";
 
-    /** Does the same for transactions, leases, watches, locks, and etcd's API in both formats. */
+    /**
+     * Like {@link #VERBS}, but uses transactions, leases, watches, locks, and etcd's API over gRPC
+     * and JSON.
+     */
     private static final String COORDINATION = """
             export RAFTCTL_ENDPOINTS=10.0.0.1:7001 RAFTCTL_TLS=/etc/raftd/tls
             first=$(raftctl kv txn --absent app/a --put app/a 1)
@@ -133,7 +142,7 @@ class InstalledClusterIT {
         Bash workstation = network.boot(9);
         workstation.run("apt-get install -y default-jre-headless; mkdir -p raftctl/target");
 
-        // Maven has run outside, because the containers cannot reach its repository.
+        // Copy prebuilt packages, because the containers cannot reach Maven's repository.
         workstation.run(script.replaceFirst("^mvn -Pdist .*", "cp -r /dist raftctl/target"));
 
         assertThat(n3.run("raftctl kv get greeting")).isEqualTo("hello");
@@ -234,7 +243,7 @@ class InstalledClusterIT {
                 until (($(raftctl kv put probe revision) > first + 1000000)); do
                     raftctl bench put --duration 5s --inflight 512 --size 16 --keep
                 done""");
-        // Without its compilers, the JVM reads this log as slowly as a much longer one.
+        // Turn off the JIT compilers, so that the start takes as long as with a much longer log.
         override(n1, "TimeoutStartSec=10", "Environment=RAFTD_JAVA_OPTS=-Xint");
 
         String seconds =

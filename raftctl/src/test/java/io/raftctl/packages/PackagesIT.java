@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the package files, and each kind of package on a fresh machine. */
+/** Checks raftd's installation packages, and installs each kind of package on a fresh machine. */
 @Tag("packages")
 class PackagesIT {
     @TempDir
@@ -100,7 +100,7 @@ class PackagesIT {
     void rpmInstallsAndItsPrintedStepsStartTheFirstNodeOfThree() throws Exception {
         Bash machine = network.boot(1);
         machine.run("apt-get install -y default-jre-headless; rpm --checksig /dist/*.rpm");
-        // Debian's rpm does not know what dpkg has installed.
+        // Skip the dependency check, because rpm cannot see the packages that dpkg has installed.
         String install = "rpm -U --force-debian --nodeps --replacepkgs /dist/*.noarch.rpm";
         followFirstSteps(machine, machine.run(install));
         machine.run("rpm --verify --nodeps raftd; echo '# mine' >>/etc/default/raftd");
@@ -124,7 +124,7 @@ class PackagesIT {
                 "systemd-analyze security --threshold=20 raftd raftd-backup | grep Overall"));
         assertStartsFromArchives(machine.as("guest"));
         assertThat(machine.run("find /var/cache/raftd ! -user root")).isEmpty();
-        // Only a training node that has served a client loads this class.
+        // The archive has this class only if a node served a client during the training run.
         machine.run("grep -q io/raftd/server/ClientConnection /var/cache/raftd/*/raftd.jsa");
 
         machine.run("touch -c /usr/lib/jvm/default-java/bin/java");

@@ -8,7 +8,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the commands of documentation pages that need several machines or root. */
+/**
+ * Extracts shell commands from a documentation page, so that a test can run them. These commands
+ * need root or several machines.
+ */
 final class PageScript {
     private static final Pattern BLOCK = Pattern.compile("(?s)```sh\n(.*?)```");
 

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Pins the messages of {@code raftctl playground}. No node is started or contacted. */
+/** Checks the exact messages of {@code raftctl playground}. No node is started or contacted. */
 class PlaygroundTranscriptTest {
     private static final PortLayout PORTS = new PortLayout(List.of(7001, 7002, 7003));
 

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that when raftctl runs a command that calls raftctl again, both calls use the same cluster
- * and certificate.
+ * raftctl can run a user's command, and that command may call raftctl again. This test checks that
+ * both calls use the same cluster and certificate.
  */
 class CallerEnvironmentTest {
     @TempDir

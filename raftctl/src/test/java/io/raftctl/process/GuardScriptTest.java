@@ -14,7 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the guard's script while the environment of some process cannot be read. */
+/**
+ * Tests guard.sh, the script that stops a user's command on behalf of raftctl. The script searches
+ * the environments of all processes to find the command's descendants. The script must send its
+ * signals even if that search hangs.
+ */
 class GuardScriptTest {
     private static final String BLOCKING_GREP = """
             #!/bin/sh

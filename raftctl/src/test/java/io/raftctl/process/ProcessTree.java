@@ -8,7 +8,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** A test command whose descendants try each way of getting out of their parent's reach. */
+/**
+ * A test command that starts several processes, which are hard to find and stop. The processes hide
+ * in different ways: by outliving their parent, clearing their environment, or starting a new
+ * session.
+ */
 public final class ProcessTree implements AutoCloseable {
     public static final Duration BOUND = Duration.ofSeconds(60);
     private static final int PROCESSES = 6;

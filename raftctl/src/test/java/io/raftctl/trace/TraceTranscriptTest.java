@@ -13,7 +13,7 @@ import io.raftd.protocol.wire.Written;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Pins the output of {@code raftctl trace}. */
+/** Checks the exact output of {@code raftctl trace}. */
 class TraceTranscriptTest {
     private final FakeCluster cluster = new FakeCluster();
     private final WriteTrace.Builder trace =

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Asks for locks in a cluster in which n3 still runs a release without them. */
+/** Tests the lock commands in a cluster in which n3 still runs a release that has no locks. */
 @Tag("upgrade")
 class MixedLockIT {
     @RegisterExtension

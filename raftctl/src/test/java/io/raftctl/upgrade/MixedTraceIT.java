@@ -9,7 +9,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Traces writes in a cluster in which n3 still runs a release that keeps no step times. */
+/**
+ * Tests write tracing in a cluster in which n3 still runs an older release. That release does not
+ * measure how long each step of a write takes.
+ */
 @Tag("upgrade")
 class MixedTraceIT {
     @RegisterExtension

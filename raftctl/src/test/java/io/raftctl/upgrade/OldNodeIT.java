@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Runs the verbs that need feature level 2 while n3 still runs a release without it. */
+/**
+ * Tests raftctl commands while n3 still runs an older release. The commands need feature level 2, a
+ * set of features that the older release does not support.
+ */
 @Tag("upgrade")
 class OldNodeIT {
     private static final List<String> VERBS = List.of(

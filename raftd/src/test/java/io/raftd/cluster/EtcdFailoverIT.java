@@ -25,13 +25,14 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Uses etcd's API at a follower while its leader fails. */
+/** Tests how a follower serves etcd's API when the leader fails. */
 class EtcdFailoverIT {
     private static final int WRITES = 300;
 
     /**
-     * A short stall of the machine must not cause an election. But the failover, which can take two
-     * timeouts, must end within the 7 s for which a follower retries a request.
+     * This timeout is long enough that a short stall of the machine causes no election. It is also
+     * short enough for a failover, which can take two timeouts. The failover must finish within 7
+     * s, because a follower stops retrying a request after that time.
      */
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(2);
 
@@ -98,7 +99,8 @@ class EtcdFailoverIT {
             client.grpc().setMetadata("hasleader", "true");
             var stream = client.watches();
             assertThatThrownBy(client::status).hasMessage("etcdserver: no leader");
-            // A refusal of the stream would have arrived before that of the later call.
+            // The stream is still open. If the node had refused the stream at once, that error
+            // would have arrived before the error of the status call.
             assertThatThrownBy(() -> stream.next(Duration.ZERO))
                     .hasMessageStartingWith("no answer");
             assertThatThrownBy(() -> next(stream)).hasMessage("etcdserver: no leader");

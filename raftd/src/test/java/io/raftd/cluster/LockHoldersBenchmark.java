@@ -16,9 +16,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Measures the processor time that local nodes spend on idle lock holders and watches, each with
- * its own connection. URLs given as arguments are fetched once a second. After a warm-up, it prints
- * one line for each of five rounds. The warm-up lasts as long as all rounds together.
+ * Measures the processor time that local nodes spend on idle lock holders and watches. Each holder
+ * and each watch has its own connection. If URLs are given as arguments, the benchmark also fetches
+ * them once a second. After a warm-up, the benchmark runs five rounds and prints one line per
+ * round. The warm-up lasts as long as all rounds together.
  */
 public final class LockHoldersBenchmark {
     private static final Duration TTL = Duration.ofSeconds(15);

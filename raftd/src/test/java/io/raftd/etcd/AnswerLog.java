@@ -9,7 +9,10 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The calls to one server and their answers, as text without the server's identity. */
+/**
+ * Records the calls to one server and the answers as text, so that a test can compare two servers.
+ * The text omits the cluster id, the member id and the term, which differ between servers.
+ */
 final class AnswerLog {
     private static final Pattern IDENTITY =
             Pattern.compile("(cluster_id|member_id|raft_term): \\d+ ");

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares the answers of a raftd follower with those of etcd 3.5.16. The tagged tests run the etcd
- * that {@code -Detcd.binary} names.
+ * Compares the answers of a raftd follower with those of etcd 3.5.16. The tests that are tagged
+ * "etcd" start a real etcd, whose path is given by {@code -Detcd.binary}.
  */
 class EtcdAnswersIT {
     private static final Path RECORDED = Path.of("src/test/resources/etcd/answers.txt");

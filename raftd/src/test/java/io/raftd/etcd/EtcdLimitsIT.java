@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks what a comparison with etcd does not reach: large results, silent watches, and the feature
- * level.
+ * Tests the parts of raftd's etcd API that the comparison with a real etcd does not cover: large
+ * results, watches without events, and the cluster's feature level.
  */
 class EtcdLimitsIT {
     private static final int KEYS = 12;
@@ -122,7 +122,7 @@ class EtcdLimitsIT {
         }
     }
 
-    /** Identifies items by the sizes of their values. */
+    /** Returns the number of each item. An item's number is encoded in the size of its value. */
     private static List<Integer> numbers(List<KeyValuePair> items) {
         return items.stream().map(item -> item.getValue().size() - VALUE_BYTES).toList();
     }

@@ -36,7 +36,7 @@ import io.raftd.protocol.wire.KeySpan;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Makes typed calls to one etcd member or raftd node. */
+/** A test client for etcd's gRPC API. It connects to one etcd member or one raftd node. */
 public record EtcdTestClient(GrpcClient grpc) implements AutoCloseable {
     public static final Duration BOUND = Duration.ofSeconds(60);
 

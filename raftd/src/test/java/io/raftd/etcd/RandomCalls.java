@@ -21,13 +21,16 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 
 /**
- * Makes a seeded sequence of calls to a server with an empty store. Servers that answer alike get
- * the same calls.
+ * Makes random calls to etcd's API on a server whose store starts empty. With the same seed, two
+ * servers get the same calls, provided that they give the same answers.
  */
 final class RandomCalls {
     private static final int MAX_WATCHES = 4;
 
-    /** No lease expires during a test. The last value is too large. */
+    /**
+     * The times to live in seconds. They are so long that no lease expires during a test. The last
+     * value exceeds the maximum.
+     */
     private static final long[] TTLS = {86_400, 100_000, 9_000_000_000L, 9_000_000_001L};
 
     final AnswerLog log = new AnswerLog();
@@ -88,8 +91,9 @@ final class RandomCalls {
     }
 
     /**
-     * Logs the outstanding events. It waits for a new revision, so no late answer to an earlier
-     * progress request counts.
+     * Logs the watch events that are still outstanding. This method first writes a key to create a
+     * new revision, and then waits until the watches report that revision. So a late answer to an
+     * earlier progress request cannot end the wait.
      */
     void catchUp() throws Exception {
         long target = Math.max(requests.revision() + 1, watches.latestStart());
@@ -124,7 +128,10 @@ final class RandomCalls {
         }
     }
 
-    /** Hides the elapsed time and the arbitrary order of the keys. */
+    /**
+     * Asks for a lease's time to live. The result hides the details that vary between runs: the
+     * elapsed time and the order of the keys.
+     */
     private Message timeToLive(long id) throws Exception {
         LeaseTimeToLiveResponse found = client.grpc()
                 .call(

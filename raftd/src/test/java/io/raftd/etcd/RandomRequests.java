@@ -18,18 +18,22 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Draws requests about a few keys and leases, including invalid ones. It avoids the cases in which
- * raftd deliberately differs from etcd; the comments name them.
+ * Generates random requests for etcd's API, some of them invalid. The requests use only a few keys
+ * and leases. This class avoids the cases in which raftd deliberately differs from etcd. The
+ * comments below describe these cases.
  */
 final class RandomRequests {
-    /** With more than 12 keys, etcd's sort is not stable, so the order of ties is arbitrary. */
+    /**
+     * This list must not exceed 12 keys. With more keys, etcd's sort is not stable, so keys that
+     * compare as equal would come in an arbitrary order.
+     */
     private static final List<String> KEYS =
             List.of("\0", "a", "a\0", "a/1", "a/2", "a0", "ab", "b", "b/1", "c", "é", "z");
 
     private final Random random;
     private long revision = 1;
 
-    /** The keys that the nested parts of the current transaction put. */
+    /** The keys written by the transactions that are nested in the current transaction. */
     private final List<ByteString> nestedPuts = new ArrayList<>();
 
     RandomRequests(Random random) {
@@ -60,7 +64,7 @@ final class RandomRequests {
         return copyFromUtf8(oneIn(8) ? "" : "v" + random.nextInt(5));
     }
 
-    /** Returns a lease id that is not 0. One of them is negative. */
+    /** Returns one of five lease ids. One of these ids is negative, and none is 0. */
     long lease() {
         return 2L * random.nextInt(5) - 1;
     }
@@ -150,9 +154,9 @@ final class RandomRequests {
             }
             return op;
         }
-        // etcd overlooks that a key is both put and deleted if the deleted range has no end, or if
-        // the
-        // put is in an earlier nested transaction. raftd refuses such transactions.
+        // raftd always refuses a transaction that both puts and deletes a key. etcd misses this
+        // conflict if the deleted range has no end, or if the put is in an earlier nested
+        // transaction.
         DeleteRangeRequest delete = delete();
         KeyRange keys = Txns.range(KvTranslation.span(delete.getKey(), delete.getRangeEnd()));
         boolean overlooked = delete.getRangeEnd().equals(copyFromUtf8("\0"))
@@ -163,7 +167,10 @@ final class RandomRequests {
                 : op.setRequestRange(rangeInTxn());
     }
 
-    /** A negative revision means the current one. Within a transaction, etcd calls it compacted. */
+    /**
+     * Returns a range request whose revision is not negative. A negative revision normally means
+     * the current revision, but inside a transaction etcd rejects it as compacted.
+     */
     private RangeRequest.Builder rangeInTxn() {
         RangeRequest range = range();
         return range.toBuilder().setRevision(Math.max(0, range.getRevision()));
@@ -194,7 +201,8 @@ final class RandomRequests {
         if (oneIn(3)) {
             watch.addFiltersValue(random.nextInt(2));
         }
-        // At the revision of a compaction, raftd still has the previous items, and etcd does not.
+        // If a watch starts at the revision of a compaction, raftd can still report the previous
+        // values, but etcd cannot. So such a watch does not ask for them.
         return watch.setPrevKv(oneIn(2) && watch.getStartRevision() != compacted)
                 .build();
     }

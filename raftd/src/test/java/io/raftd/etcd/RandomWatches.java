@@ -18,8 +18,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Opens and cancels watches on one stream. Servers batch events differently, so the events of a
- * watch are logged together.
+ * Opens and cancels random watches on one gRPC stream, and logs their events. Different servers
+ * split the events into responses differently. To hide this difference, the events of each watch
+ * are logged together.
  */
 final class RandomWatches {
     private static final Duration POLL = Duration.ofMillis(20);
@@ -52,7 +53,7 @@ final class RandomWatches {
             return;
         }
         if (start != 0 && start < compacted) {
-            // etcd's header has the revision 0 here, and raftd's has the current one.
+            // Ignore the header, in which etcd reports revision 0 and raftd the current revision.
             log.record(
                     "compacted watch",
                     () -> cancellation().toBuilder().clearHeader().build());
@@ -96,7 +97,10 @@ final class RandomWatches {
         }
     }
 
-    /** etcd ignores a progress request while any watch lags. */
+    /**
+     * Requests a progress report, and returns whether a report for {@code revision} arrives in
+     * time. etcd ignores the request while any watch lags.
+     */
     private boolean hasReached(long revision) throws Exception {
         stream.send(WatchRequest.newBuilder()
                 .setProgressRequest(WatchProgressRequest.getDefaultInstance())

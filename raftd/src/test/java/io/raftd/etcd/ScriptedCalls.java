@@ -28,7 +28,10 @@ import io.raftd.etcd.wire.UnlockRequest;
 import io.raftd.etcd.wire.UnlockResponse;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the calls that {@link RandomCalls} does not draw: locks, elections and limits. */
+/**
+ * Makes a fixed sequence of calls to etcd's API, to test locks, elections and limits.
+ * {@link RandomCalls} does not generate these calls.
+ */
 record ScriptedCalls(EtcdTestClient client, AnswerLog log) {
     private static final String ELECTION = "/v3electionpb.Election/";
     private static final ByteString NAME = copyFromUtf8("queue");
@@ -137,7 +140,8 @@ record ScriptedCalls(EtcdTestClient client, AnswerLog log) {
                 ELECTION + "Resign",
                 ResignRequest.newBuilder().setLeader(first).build(),
                 ResignResponse.parser());
-        // etcd's header has the revision at which the campaign began, and raftd's the current one.
+        // Ignore the header. In it, etcd reports the revision at which the campaign began, whereas
+        // raftd reports the current revision.
         log.record("waiting campaign", () -> next(second).getLeader());
         log.record("observe", () -> next(observer));
         call(ELECTION + "Leader", query, LeaderResponse.parser());

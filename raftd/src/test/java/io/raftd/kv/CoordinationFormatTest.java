@@ -32,8 +32,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Pins the bytes of the commands and the state of feature level 2, and tests damaged input. Stored
- * logs and snapshots depend on these bytes.
+ * Checks the exact encoding of the commands and the state at feature level 2, which adds
+ * transactions, leases and the history of changes. Stored logs and snapshots depend on this
+ * encoding. Also tests damaged input.
  */
 class CoordinationFormatTest {
     private static final String NO_SESSION = "00".repeat(16) + n(1) + n(1) + n(0);
@@ -175,7 +176,7 @@ class CoordinationFormatTest {
                 if (failure != null) {
                     assertThat(failure).isInstanceOf(IllegalArgumentException.class);
                 } else if (!(pinned.command instanceof Fenced)) {
-                    // A fenced command has an inner stamp, which is not kept.
+                    // Fenced commands are exempt, because decoding drops their inner session stamp.
                     assertThat(CommandCodec.encode(decode(bad))).isEqualTo(bad);
                 }
             }

@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the store's upkeep, and the limits of feature level 2. The states in
- * {@link CoordinationModelTest} are too small to reach these limits.
+ * Tests the limits on transactions, leases and the history of changes (feature level 2). The states
+ * in {@link CoordinationModelTest} are too small to reach these limits. Also tests the store's
+ * upkeep: the commands that the store itself asks the leader to propose.
  */
 class CoordinationLimitsTest {
     private static final KeyRange ALL = KeyRange.prefix(new byte[0]);

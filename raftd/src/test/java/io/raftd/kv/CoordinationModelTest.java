@@ -25,8 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs random commands of feature level 2 on the store and on {@link NaiveCoordination}, and
- * compares every result and state.
+ * Compares the key-value store with the simple model {@link NaiveCoordination}. Both run the same
+ * random commands of feature level 2, such as transactions and lease commands. Every result and
+ * every state must match.
  */
 class CoordinationModelTest {
     private static final KeyRange ALL = KeyRange.prefix(new byte[0]);
@@ -78,7 +79,9 @@ class CoordinationModelTest {
         assertThat(causes).containsExactly(Cause.values());
     }
 
-    /** Lets time pass, sometimes with an election at which the cluster time jumps. */
+    /**
+     * Advances the time. Sometimes this includes an election, which makes the cluster time jump.
+     */
     private void passTime(SplittableRandom random) {
         if (random.nextInt(30) == 0) {
             log.term++;
@@ -125,7 +128,10 @@ class CoordinationModelTest {
         }
     }
 
-    /** Repeats the latest writes. The model sees none of them, so they must change nothing. */
+    /**
+     * Sends the latest writes to the store again, but not to the model. The store must recognize
+     * the retries and change nothing.
+     */
     private void retry() {
         for (Answered first :
                 answered.subList(Math.max(0, answered.size() - RETRIED), answered.size())) {

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.util.stream.Stream;
 
 /**
- * A store that a test writes to directly, without a node. The store starts by raising its feature
- * level.
+ * Wraps a key-value store, so that a test can write to the store without a node. The constructor
+ * raises the store's feature level to 2, which enables transactions and leases.
  */
 public final class DrivenStore {
     private final TestLog log = new TestLog();

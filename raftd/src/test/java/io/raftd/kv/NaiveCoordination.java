@@ -35,8 +35,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simple model of the store at feature level 2. It shares no logic with the store: it copies all
- * keys for every revision, and counts down each lease. It has no sessions.
+ * A simple model of the key-value store with transactions, leases and the history of changes
+ * (feature level 2). Tests compare the real store with this model. The two share no logic: the
+ * model copies all keys for every revision, and keeps a countdown for each lease. The model has no
+ * client sessions.
  */
 final class NaiveCoordination {
     private final TreeMap<Long, Countdown> leases = new TreeMap<>(Long::compareUnsigned);
@@ -61,8 +63,9 @@ final class NaiveCoordination {
     }
 
     /**
-     * The store may choose any unused lease id, so the arguments supply its choice for a grant and
-     * for a put.
+     * Creates a model. The real store may choose any unused id for a new lease, so the model must
+     * be told which id the store chose. {@code chosenIds} supplies the id after a grant, and
+     * {@code chosenIdOfKey} supplies the id after a put.
      */
     NaiveCoordination(Supplier<Long> chosenIds, Function<byte[], Long> chosenIdOfKey) {
         this.chosenIds = chosenIds;
@@ -239,7 +242,10 @@ final class NaiveCoordination {
         history.removeIf(change -> change.revision() < first);
     }
 
-    /** Returns the operations that would run. */
+    /**
+     * Returns the operations that {@code op} would run. For a transaction, its comparisons choose
+     * the branch.
+     */
     private Stream<TransactionOp> chosen(TransactionOp op) {
         return op instanceof Transaction t
                 ? (failed(t, items()) < 0 ? t.then() : t.otherwise()).stream().flatMap(this::chosen)
@@ -352,7 +358,7 @@ final class NaiveCoordination {
                 .limit(range.limit() == 0 ? all.size() : range.limit())
                 .map(item -> range.detail() == Detail.KEYS ? item.withValue(new byte[0]) : item)
                 .toList();
-        // Unless it has to count, the store stops at the first key that it does not return.
+        // If no count was requested, the store stops counting one key after the returned keys.
         int count = range.count() ? all.size() : Math.min(all.size(), shown.size() + 1);
         return new OpResult(current(), shown, count, wanted && shown.size() < all.size(), null);
     }

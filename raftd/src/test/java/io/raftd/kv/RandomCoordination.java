@@ -21,8 +21,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Generates commands of feature level 2. It looks at the model, so that they often meet existing
- * keys, leases and revisions.
+ * Generates random commands of feature level 2, such as transactions and lease commands. The
+ * generator reads the model's state, so that the commands often refer to existing keys, leases and
+ * revisions.
  */
 record RandomCoordination(SplittableRandom random, NaiveCoordination model) {
     /** The keys, in ascending order. */
@@ -123,7 +124,9 @@ record RandomCoordination(SplittableRandom random, NaiveCoordination model) {
         };
     }
 
-    /** Returns a revision that is kept, or just outside the history. */
+    /**
+     * Returns a revision that is in the stored history, or slightly before or after that history.
+     */
     long revision() {
         return random.nextLong(Math.max(0, model.oldest() - 2), model.revision() + 2);
     }

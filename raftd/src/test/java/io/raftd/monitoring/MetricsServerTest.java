@@ -18,7 +18,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests the HTTP answers for states that are hard to hold in a real node. */
+/**
+ * Tests the responses of the metrics server. The tests use made-up node states, because a real node
+ * is hard to keep in these states.
+ */
 class MetricsServerTest {
     private final int port;
     private final MetricsServer server;

@@ -8,7 +8,10 @@ import io.raftd.protocol.wire.Status;
 
 import java.util.UUID;
 
-/** Makes samples of a node n1 in term 4 that is 17 entries behind. */
+/**
+ * Creates {@link NodeSample} values for tests. They describe a node n1 that is in term 4 and lags
+ * by 17 entries.
+ */
 final class SampledNodes {
     private SampledNodes() {}
 

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the notifications of real raftd processes. */
+/** Tests the notifications that real raftd processes send to systemd. */
 class SystemdNotifierIT {
     @TempDir
     Path directory;
@@ -58,7 +58,8 @@ class SystemdNotifierIT {
                 assertThat(node.stop()).isZero();
             }
             systemd.take();
-            // A short watchdog timeout makes the reports frequent enough for a short log.
+            // The node replays its short log quickly. A short watchdog timeout makes the node
+            // report often enough that a report is sent during the replay.
             try (var node = start("WATCHDOG_USEC=100000", "")) {
                 assertThat(systemd.takeUntil("STATUS=leader, term 2, lag 0, leader n1"))
                         .as(node.err())

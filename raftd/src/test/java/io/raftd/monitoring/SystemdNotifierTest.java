@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** Tests which notifications reach the socket in each phase of a node. */
+/** Tests which notifications a node sends to systemd in each phase of the node's life. */
 class SystemdNotifierTest {
     private static final NodeSample FOLLOWER = SampledNodes.follower(true);
     private static final String STATUS = "STATUS=follower, term 4, lag 17, leader n2";

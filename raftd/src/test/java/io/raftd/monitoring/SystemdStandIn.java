@@ -25,7 +25,10 @@ final class SystemdStandIn implements AutoCloseable {
         socket.bind(new DomainSocketAddress(name.replaceFirst("^@", "\0")));
     }
 
-    /** Returns the assignments that have arrived since the last call. */
+    /**
+     * Returns the notifications (lines such as {@code READY=1}) that have arrived since the last
+     * call.
+     */
     List<String> take() throws IOException {
         List<String> assignments = new ArrayList<>();
         for (int length = receive(); length > 0; length = receive()) {
@@ -39,7 +42,10 @@ final class SystemdStandIn implements AutoCloseable {
         return socket.recv(buffer, 0, buffer.capacity());
     }
 
-    /** Takes assignments until one matches the pattern, and returns all of them. */
+    /**
+     * Collects notifications until one matches the pattern, and returns all collected
+     * notifications.
+     */
     List<String> takeUntil(String pattern) {
         List<String> assignments = new ArrayList<>();
         await().atMost(DaemonProcess.SOON).untilAsserted(() -> {

@@ -44,8 +44,8 @@ class MembershipPlannerTest {
     private final Map<ReplicaId, Long> matches = new HashMap<>();
 
     /**
-     * Parses a member. {@code n4} is node n4 at address n4:1, and {@code n4+2} is the same node on
-     * its second disk.
+     * Parses a member. {@code n4} is node n4 at address n4:1, and {@code n4+2} is the same node
+     * after its disk was replaced.
      */
     private static Member member(String text) {
         return new Member(replica(text), text.split("\\+", 2)[0] + ":1");

@@ -124,7 +124,7 @@ class ProgressTest {
     }
 
     /**
-     * A lagging peer must catch up however fast the log grows. It is therefore sent four old
+     * No matter how fast the log grows, a lagging peer must catch up. It is therefore sent four old
      * entries for each entry that the leader appends.
      */
     @Test

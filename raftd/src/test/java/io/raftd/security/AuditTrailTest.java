@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks that a flood of access events is counted and cannot hide an administrator's action. */
+/**
+ * Tests the audit trail under a flood of access events. The events must be counted, and must not
+ * hide an administrator's action.
+ */
 class AuditTrailTest {
     private final List<String> events = new ArrayList<>();
     private final AuditTrail trail = new AuditTrail((type, fields) ->

@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Pins the kinds of request that each role may send. A new kind of request must be added here. */
+/**
+ * Checks which kinds of request each role may send. When you add a kind of request, add it to this
+ * test too.
+ */
 class PermissionsTest {
     private static final X509Certificate CERTIFICATE =
             CertificateAuthority.create(Validity.days(1)).certificate();
@@ -61,7 +64,8 @@ class PermissionsTest {
         assertAllowed(AccessRole.READER, "web/", "web/secret", MONITOR + READ);
         assertAllowed(AccessRole.WRITER, "web/", "web/secret", MONITOR + READ + WRITE);
         for (String outside : List.of("", "web", "secret", "secret/web/")) {
-            // These two name no key here. CoordinationRequestsTest checks their parts.
+            // The txn and lease requests are allowed, because this test puts no key in them.
+            // CoordinationRequestsTest checks the rights for their contents.
             assertAllowed(AccessRole.WRITER, "web/", outside, MONITOR + " txn lease");
         }
     }

@@ -94,7 +94,10 @@ final class ServerFixture {
     final ClientService service;
     private final EmbeddedChannel loop = new EmbeddedChannel();
 
-    /** The state that watches and the status read. Requests do not reach it by themselves. */
+    /**
+     * The store from which watches and status reports get their data. Requests are not applied to
+     * this store automatically.
+     */
     final KeyValueStore store = new KeyValueStore();
 
     final Coordination coordination = new Coordination(

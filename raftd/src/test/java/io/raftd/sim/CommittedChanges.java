@@ -18,14 +18,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies each committed entry to a store that never crashes, and records all changes. Watches are
- * checked against this record.
+ * The simulator's reference list of all changes to keys. It is built by applying each committed
+ * entry to a store that never crashes. The simulator checks that watches deliver the changes in
+ * this list.
  */
 final class CommittedChanges {
     private final KeyValueStore store = new KeyValueStore();
     private final TreeMap<Long, List<Change>> byRevision = new TreeMap<>();
 
-    /** The revisions of restores, which change keys without reporting it. */
+    /**
+     * The revisions at which a backup was restored. A restore changes keys without reporting the
+     * changes.
+     */
     private final TreeSet<Long> restores = new TreeSet<>();
 
     private long applied;
@@ -46,7 +50,10 @@ final class CommittedChanges {
         return item == null ? null : new String(item.value(), UTF_8);
     }
 
-    /** Applies the entry, unless another node has reported it before. */
+    /**
+     * Applies an entry that a node has applied. Does nothing if another node applied the entry
+     * first.
+     */
     void applied(Entry entry) {
         if (entry.index() <= applied) {
             return;

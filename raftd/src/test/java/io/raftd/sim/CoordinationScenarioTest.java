@@ -28,7 +28,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Simulated scenarios for leases and transactions during elections, restarts and with a full state.
+ * Simulated scenarios for leases and transactions. They cover elections, restarts, and a store that
+ * has reached its size limit.
  */
 class CoordinationScenarioTest {
     private static final int MAX_STATE = 40_000;
@@ -89,7 +90,10 @@ class CoordinationScenarioTest {
         assertThat(exists("k")).isFalse();
     }
 
-    /** A follower's estimate of cluster time keeps whatever its fast clock has gained. */
+    /**
+     * A follower with a fast clock overestimates the cluster time. When that follower becomes the
+     * leader, the cluster time jumps ahead.
+     */
     @Case("S54")
     @Test
     void jumpOfClusterTimeDoesNotEndALease() {
@@ -147,7 +151,7 @@ class CoordinationScenarioTest {
         assertThat(answered(propose(new Grant(0, 1000))).refusal())
                 .isEqualTo(Refusal.Reason.STATE_FULL);
         write(refresh);
-        // New sessions use up the room that is reserved for writes without growth.
+        // Some space is reserved for writes that add no data. Fill it with new client sessions.
         writeUntilFull(i -> cluster.put(cluster.leader(), "fill0", new byte[0]));
         cluster.run(5 * SECOND);
         write(RENEW);

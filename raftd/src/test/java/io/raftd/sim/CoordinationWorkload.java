@@ -8,9 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs the clients of feature level 2 if the plan asks for them: two run transactions, two compete
- * for a lock, and two watch keys. They start at a random time, so the level rises among faults and
- * older data.
+ * Runs six additional simulated clients if the simulation's plan asks for them. Two clients run
+ * transactions, two compete for a lock, and two watch keys. Their requests raise the cluster's
+ * feature level to 2. The clients start at a random time, so that the level rises while faults are
+ * active and the cluster already has data.
  */
 final class CoordinationWorkload {
     static final int CLIENTS = 6;

@@ -11,12 +11,16 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * Compares what the holders of one lock believe with what the store does. All times are virtual.
+ * Checks the safety of one lock in a simulation. A client must hold the lock in the store whenever
+ * the client believes that it holds the lock. All times are virtual.
  */
 final class LockInvariants {
     static final String LOCK = "job";
 
-    /** The key to which holders write their token, with a fence. */
+    /**
+     * The key to which each holder writes its lock token. The write is fenced, which means that the
+     * store must reject it if the writer has lost the lock.
+     */
     static final String GUARDED = "guarded";
 
     private final EventQueue events;
@@ -28,7 +32,7 @@ final class LockInvariants {
     private Tenure holder = new Tenure();
     private long holderToken;
 
-    /** The life of one lease. */
+    /** Records until when a client relies on one lease, and when that lease really ended. */
     private static final class Tenure {
         long trustedUntil;
         long releasedAt = Long.MAX_VALUE;
@@ -52,7 +56,10 @@ final class LockInvariants {
         return holderToken;
     }
 
-    /** Records that an answer has made a client trust its lease until the given time. */
+    /**
+     * Records that a client relies on its lease until the given time, because of an answer from the
+     * cluster.
+     */
     void trusted(long lease, long until) {
         Tenure tenure = tenure(lease);
         tenure.trustedUntil = Math.max(tenure.trustedUntil, until);
@@ -64,8 +71,8 @@ final class LockInvariants {
     }
 
     /**
-     * Records that a client is first in the queue. It takes the lock if it still trusts its lease,
-     * and the result says so.
+     * Records that a client is first in the queue. The client takes the lock if it still relies on
+     * its lease. Returns whether the client took the lock.
      */
     boolean acquire(long lease, long token) {
         if (tenure(lease).usedUntil() <= events.now()) {

@@ -25,8 +25,8 @@ record MemoryBounds(Settings settings, long inboxBytes, Supplier<StateBudget> st
     private static final int LARGEST_ENTRY = 8 << 10;
 
     /**
-     * The size of the one command that a leader may propose for the store, even if its inbox is
-     * full.
+     * The size of an upkeep command, which the store itself requests, for example to expire leases.
+     * A leader may propose one such command even if its inbox is full.
      */
     private static final int UPKEEP_BYTES = Entry.HEADER + 51;
 

@@ -32,8 +32,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A simulated client that takes a lock again and again. It releases some locks. At other times it
- * stalls for longer than the ttl, and then writes as if it still held the lock.
+ * A simulated client that takes a lock again and again. Sometimes the client releases the lock
+ * normally. At other times it stalls for longer than the lock's time to live (ttl), and then writes
+ * as if it still held the lock.
  */
 record SimLockHolder(Simulator world, int endpoint, SeededRandom random, LockInvariants locks) {
     /** The longest ttl, in election timeouts. */
@@ -43,7 +44,10 @@ record SimLockHolder(Simulator world, int endpoint, SeededRandom random, LockInv
         new Claim().step();
     }
 
-    /** Sends a request once. The next step repeats a request that was lost or refused. */
+    /**
+     * Sends a request once. If the request is lost or refused, the client's next step sends it
+     * again.
+     */
     private <T> void send(SimNode node, Function<Reply<T>, Input> request, Consumer<T> answered) {
         Reply<T> reply = new Reply<>() {
             @Override
@@ -130,7 +134,8 @@ record SimLockHolder(Simulator world, int endpoint, SeededRandom random, LockInv
         }
 
         /**
-         * Counts the ttl as the fastest possible clock of a leader would, with no further margin.
+         * Records until when the client may rely on its lease. The client assumes that the leader's
+         * clock runs as fast as the simulation allows, and adds no further safety margin.
          */
         private void trustFrom(long sent) {
             SimPlan plan = world.plan();

@@ -22,7 +22,7 @@ import java.util.List;
 final class SimTransactions {
     private SimTransactions() {}
 
-    /** Converts a {@link Call#transaction}. */
+    /** Converts a call made by {@link Call#transaction} into a transaction for the store. */
     static Transaction write(Call call) {
         KeyRange key = KeyRange.of(call.key().getBytes(UTF_8));
         Comparison comparison = call.expected() == null

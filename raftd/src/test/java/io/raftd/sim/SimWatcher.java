@@ -75,7 +75,10 @@ final class SimWatcher {
         }
     }
 
-    /** A watch on one process. Like a TCP connection, it breaks instead of skipping a message. */
+    /**
+     * A watch on one process. Like a TCP connection, the watch never skips a message: if a message
+     * is lost, the watch breaks.
+     */
     private final class Subscription implements Watcher {
         private final SimNode node;
         private final Incarnation process;

@@ -24,7 +24,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Plays the turns of node n1 to a tracer, with a manual clock in microseconds. */
+/**
+ * Tests {@link WriteTracer}, which times the steps of a write. The tests simulate the event loop of
+ * node n1, and advance a clock in microseconds by hand.
+ */
 class WriteTracerTest {
     private static final ReplicaId N1 = new ReplicaId("n1", new UUID(1, 1));
     private static final ReplicaId N2 = new ReplicaId("n2", new UUID(2, 2));
@@ -256,7 +259,7 @@ class WriteTracerTest {
         return trace(index).getStepsList().stream().map(WriteTracerTest::text).toList();
     }
 
-    /** Formats a step. An exclamation mark means that the step is critical. */
+    /** Formats a step. An exclamation mark means that the step is on the write's critical path. */
     private static String text(Step step) {
         return step.getNode() + " " + step.getName() + " " + step.getDurationUs()
                 + (step.getCritical() ? "!" : "");

@@ -12,7 +12,10 @@ import org.tomlj.TomlArray;
 import org.tomlj.TomlParseResult;
 import org.tomlj.TomlTable;
 
-/** Compares raftctl's TOML reader with the daemon's library, because both read the same file. */
+/**
+ * Checks that raftctl's TOML reader agrees with the TOML library that the daemon uses. The two must
+ * agree, because both read the node's configuration file.
+ */
 class TomlReaderTest {
     private static final String SAMPLE = String.join(
             "\n",

@@ -39,9 +39,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Serves test methods on a real socket, with a small memory limit. Every message is a put request.
- * {@code Echo} and {@code Chat} return their requests, {@code Hold} never answers, {@code Fail}
- * fails with the key as its message, and {@code Flood} repeats its request while there is room.
+ * A test server that serves four RPC methods on a real socket, with a small memory limit. Every
+ * message has the type of a put request. {@code Echo} and {@code Chat} send their requests back.
+ * {@code Hold} never answers. {@code Fail} returns an error whose message is the request's key.
+ * {@code Flood} sends its request back repeatedly, until there is no room for more responses.
  */
 final class EchoServer implements RpcApi, AutoCloseable {
     static final int MEMORY = 8 << 20;
@@ -104,7 +105,10 @@ final class EchoServer implements RpcApi, AutoCloseable {
         group.submit(task).syncUninterruptibly();
     }
 
-    /** Checks the timeouts now, and again as if some seconds had passed. */
+    /**
+     * Runs the server's timeout check twice: for the current time, and for a time {@code seconds}
+     * later.
+     */
     void skip(int seconds) {
         onLoop(() -> {
             rpc.sweep(System.nanoTime());

@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Calls a server over real sockets, with a correct client and with one that breaks the rules. */
+/**
+ * Tests the gRPC server over real sockets. The tests use a correct client, and a client that
+ * violates the protocol.
+ */
 class GrpcTransportTest {
     private final EchoServer server = new EchoServer();
     private final GrpcClient client;

@@ -12,7 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Sends HTTP/1 to a server over real sockets. Single quotes in the texts stand for double quotes.
+ * Tests the JSON API by sending HTTP/1 requests over real sockets. In the test strings, single
+ * quotes stand for double quotes.
  */
 class JsonTransportTest {
     private static final String LAST = "GET /version HTTP/1.0\r\n\r\n";

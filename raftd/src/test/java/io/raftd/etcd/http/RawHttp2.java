@@ -19,7 +19,10 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
 
-/** An HTTP/2 client that sends any frame, and grants no window unless the test does. */
+/**
+ * A low-level HTTP/2 client with which a test can send any frame. The client never extends a
+ * flow-control window by itself.
+ */
 final class RawHttp2 implements AutoCloseable {
     private final Socket socket;
     private final DataInputStream in;

@@ -11,7 +11,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Tests when a follower gives up its connection to the leader. */
+/** Tests when a follower closes its connection to the leader. */
 class LeaderConnectionTest {
     @Test
     void linkThatStaysDownIsStalledButAnIdleOneIsNot() {

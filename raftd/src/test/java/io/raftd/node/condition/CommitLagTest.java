@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Tests when a node counts as caught up. */
+/** Tests when a node counts as having caught up with the leader. */
 class CommitLagTest {
     private final CommitLag commitLag = new CommitLag(0);
 

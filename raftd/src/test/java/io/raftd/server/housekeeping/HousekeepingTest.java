@@ -12,7 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the stored time of the last backup, and what a node reveals of its JVM. */
+/**
+ * Tests how a node stores the time of the last backup, and which information about its JVM the node
+ * reveals.
+ */
 class HousekeepingTest {
     @TempDir
     private Path data;
