@@ -25,8 +25,8 @@ record HandshakeTrust(ServerCheck serverCheck) implements X509TrustManager {
 
     /**
      * Accepts every client's chain. The node verifies the chain after the handshake instead,
-     * because only then can the node tell the client why it was refused. See {@link
-     * TlsCredentials#newUnverifiedServerEngine}.
+     * because only then can the node tell the client why it was refused. See
+     * {@link TlsCredentials#newUnverifiedServerEngine}.
      */
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) {}

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * reports the new revision. Even when several writes to a key overlap, the highest revision
  * therefore identifies the last write.
  *
- * <p>To limit memory use, the ledger tracks an evenly spaced sample of at most {@value
- * #MAX_TRACKED} keys.
+ * <p>To limit memory use, the ledger tracks an evenly spaced sample of at most
+ * {@value #MAX_TRACKED} keys.
  */
 final class WriteLedger {
     static final int MAX_TRACKED = 100_000;

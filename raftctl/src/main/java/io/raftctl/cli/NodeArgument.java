@@ -11,8 +11,8 @@ public final class NodeArgument {
     private @Nullable String option;
 
     /**
-     * Declares the positional parameter and the option {@code --node}. The help text shows {@code
-     * fallback} as the default.
+     * Declares the positional parameter and the option {@code --node}. The help text shows
+     * {@code fallback} as the default.
      */
     public void describe(Syntax syntax, String fallback) {
         syntax.optionalParameter("ID")

@@ -95,8 +95,8 @@ public final class Syntax {
     }
 
     /**
-     * Starts the declaration of all remaining parameters. The user must give at least {@code
-     * minimum} values.
+     * Starts the declaration of all remaining parameters. The user must give at least
+     * {@code minimum} values.
      */
     public Parameter parameters(String label, int minimum) {
         return new Parameter(this, label, parameters++ + "..*", minimum + "..*");

@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command with subcommands, such as {@code kv}. A subclass lists its subcommands in {@link
- * #find}, one per line.
+ * A command with subcommands, such as {@code kv}. A subclass lists its subcommands in
+ * {@link #find}, one per line.
  */
 public abstract class VerbGroup extends Verb {
     /**

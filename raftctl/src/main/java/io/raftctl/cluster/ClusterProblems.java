@@ -52,8 +52,8 @@ public final class ClusterProblems {
     }
 
     /**
-     * Returns all problems except the warning that one more failure would stop all writes ({@link
-     * #noSpare}). That warning is only a consequence of the other problems.
+     * Returns all problems except the warning that one more failure would stop all writes
+     * ({@link #noSpare}). That warning is only a consequence of the other problems.
      */
     static List<ClusterProblem> causes(ClusterView view) {
         return causes(new ProblemAdvice(view));

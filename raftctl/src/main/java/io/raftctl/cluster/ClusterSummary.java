@@ -6,8 +6,8 @@ import io.raftd.client.view.Quorum;
 import io.raftd.text.Phrases;
 
 /**
- * A one-line summary of a cluster's health. The commands {@code status}, {@code health} and {@code
- * doctor} print it as their first line. The dashboard shows it too.
+ * A one-line summary of a cluster's health. The commands {@code status}, {@code health} and
+ * {@code doctor} print it as their first line. The dashboard shows it too.
  *
  * @param word "healthy", "degraded", "unavailable", "diverged" or "no answer"
  * @param leader for example "leader n1, term 7" or "no leader"

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <p>This class provides the steps and checks that drills share. It remembers all acknowledged
  * writes, so that the last step can read them back. An instance runs once.
  *
- * <p>A failed check throws no exception. Each check records its result in the step's {@link
- * Evidence}.
+ * <p>A failed check throws no exception. Each check records its result in the step's
+ * {@link Evidence}.
  */
 abstract class DrillScenario {
     /** The longest wait for anything that a healthy cluster does by itself, such as an election. */

@@ -34,9 +34,9 @@ final class EtcdOptions {
     }
 
     /**
-     * Redefines the global options {@code --endpoints}, {@code --cacert}, {@code --cert} and {@code
-     * --key} so that they apply to etcd. Adds the option {@code --to}, which takes the addresses of
-     * raftd's nodes.
+     * Redefines the global options {@code --endpoints}, {@code --cacert}, {@code --cert} and
+     * {@code --key} so that they apply to etcd. Adds the option {@code --to}, which takes the
+     * addresses of raftd's nodes.
      */
     void adapt(CommandSpec spec) {
         spec.addOption(spec.findOption("--endpoints").toBuilder()

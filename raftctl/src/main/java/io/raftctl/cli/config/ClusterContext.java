@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name that the user gave the context, or null if the settings come from a node
  * @param file the file that the settings come from
- * @param tls the TLS settings that the file contains. The possible keys are {@code tls}, {@code
- *     cacert}, {@code cert} and {@code key}. Each value is an absolute path, except that the value
- *     of {@code tls} may be {@code off}.
+ * @param tls the TLS settings that the file contains. The possible keys are {@code tls},
+ *     {@code cacert}, {@code cert} and {@code key}. Each value is an absolute path, except that the
+ *     value of {@code tls} may be {@code off}.
  * @param color one of {@link #COLORS}, or null
  * @param production whether this is a production cluster. If so, the user must confirm a dangerous
  *     command by typing the context's name.

@@ -11,9 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value in a TOML file. Each accessor expects a certain type, and throws an {@link
- * InvalidInputException} if the value has a different type. The exception names the file and the
- * line.
+ * A value in a TOML file. Each accessor expects a certain type, and throws an
+ * {@link InvalidInputException} if the value has a different type. The exception names the file and
+ * the line.
  *
  * @param origin the file, line and key, for messages
  * @param content a String, Long, Boolean or list of these; null for a table

@@ -19,8 +19,9 @@ public final class TransferForm extends ActionForm {
     private final FormControl.Choice choice;
 
     /**
-     * Creates the form. At least one other voter must be able to become the leader (see {@link
-     * #successors}). If {@code selected} names such a voter, that voter is the default choice.
+     * Creates the form. At least one other voter must be able to become the leader (see
+     * {@link #successors}). If {@code selected} names such a voter, that voter is the default
+     * choice.
      */
     public TransferForm(ClusterView cluster, @Nullable String selected) {
         super('T', "Transfer leadership", "Transfer");

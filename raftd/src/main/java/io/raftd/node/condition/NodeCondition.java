@@ -33,8 +33,8 @@ public record NodeCondition(long lag, boolean caughtUp, int canLose, boolean wri
     }
 
     /**
-     * Returns how many more voters can fail without loss of the quorum. As in
-     * {@code raftctl status}, a voter counts as working only if it can acknowledge a write.
+     * Returns how many more voters can fail without loss of the quorum. As in {@code raftctl
+     * status}, a voter counts as working only if it can acknowledge a write.
      */
     private static int canLose(Raft raft) {
         List<ReplicaId> usable = new ArrayList<>(List.of(raft.self()));

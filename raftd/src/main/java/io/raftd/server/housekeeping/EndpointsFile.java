@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  */
 public record EndpointsFile(Path path, List<String> seeds, Map<String, Path> tls) {
     /**
-     * Returns the content of the file. The node's own address comes first, because
-     * {@code raftctl health --local} checks only the first address.
+     * Returns the content of the file. The node's own address comes first, because {@code raftctl
+     * health --local} checks only the first address.
      */
     String text(NodeStatus status) {
         Configuration members = status.membership().configuration();
