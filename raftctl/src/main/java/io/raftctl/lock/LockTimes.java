@@ -35,7 +35,7 @@ record LockTimes(Duration ttl, Duration grace) {
     }
 
     /**
-     * Returns when KILL is sent, which is at 95% of the ttl. The remaining 5% allows for clocks
+     * Returns the time at which KILL is sent, which is at 95% of the ttl. The remaining 5% allows for clocks
      * that run at different rates, and for the time that the kill takes.
      */
     Duration killAfter() {
@@ -43,7 +43,7 @@ record LockTimes(Duration ttl, Duration grace) {
     }
 
     /**
-     * Returns when TERM is sent, which is normally one grace period before the ttl ends. If the ttl
+     * Returns the time at which TERM is sent, which is normally one grace period before the ttl ends. If the ttl
      * is longer than ten grace periods, that time would be close to KILL or even after it. In that
      * case, TERM is sent one grace period before KILL instead.
      */

@@ -47,7 +47,7 @@ record EtcdCall(Backend backend, Caller caller, RpcCall rpc, Consumer<RpcStatus>
     }
 
     /**
-     * Returns whether the client has asked for an error, instead of a wait, if this node has no
+     * Returns true if the client prefers an immediate error to waiting while this node has no
      * leader.
      */
     boolean requiresLeader() {

@@ -43,8 +43,7 @@ public record Comparison(
     }
 
     /**
-     * Returns whether the condition holds if the range contains no key. A comparison of values then
-     * fails. Every other property counts as 0.
+     * Evaluates the condition for a range that contains no key. The result is always false for {@link Target#VALUE}. Every other target counts as 0.
      */
     boolean holdsWithoutKeys() {
         return target != Target.VALUE && accepts(Long.compare(0, number));

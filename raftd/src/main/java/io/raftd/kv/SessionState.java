@@ -72,7 +72,7 @@ final class SessionState {
         return id;
     }
 
-    /** Returns when the session expires, by the clock that timestamps log entries. */
+    /** Returns the session's expiry time, by the clock that timestamps log entries. */
     long expiresMs() {
         return expiresMs;
     }

@@ -24,7 +24,7 @@ sealed interface Role permits Role.Follower, Role.PreCandidate, Role.Candidate, 
         return null;
     }
 
-    /** Returns when this role's next timer expires, in ns. */
+    /** Returns the time at which this role's next timer expires, in ns. */
     long nextTick();
 
     /** A replica that follows one leader, or waits for a leader to appear. */

@@ -72,7 +72,7 @@ final class LogRecovery implements LogVisitor {
         return recovery;
     }
 
-    /** Returns whether the log is empty although it was created with the cluster's first entry. */
+    /** Returns true if the log once held the cluster's first entry, but is now empty. */
     private boolean hasLostGenesis() {
         SegmentHeader oldest = segments.get(0).header();
         return terms.isEmpty() && oldest.firstIndex() == 1 && !oldest.reset();
@@ -136,9 +136,7 @@ final class LogRecovery implements LogVisitor {
     /**
      * Removes torn writes and leftover files, and makes the recovered log durable.
      *
-     * <p>After an interrupted log reset, the leftover files include the old segments, which a new
-     * segment has replaced. The directory is fsynced first, so that the new segment is durable
-     * before the old segments are deleted.
+     * <p>To replace its log with a snapshot, a node creates a new segment and then deletes the old segments. A crash between these two steps leaves the old segments behind. This method fsyncs the directory before it deletes them, so that the new segment is durable first.
      *
      * <p>The last fsync mark and the records after it are rewritten unchanged. After a failed
      * fsync, these bytes may exist only in the page cache, in pages that the kernel considers

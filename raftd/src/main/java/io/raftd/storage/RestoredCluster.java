@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * chain restarts from the new cluster id, so the new log cannot be mistaken for a continuation of
  * the old log.
  *
- * @param self the only voter, with a disk id that has never been in a cluster
+ * @param self the only voter: a node id, and a new random id for the data directory
  * @param address the address at which other nodes reach the voter
  * @param cluster a new cluster id
  * @param parent the cluster that the state comes from
@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  */
 public record RestoredCluster(
         ReplicaId self, String address, UUID cluster, UUID parent, SnapshotPoint from) {
-    /** Returns the position of the state in the new cluster's log. */
+    /** Returns the metadata of the new cluster's first snapshot. */
     public SnapshotPoint point() {
         return new SnapshotPoint(
                 from.index(),

@@ -98,7 +98,7 @@ final class CauseFinder {
                                 : vote.timeMs() >= e.timeMs());
     }
 
-    /** Returns when the campaign started according to the winner's clock, or null if unknown. */
+    /** Returns the campaign's start time according to the winner's clock, or null if unknown. */
     private @Nullable Long campaignStartMs() {
         if (campaign != null) {
             return campaign.timeMs();
