@@ -42,7 +42,7 @@ final class DashboardRunner {
                 PollSource polls = source;
                 DashboardTerminal terminal =
                         DashboardTerminal.open(console.in(), console.out(), queue)) {
-            Dashboard dashboard = dashboard(options.readonly() ? new NoActions() : actions);
+            Dashboard dashboard = dashboard(options.readonly() ? new DoctorOnly(actions) : actions);
             polls.start(queue);
             DashboardTerminal.ExitReason end =
                     terminal.run(dashboard, polls::nowMs, Math.min(TICK_MS, options.refreshMs()));
@@ -77,9 +77,22 @@ final class DashboardRunner {
     }
 
     /**
-     * The {@link ActionRunner} of a read-only dashboard. Such a dashboard should never request an
-     * action, so every request throws an exception.
+     * The {@link ActionRunner} of a read-only dashboard. It runs {@code doctor}, which changes
+     * nothing, and throws an exception for every other request.
      */
+    record DoctorOnly(ActionRunner actions) implements ActionRunner {
+        @Override
+        public void plan(Action action) {
+            (action instanceof Action.Doctor ? actions : new NoActions()).plan(action);
+        }
+
+        @Override
+        public void perform(Action action) {
+            new NoActions().perform(action);
+        }
+    }
+
+    /** An {@link ActionRunner} that throws an exception for every request. */
     private record NoActions() implements ActionRunner {
         @Override
         public void plan(Action action) {

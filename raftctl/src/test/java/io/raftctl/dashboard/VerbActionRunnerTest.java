@@ -1,6 +1,7 @@
 package io.raftctl.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
@@ -146,5 +147,17 @@ class VerbActionRunnerTest {
     private static String line(Action action, boolean planned) {
         return String.join(" ", VerbActionRunner.words(action, planned))
                 .replace(" -o table --color never", "");
+    }
+
+    @Test
+    void readonlyDashboardRunsOnlyDoctor() throws InterruptedException {
+        try (VerbActionRunner actions = actions(Duration.ofMinutes(1))) {
+            ActionRunner readonly = new DashboardRunner.DoctorOnly(actions);
+            readonly.plan(new Action.Doctor());
+            assertThat(answer().action()).isEqualTo(new Action.Doctor());
+            Action remove = new Action.Remove("n3");
+            assertThatIllegalStateException().isThrownBy(() -> readonly.plan(remove));
+            assertThatIllegalStateException().isThrownBy(() -> readonly.perform(remove));
+        }
     }
 }
