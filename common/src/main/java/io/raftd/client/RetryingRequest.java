@@ -407,7 +407,25 @@ final class RetryingRequest implements RequestDriver {
                 return;
             }
         }
-        end(isWaiting() ? "no answer" + within : "no node answers");
+        Peer only = target == null ? null : routes.find(target);
+        if (only != null && isAnotherOpen(only)) {
+            String problem = target + " does not answer" + (isWaiting() ? within : "");
+            outcome = Outcome.of(
+                    ErrorCode.UNREACHABLE,
+                    Advice.join(problem, "check that node, or run raftctl doctor"),
+                    List.of(new EndpointCause(only.endpoint, cause(only))));
+        } else {
+            end(isWaiting() ? "no answer" + within : "no node answers");
+        }
+    }
+
+    private boolean isAnotherOpen(Peer only) {
+        for (Peer peer : routes.peers()) {
+            if (peer != only && isOpen(peer)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void end(String message) {

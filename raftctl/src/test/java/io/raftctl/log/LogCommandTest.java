@@ -310,4 +310,17 @@ class LogCommandTest {
                 .isEqualTo(7);
         assertThat(empty).isEmptyDirectory();
     }
+
+    @Test
+    void stoppedNodeIsNamedWithItsCause() {
+        cluster.node(2).close();
+        for (String verb : List.of("show", "verify", "stats")) {
+            var result = cluster.cli().run("log", verb, "n2", "--timeout", "1s");
+            assertThat(result.exit()).isEqualTo(3);
+            assertThat(result.err())
+                    .startsWith("raftctl: n2 does not answer\n")
+                    .contains(cluster.node(2).address() + "  connection refused")
+                    .doesNotContain(cluster.node(3).address() + "  ");
+        }
+    }
 }

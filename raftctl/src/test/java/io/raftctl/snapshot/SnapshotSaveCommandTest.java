@@ -330,7 +330,7 @@ class SnapshotSaveCommandTest {
         Result result = save("--stall-timeout", "1s");
         never.countDown();
         assertThat(result.exit()).isEqualTo(3);
-        assertThat(result.err()).contains("no progress for 1 s: n2: no answer");
+        assertThat(result.err()).contains("no progress for 1 s: n2 does not answer");
         assertNothingIsLeft();
     }
 
