@@ -194,4 +194,13 @@ class ContextCommandTest {
         assertThat(result.exit()).isEqualTo(2);
         assertThat(result.err()).contains(file() + ":3: " + message, "next: ");
     }
+
+    @ParameterizedTest
+    @CsvSource({"True, true", "yes, true", "NO, false"})
+    void misspelledBooleanGetsItsSpelling(String typed, String meant) throws IOException {
+        Files.writeString(file(), "[contexts.a]\nendpoints = 'a:1'\nproduction = " + typed);
+        assertThat(run("context show").err())
+                .contains("next: write " + meant + " if")
+                .doesNotContain("needs quotes");
+    }
 }

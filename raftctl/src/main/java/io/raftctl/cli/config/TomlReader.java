@@ -146,6 +146,12 @@ final class TomlReader {
         if (word.equals("true") || word.equals("false")) {
             return word.equals("true");
         }
+        if (word.matches("(?i)true|yes|on|false|no|off")) {
+            throw new InvalidInputException(
+                    origin("the value " + word + " is not valid TOML"),
+                    "write " + word.matches("(?i)true|yes|on") + " if the setting is true or false;"
+                            + " otherwise write \"" + word + "\"");
+        }
         int radix = word.startsWith("0x")
                 ? 16
                 : word.startsWith("0o") ? 8 : word.startsWith("0b") ? 2 : 10;

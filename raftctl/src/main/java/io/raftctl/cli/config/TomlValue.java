@@ -70,14 +70,15 @@ record TomlValue(
         if (content instanceof Boolean flag) {
             return flag;
         }
-        throw invalid("must be true or false", "write true or false without quotes");
+        throw invalid(
+                "must be true or false", "write true or false, in lower case and without quotes");
     }
 
     long count() {
         if (content instanceof Long count && count >= 1) {
             return count;
         }
-        throw invalid("must be an integer from 1", "write the number without quotes");
+        throw invalid("must be an integer from 1", "write only digits, without quotes");
     }
 
     /** Returns the items of an array or of a comma-separated string. */
