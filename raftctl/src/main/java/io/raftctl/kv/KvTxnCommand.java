@@ -19,6 +19,9 @@ import java.util.concurrent.Callable;
 
 /** Implements {@code raftctl kv txn}, which checks and writes several keys in one atomic step. */
 final class KvTxnCommand extends Verb implements Callable<Integer> {
+    private static final String ONLY_CONDITIONS =
+            "The conditions hold. To write, add --put or --del; standard input is not read.";
+
     private final LockFence fence = new LockFence();
 
     /** Keys and their values, alternating. */
@@ -34,11 +37,13 @@ final class KvTxnCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Check and write several keys at once",
-                "If all conditions hold, all writes happen in one revision, which is"
-                        + " printed. Otherwise nothing is written, the error names a condition"
-                        + " that failed, and the exit code is 7.",
+                "If all conditions are true, the command makes all writes in one atomic"
+                        + " step and prints the new revision. Otherwise it writes nothing, names"
+                        + " a condition that failed, and exits with 7.",
                 "You can repeat each option, up to 128 conditions and 128 writes. A"
-                        + " key can be written only once.");
+                        + " transaction may write each key only once. Unlike etcdctl txn, this"
+                        + " command does not read standard input. Give the conditions with"
+                        + " --expect and --absent, and the writes with --put and --del.");
         syntax.option("--expect")
                 .label("KEY VALUE")
                 .about("condition: the key has this value")
@@ -65,8 +70,8 @@ final class KvTxnCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         Txn.Builder txn = transaction();
         if (txn.getComparesCount() + txn.getThenCount() == 0) {
-            throw Failure.usage("the transaction is empty")
-                    .withNext("add --put KEY VALUE or --del KEY");
+            throw Failure.usage("the transaction is empty; kv txn does not read standard input")
+                    .withNext("add --put KEY VALUE, --del KEY, --expect KEY VALUE or --absent KEY");
         }
         try (ClusterClient client = globals().client()) {
             KvRequests requests = new KvRequests(globals(), client);
@@ -74,6 +79,9 @@ final class KvTxnCommand extends Verb implements Callable<Integer> {
                     txn.getThenCount() == 0 ? requests.read(txn) : requests.write(fence, txn);
             if (result.hasFailedCompare()) {
                 throw failed(txn.getCompares(result.getFailedCompare()));
+            }
+            if (txn.getThenCount() == 0 && !globals().format().isJson()) {
+                globals().say(ONLY_CONDITIONS);
             }
             boolean changed = !puts.isEmpty() || result.getDeleted() > 0;
             globals()
