@@ -328,16 +328,11 @@ final class Daemon {
     }
 
     private static Endpoint address(DaemonConfig config, boolean member) {
-        Endpoint address = config.address(member);
-        if (!address.equals(config.address(true))) {
-            log.warn(
-                    "--bootstrap lists {} at {}, but it listens on {}; next: correct one of them,"
-                            + " unless the port is forwarded",
-                    config.id(),
-                    address,
-                    config.listen());
+        String mismatch = member ? null : config.bootstrapMismatch();
+        if (mismatch != null) {
+            log.warn(mismatch);
         }
-        return address;
+        return config.address(member);
     }
 
     private static NodeOptions options(DaemonConfig config, boolean member, UpgradeGrace grace) {

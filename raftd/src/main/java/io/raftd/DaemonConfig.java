@@ -166,6 +166,21 @@ record DaemonConfig(
         return moved ? listen() : advertise;
     }
 
+    /**
+     * Returns a warning if {@code --bootstrap} lists this node at another port than
+     * {@code --listen}, otherwise null. The warning applies only to a node that does not belong to
+     * a cluster yet.
+     */
+    @Nullable
+    String bootstrapMismatch() {
+        return address(false).equals(address(true))
+                ? null
+                : Advice.join(
+                        "--bootstrap lists " + id() + " at " + address(false)
+                                + ", but it listens on " + listen(),
+                        "correct one of them, unless the port is forwarded");
+    }
+
     Endpoint listen() {
         return addresses.listen;
     }

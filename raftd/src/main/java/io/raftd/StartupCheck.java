@@ -12,6 +12,7 @@ import io.raftd.storage.FsyncMark;
 import io.raftd.storage.Identity;
 import io.raftd.storage.LogVisitor;
 import io.raftd.storage.SegmentHeader;
+import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import io.raftd.text.TerminalText;
 
@@ -113,6 +114,10 @@ final class StartupCheck {
     }
 
     private void withoutCluster(String what) {
+        String mismatch = config.bootstrapMismatch();
+        if (mismatch != null) {
+            err.println("raftd: warning: " + Advice.split(mismatch).text());
+        }
         String missingSeeds = config.missingSeeds();
         if (missingSeeds == null) {
             good(what);

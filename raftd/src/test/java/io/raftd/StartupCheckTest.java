@@ -181,4 +181,15 @@ class StartupCheckTest {
         assertThat(err.toString(UTF_8))
                 .contains("127.0.0.1:" + port + " is in use by another process");
     }
+
+    @Test
+    void warnsIfBootstrapListsAnotherPort() throws IOException {
+        assertThat(run("--id=n1", "--bootstrap=n1=127.0.0.1:1")).isEqualTo(ExitCode.STOPPED);
+        assertThat(err.toString(UTF_8))
+                .startsWith("raftd: warning: --bootstrap lists n1 at 127.0.0.1:1, but it listens");
+        err.reset();
+        createMemberDirectory("n1");
+        assertThat(run("--id=n1", "--bootstrap=n1=127.0.0.1:1")).isEqualTo(ExitCode.STOPPED);
+        assertThat(err.size()).isZero();
+    }
 }
