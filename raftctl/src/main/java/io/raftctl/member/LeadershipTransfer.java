@@ -47,7 +47,7 @@ final class LeadershipTransfer {
                         from,
                         view.term());
             } else {
-                Transferred done = check(probe.client().transfer(target));
+                Transferred done = check(probe.client().transfer(target), view, target);
                 globals.changed();
                 print(List.of(done.getLeader()), true, done.getLeader(), done.getTerm());
                 explain(done.getLeader() + " leads now, in term " + done.getTerm());
@@ -56,11 +56,19 @@ final class LeadershipTransfer {
         }
     }
 
-    private static Transferred check(Outcome outcome) {
+    private static Transferred check(Outcome outcome, ClusterView view, String target) {
         if (outcome.ok()) {
             return outcome.response().getTransferred();
         }
         Failure failure = Failure.of(outcome);
+        List<String> causes = view.members().stream()
+                .filter(node -> target.isEmpty() ? node.isVoter() : node.name().equals(target))
+                .filter(node -> !node.isReachable())
+                .map(node -> node.name() + " does not answer: " + node.error())
+                .toList();
+        if (failure.code() == ErrorCode.REFUSED) {
+            failure = failure.withDetails(causes);
+        }
         throw failure.next().isEmpty() ? failure.withNext("raftctl status") : failure;
     }
 

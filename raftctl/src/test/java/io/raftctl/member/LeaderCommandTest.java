@@ -120,4 +120,15 @@ class LeaderCommandTest {
         assertThat(cluster.cli().run("leader", "transfer", "n3").err())
                 .contains("n3 did not take over", "next: raftctl status");
     }
+
+    @Test
+    void failedTakeoverSaysThatTheTargetIsDown() {
+        cluster.on(
+                OpCase.TRANSFER,
+                (node, request, body) ->
+                        Answer.failed(ErrorCode.REFUSED, "n3 did not take over; n1 still leads"));
+        cluster.node(3).close();
+        assertThat(cluster.cli().run("leader", "transfer", "n3").err())
+                .contains("n3 did not take over", "n3 does not answer: connection refused");
+    }
 }
