@@ -5,16 +5,15 @@ import io.raftctl.cli.CommandExit;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-import io.raftctl.process.ChildCommand;
 import io.raftctl.process.StopSignals;
 import io.raftd.client.api.RaftdException;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.units.Quantities;
-
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The base class of {@code raftctl lock}, {@code elect} and {@code once}, which all run a user's
@@ -23,8 +22,8 @@ import java.util.concurrent.Callable;
 abstract class JobVerb extends Verb implements Callable<Integer> {
     private String name = "";
     private List<String> command = List.of();
-    private Duration ttl = Duration.ofSeconds(15);
-    private Duration grace = ChildCommand.GRACE;
+    private @Nullable Duration ttl;
+    private @Nullable Duration grace;
     private boolean fenced = true;
 
     final void describeJob(Syntax syntax) {
@@ -36,11 +35,13 @@ abstract class JobVerb extends Verb implements Callable<Integer> {
                 .takesAll(String.class, words -> command = words);
         syntax.option("--ttl")
                 .label("DURATION")
-                .about("how long the lock lasts without contact to the cluster (default 15s)")
+                .about("how long the lock lasts if raftctl cannot reach the cluster (default"
+                        + " 15s)")
                 .takes(Duration.class, value -> ttl = value);
         syntax.option("--grace")
                 .label("DURATION")
-                .about("time between TERM and KILL (default 5s)")
+                .about("how long CMD has to stop after SIGTERM, before it gets SIGKILL; must be"
+                        + " at least 500ms below --ttl (default 5s)")
                 .takes(Duration.class, JobVerb::durationOrZero, value -> grace = value);
         syntax.option("--no-fence")
                 .about("allow CMD's writes to raftd even after the lock is lost")
@@ -59,7 +60,7 @@ abstract class JobVerb extends Verb implements Callable<Integer> {
     @Override
     public final Integer call() {
         checkSeparator();
-        LockTimes times = new LockTimes(ttl, grace);
+        LockTimes times = LockTimes.of(ttl, grace);
         try (StopSignals signals = new StopSignals()) {
             try (LockedJob job = new LockedJob(globals(), name, command, times, fenced, signals)) {
                 return run(job);

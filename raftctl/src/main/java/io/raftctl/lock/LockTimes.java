@@ -2,11 +2,12 @@ package io.raftctl.lock;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.output.Text;
+import io.raftctl.process.ChildCommand;
 import io.raftctl.process.TimeLeft;
 import io.raftd.client.api.HeldLock;
 import io.raftd.units.Quantities;
-
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the schedule for a command that runs under a lock. The lock expires unless it is renewed
@@ -21,17 +22,25 @@ record LockTimes(Duration ttl, Duration grace) {
      */
     private static final long MIN_MARGIN_MS = 500;
 
-    LockTimes {
-        if (ttl.minus(grace).toMillis() < MIN_MARGIN_MS) {
-            throw Failure.usage("--grace " + Text.duration(grace.toMillis())
-                            + " must be at least 500ms below --ttl "
-                            + Text.duration(ttl.toMillis()))
-                    .withNext(
-                            ttl.toSeconds() < 1
-                                    ? "--ttl 15s --grace 5s"
-                                    : "--grace " + Text.exactly(ttl.toMillis() / 300 * 100)
-                                            + ", or a longer --ttl");
+    private static final Duration DEFAULT_TTL = Duration.ofSeconds(15);
+
+    /** Checks the values of {@code --ttl} and {@code --grace}. Null stands for the default. */
+    static LockTimes of(@Nullable Duration ttl, @Nullable Duration grace) {
+        LockTimes times = new LockTimes(
+                ttl == null ? DEFAULT_TTL : ttl, grace == null ? ChildCommand.GRACE : grace);
+        if (times.ttl.minus(times.grace).toMillis() >= MIN_MARGIN_MS) {
+            return times;
         }
+        String shorter = "--grace " + Text.exactly(times.ttl.toMillis() / 300 * 100);
+        throw Failure.usage((grace == null ? "the default --grace of " : "--grace ")
+                        + Text.duration(times.grace.toMillis()) + " must be at least 500ms below "
+                        + (ttl == null ? "the default --ttl of " : "--ttl ")
+                        + Text.duration(times.ttl.toMillis()))
+                .withNext(
+                        times.ttl.toSeconds() < 1
+                                ? "--ttl 15s --grace 5s"
+                                : (grace == null ? "add " : "use ") + shorter
+                                        + ", or give a longer --ttl");
     }
 
     /**

@@ -1,8 +1,10 @@
 package io.raftctl.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,5 +26,13 @@ class LockTimesTest {
         assertThat(times.renewEvery()).hasMillis(renew);
         assertThat(times.termAfter()).hasMillis(term);
         assertThat(times.killAfter()).hasMillis(kill);
+    }
+
+    @Test
+    void errorSaysWhichValueIsADefault() {
+        assertThatThrownBy(() -> LockTimes.of(Duration.ofSeconds(5), null))
+                .hasMessage("the default --grace of 5s must be at least 500ms below --ttl 5s");
+        assertThatThrownBy(() -> LockTimes.of(null, Duration.ofSeconds(20)))
+                .hasMessage("--grace 20s must be at least 500ms below the default --ttl of 15s");
     }
 }
