@@ -67,6 +67,11 @@ public final class Pem {
         } catch (CertificateException | IllegalArgumentException e) {
             throw new TlsException(file + " holds a damaged certificate", COPY_AGAIN);
         }
+        if (certificates.isEmpty() && text.contains(KEY + "-----")) {
+            throw new TlsException(
+                    file + " holds a private key, not a certificate",
+                    "use the certificate file, which is usually named " + TlsFiles.CERTIFICATE);
+        }
         if (certificates.isEmpty()) {
             throw new TlsException(file + " holds no certificate", COPY_AGAIN);
         }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.offline.InputFile;
+import io.raftctl.offline.SnapshotFile;
 import io.raftctl.output.JsonFields;
 import io.raftd.files.TextFile;
 import io.raftd.keys.LockKeys;
@@ -51,7 +52,13 @@ final class ImportFile implements Closeable {
     /** Reads the whole input. Fails at the first invalid line. */
     void load(InputFile input) {
         OutputStream out = new BufferedOutputStream(Channels.newOutputStream(spool));
-        try (TextFile text = new TextFile(input.open(), input.name())) {
+        try (BufferedInputStream in = new BufferedInputStream(input.open());
+                TextFile text = new TextFile(in, input.name())) {
+            if (SnapshotFile.isSnapshot(in)) {
+                throw Failure.usage(input.name() + " is a snapshot, not a file of JSON lines")
+                        .withNext(
+                                "to replace all keys with its keys, use raftctl snapshot restore");
+            }
             for (String line = text.readLine(); line != null; line = text.readLine()) {
                 if (!line.isBlank()) {
                     parse(line, input.name() + ":" + text.lineNumber() + ": ")

@@ -8,9 +8,11 @@ import io.raftd.raft.Snapshot;
 import io.raftd.storage.DamagedSnapshotException;
 import io.raftd.storage.SnapshotHeader;
 import io.raftd.storage.SnapshotReader;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotFile {
     static final String KIND = "snapshot";
 
+    private static final byte[] MAGIC = "raftsnap".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] GZIP_MAGIC = {0x1f, (byte) 0x8b};
     private static final String ANOTHER_COPY = "copy the file again, or use another backup";
 
@@ -55,6 +58,14 @@ public final class SnapshotFile {
             int version) {}
 
     private SnapshotFile() {}
+
+    /** Returns whether the stream starts like a snapshot. The stream keeps its position. */
+    public static boolean isSnapshot(BufferedInputStream in) throws IOException {
+        in.mark(MAGIC.length);
+        byte[] start = in.readNBytes(MAGIC.length);
+        in.reset();
+        return Arrays.equals(start, MAGIC);
+    }
 
     /**
      * Reads and verifies the whole file in constant memory.
@@ -102,6 +113,12 @@ public final class SnapshotFile {
                     name + " is compressed with gzip",
                     List.of(),
                     "pipe it through gunzip, and give - as the file");
+        }
+        if (start[0] == '{') {
+            throw new DamageException(
+                    name + " looks like JSON, not like a snapshot",
+                    List.of(),
+                    "if raftctl kv export wrote the file, load it with raftctl kv import");
         }
         try {
             return read(new SnapshotReader(peeked), items);

@@ -7,6 +7,7 @@ import io.raftctl.cli.Verb;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Advice;
 import io.raftd.tls.CertificateProbe;
 import io.raftd.tls.Pem;
 import io.raftd.tls.TlsException;
@@ -36,9 +37,9 @@ final class TlsShowCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Show names, roles and expiry of certificates",
-                "Does not verify the certificates, so it also shows those that a node"
-                        + " refuses. The role is shown as '-' if raftctl tls did not issue the"
-                        + " certificate. -o wide adds the subject.");
+                "Does not verify the certificates, so you can also inspect a certificate"
+                        + " that a node refuses. The role is shown as '-' if raftctl tls did not"
+                        + " issue the certificate. -o wide adds the subject.");
         syntax.parameter("DIR|FILE|HOST:PORT")
                 .about("a directory, a PEM file, or a running node")
                 .takes(String.class, text -> source = text);
@@ -51,7 +52,9 @@ final class TlsShowCommand extends Verb implements Callable<Integer> {
             globals().output().print(CertificateTable.of(certificates(), Instant.now()));
             return 0;
         } catch (TlsException e) {
-            throw new Failure(ErrorCode.DENIED, String.valueOf(e.getMessage()));
+            Advice advice = Advice.split(String.valueOf(e.getMessage()));
+            throw new Failure(ErrorCode.DENIED, advice.problem())
+                    .withNext(advice.steps().toArray(String[]::new));
         } catch (IOException e) {
             throw new Failure(
                             ErrorCode.FAILED,
