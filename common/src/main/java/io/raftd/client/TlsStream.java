@@ -116,8 +116,10 @@ final class TlsStream implements ByteStream {
         if (FramePrefix.canStartWith(received.get(0))) {
             String unused = credentials.chain().isEmpty()
                     ? ""
-                    : ", so it cannot accept "
-                            + Certificates.describe(credentials.chain().get(0));
+                    : ", but this client has the certificate '"
+                            + Certificates.shorten(
+                                    Certificates.name(credentials.chain().get(0)))
+                            + "'";
             throw new TlsException(
                     "the node at " + endpoint + " does not use TLS" + unused,
                     "start raftd with --tls DIR, or run raftctl with --tls off");

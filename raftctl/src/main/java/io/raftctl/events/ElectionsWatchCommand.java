@@ -24,8 +24,8 @@ final class ElectionsWatchCommand extends Verb implements Callable<Integer> {
                         + " history.");
         source.describe(syntax);
         timeRange.describe(syntax);
-        syntax.redescribe("--until", "refused here; use it with raftctl elections history");
-        syntax.redescribe("--data-dir", "refused here; use it with raftctl elections history");
+        syntax.redescribe("--until", "works only with raftctl elections history");
+        syntax.redescribe("--data-dir", "works only with raftctl elections history");
         syntax.examples("raftctl elections watch", "raftctl elections watch --since 5m -o jsonl");
     }
 

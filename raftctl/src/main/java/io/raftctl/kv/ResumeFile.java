@@ -114,8 +114,9 @@ final class ResumeFile implements Closeable {
             }
             return saved;
         } catch (IllegalArgumentException e) {
-            throw Failure.usage(path + " is not the file of a watch: " + e.getMessage())
-                    .withNext("name a new file to start with the present keys");
+            throw Failure.usage(path + " was not written by kv watch --resume: " + e.getMessage())
+                    .withNext("give --resume a new file; the watch then starts with the"
+                            + " current keys");
         }
     }
 
@@ -164,7 +165,8 @@ final class ResumeFile implements Closeable {
     private static Failure failed(Path file, IOException e) {
         return new Failure(
                         ErrorCode.FAILED,
-                        "cannot keep the place in " + file + ": " + FileProblem.reason(e))
+                        "cannot save the watch's progress in " + file + ": "
+                                + FileProblem.reason(e))
                 .withNext("check the directory's permissions and free space");
     }
 
