@@ -9,6 +9,7 @@ import io.raftd.text.Phrases;
 import io.raftd.text.TypedText;
 import io.raftd.tls.AccessRole;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -62,6 +63,11 @@ final class ConfigFile {
         } catch (InvalidInputException e) {
             throw ExitException.usage(e);
         } catch (IOException e) {
+            if (Files.isDirectory(file)) {
+                throw ExitException.usage(
+                        file + " is a directory, not a configuration file",
+                        "name the file in it, such as --config " + file.resolve("raftd.toml"));
+            }
             throw ExitException.usage(
                     "cannot read " + file + ": " + FileProblem.reason(e),
                     "give --config a TOML file that " + System.getProperty("user.name")

@@ -110,4 +110,11 @@ class ConfigFileTest {
                 .contains(cause, "\n  next: " + next)
                 .hasLineCount(2);
     }
+
+    @Test
+    void directoryIsNotAConfigurationFile() {
+        assertThat(catchThrowableOfType(ExitException.class, () -> ConfigFile.read(directory))
+                        .text())
+                .contains("is a directory", "--config " + directory.resolve("raftd.toml"));
+    }
 }

@@ -54,6 +54,10 @@ final class ForeignCommands {
         top                         ?> raftctl dashboard
         check perf                  ?> raftctl bench put
         recovery                    ?> raftctl help recovery
+        config use-context          => context use
+        config get-contexts         => context list
+        config current-context      => context show
+        config                      ?> raftctl context --help
         playground stop             ?> raftctl playground down
         --version, -V               => version
         -v, --verbose               ?> -o wide shows more | for the version: raftctl version

@@ -7,11 +7,13 @@ import io.raftctl.cli.Syntax;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
+import io.raftd.text.ShellWord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,10 @@ public final class KeyValueArguments {
     }
 
     public ByteString value(Globals globals) {
+        if (text == null && file == null && key.indexOf('=') > 0) {
+            throw Failure.usage("VALUE is missing; put a space, not '=', between KEY and VALUE")
+                    .withNext(withKeySplit(globals.arguments()));
+        }
         if ((text == null) == (file == null)) {
             throw Failure.usage(
                             text == null ? "VALUE is missing" : "VALUE cannot be used with --file")
@@ -68,5 +74,16 @@ public final class KeyValueArguments {
                             + FileProblem.reason(e))
                     .withNext("give --file a readable file, or pass the value as an argument");
         }
+    }
+
+    /** Returns the user's command with {@code KEY=VALUE} written as two arguments. */
+    private String withKeySplit(List<String> arguments) {
+        StringBuilder line = new StringBuilder("raftctl");
+        for (String argument : arguments) {
+            for (String word : argument.equals(key) ? key.split("=", 2) : new String[] {argument}) {
+                line.append(' ').append(ShellWord.of(word));
+            }
+        }
+        return line.toString();
     }
 }

@@ -38,6 +38,8 @@ class ForeignCommandsTest {
         endpoint status --cluster -w table | status -w table
         --endpoint h:1 endpoint health     | --endpoints h:1 health
         members -http-addr=h:1             | member list --endpoints=h:1
+        config use-context prod            | context use prod
+        config get-contexts                | context list
         move-leader n2                     | leader transfer n2
         snapshot status f                  | snapshot inspect f
         log show -f --tail 3               | log show --follow --last 3

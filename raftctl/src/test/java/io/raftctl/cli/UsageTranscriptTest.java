@@ -1,5 +1,7 @@
 package io.raftctl.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Test;
 
 /**
@@ -70,5 +72,15 @@ class UsageTranscriptTest {
             lines.lines().forEach(line -> transcript.run(cluster.cli(), line.split(" ")));
         }
         transcript.verify(name);
+    }
+
+    @Test
+    void equalsSignBetweenArgumentsGetsTheRightForm() {
+        try (FakeCluster cluster = new FakeCluster()) {
+            assertThat(cluster.cli().run("kv", "put", "foo=bar").err())
+                    .contains("next: raftctl kv put foo bar\n");
+            assertThat(cluster.cli().run("member", "add", "n4=h:1").err())
+                    .contains("next: raftctl member add n4 h:1\n");
+        }
     }
 }
