@@ -270,6 +270,10 @@ class DaemonConfigTest {
         }
         assertThat(new Flags("1.2").parse(new String[] {"--version"}).text())
                 .isEqualTo("raftd 1.2\n");
+        assertThat(new Flags("1.2")
+                        .parse(new String[] {"--config", "a.toml", "check"})
+                        .config())
+                .hasToString("a.toml");
         assertThat(new Flags("1.2").parse(new String[] {"check", "--help"}).text())
                 .contains("Check the configuration");
         assertThat(new Flags("1.2").parse(new String[] {"--id", "@home"}).flags())

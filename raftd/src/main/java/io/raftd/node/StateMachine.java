@@ -75,8 +75,9 @@ public interface StateMachine {
     }
 
     /**
-     * Captures the current state in O(1). Another thread may serialize the view while this machine
-     * applies more entries.
+     * Captures the current state. This is cheap, but not O(1), because the view copies the
+     * references to the changes in the history. Another thread may serialize the view while this
+     * machine applies more entries.
      */
     View view();
 
