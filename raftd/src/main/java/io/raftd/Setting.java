@@ -64,8 +64,8 @@ enum Setting {
     INSECURE(
             null,
             null,
-            "Let a node that has no TLS files listen on an address other than"
-                    + " loopback. Its connections are not encrypted."),
+            "Allow the node to listen on a non-loopback address without TLS. Its"
+                    + " connections are then not encrypted."),
     ELECTION_TIMEOUT(
             "DURATION",
             "1s",
@@ -84,8 +84,8 @@ enum Setting {
             "100ms",
             "1ms",
             "1h",
-            "A leader records the event slow_write if a write takes longer than this. The"
-                    + " event names the slowest step."),
+            "If a write takes longer than this, the leader records an event of the type"
+                    + " slow_write. The event names the slowest step."),
     SEGMENT_SIZE("SIZE", "64MiB", "64KiB", "1GiB", "The size of each file of the Raft log."),
     SNAPSHOT_LOG_SIZE(
             "SIZE",
@@ -113,9 +113,9 @@ enum Setting {
     METRICS_LISTEN(
             "HOST:PORT",
             null,
-            "Serve /metrics, /livez and /readyz at this address, over plain HTTP. The"
-                    + " answers contain no keys or values, so any address is allowed without"
-                    + " --insecure."),
+            "Serve /metrics, /livez and /readyz at this address, over plain HTTP. This"
+                    + " address may be reachable from other machines even without --insecure,"
+                    + " because the responses contain no keys or values."),
     LOG_LEVEL(
             "LEVEL",
             "info",
@@ -125,9 +125,9 @@ enum Setting {
     ENDPOINTS_FILE(
             "FILE",
             null,
-            "Write the cluster's addresses and the paths of the TLS files to"
-                    + " this file, which every user can read. raftctl looks for"
-                    + " /run/raftd/raftctl.toml."),
+            "Write the cluster's addresses and the paths of the TLS files to this file, so"
+                    + " that raftctl on this machine can find the cluster. Every user can read"
+                    + " the file. By default, raftctl looks for it at /run/raftd/raftctl.toml."),
     PID_FILE("FILE", null, "Write the process id to this file. The file is removed on exit."),
     READY_FILE(
             "FILE",

@@ -22,8 +22,8 @@ public final class BenchCommand extends VerbGroup {
                         + " keys that it wrote, even after an error or Ctrl-C. If it cannot"
                         + " delete them after a successful run, the exit code is 11.",
                 "--keep leaves the keys in the cluster. Use --keep when several benchmarks"
-                        + " run at once, so that one does not delete the keys that the"
-                        + " others still use.");
+                        + " run at once, so that no benchmark deletes keys that are still in"
+                        + " use.");
         syntax.examples(
                 "raftctl bench put",
                 "raftctl bench put --clients 8 --inflight 768 --duration 30s",

@@ -49,11 +49,10 @@ final class BenchFailoverCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Measure the outage after a leader dies",
-                "Starts a temporary cluster and opens one connection to each node."
-                        + " Sends 200 writes per second in total, round-robin."
-                        + " Then kills the leader"
-                        + " (SIGKILL). The outage ends with the first successful write that"
-                        + " was sent after the kill.",
+                "Starts a temporary cluster and opens one connection to each node. Sends"
+                        + " 200 writes per second in total, round-robin. Then kills the leader"
+                        + " (SIGKILL). The outage ends when a write that was sent after the kill"
+                        + " succeeds.",
                 "At the end, verifies the acknowledged writes and deletes the cluster.");
         syntax.option("--trials")
                 .label("N")

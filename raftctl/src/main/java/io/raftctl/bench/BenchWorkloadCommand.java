@@ -57,15 +57,15 @@ final class BenchWorkloadCommand extends Verb implements Callable<Integer> {
                 "Keeps " + Phrases.count(plan.inflight(), "request") + " in flight over "
                         + Phrases.count(plan.clients(), "connection")
                         + " to the cluster at --endpoints. Uses " + plan.keys()
-                        + " keys that start with bench/. A key has 20 B, and a value "
+                        + " keys that start with bench/. Each key has 20 B, and each value has "
                         + Phrases.size(plan.size())
                         + ". Verifies and deletes the keys at the end.");
         syntax.option("--warmup")
                 .label("DURATION")
-                .about("how long to warm up before measuring (default 30s). W1 to W6 all use"
-                        + " the same warm-up, whatever they measure. The first three quarters of"
-                        + " the warm-up keep 64 writes in flight. The last quarter sends one"
-                        + " write at a time")
+                .about("how long to warm up before measuring (default 30s). W1 to W6 all use the"
+                        + " same warm-up, whatever they measure. For the first three quarters of"
+                        + " the warm-up, 64 writes are in flight. In the last quarter, one write"
+                        + " is sent at a time")
                 .takes(Duration.class, value -> warmup = value);
         syntax.option("--duration")
                 .label("DURATION")

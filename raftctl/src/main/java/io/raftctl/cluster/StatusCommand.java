@@ -26,13 +26,12 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
                 "Show the cluster and its nodes",
                 "The first line shows the health, the leader, and how many more voters can fail."
                         + " LAG is the number of log entries that a node still has to receive.",
-                "The field 'state' shows how much memory all keys and client sessions use,"
-                        + " and how much they may use. A session is the cluster's record of"
-                        + " one client's writes. That record keeps a retry from writing"
-                        + " twice. The feature level is a number that determines which"
-                        + " features of raftd the cluster may use. "
-                        + "Next to the feature level, 'max' is" + " the"
-                        + " highest level that all members support.",
+                "The field 'state' shows the memory used by all keys and client sessions,"
+                        + " and the limit for that memory. A session is the cluster's record of"
+                        + " one client's writes. The session ensures that a retried write takes"
+                        + " effect only once. The feature level is a number that determines"
+                        + " which features of raftd the cluster may use. Next to the feature"
+                        + " level, 'max' is the highest level that all members support.",
                 "Use -o wide to see the cluster id and more columns.",
                 "Exits with 0 if any node answers, and with 3 otherwise.");
         syntax.option("--watch").about("refresh until interrupted").flag(on -> watch = on);

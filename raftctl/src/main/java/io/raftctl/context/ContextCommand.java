@@ -23,9 +23,9 @@ public final class ContextCommand extends VerbGroup {
                 "  color = \"red\"",
                 "  production = true",
                 "",
-                "Only endpoints is required. The colour is for the prompt of raftctl shell. In a"
-                        + " production context, you confirm a dangerous verb by typing the"
-                        + " context's name.");
+                "Only the key 'endpoints' is required. The key 'color' sets the colour of"
+                        + " the prompt in raftctl shell. In a production context, you confirm a"
+                        + " dangerous verb by typing the context's name.");
         syntax.examples(
                 "raftctl context list",
                 "raftctl context use prod",

@@ -27,7 +27,7 @@ final class ContextShowCommand extends Verb implements Callable<Integer> {
                 "Show which cluster your commands reach",
                 "Combines your options, environment and files. Contacts no node.");
         syntax.optionalParameter("CONTEXT")
-                .about("show this context instead")
+                .about("the context to show instead of the current one")
                 .takes(String.class, value -> name = value);
         syntax.examples("raftctl context show", "raftctl context show prod -o json");
     }

@@ -28,8 +28,9 @@ final class DebugBundleCommand extends Verb implements Callable<Integer> {
                 "The bundle is a tar.gz file. It has the findings of doctor, and each node's"
                         + " status, configuration, events, log statistics, threads and JVM facts."
                         + " It has no keys, values or secrets.",
-                "By default, a silent node is left out after 6s, and the collection"
-                        + " ends after 12s. These limits are 3 and 6 times --timeout.");
+                "A node that does not answer is skipped after 3 times --timeout (6s by"
+                        + " default). The whole collection ends after 6 times --timeout (12s by"
+                        + " default).");
         syntax.parameter("FILE")
                 .about("file to write, or - for stdout")
                 .takes(Path.class, value -> file = value);

@@ -28,10 +28,11 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
     public void describe(Syntax syntax) {
         syntax.about(
                 "Copy the keys of a running etcd, and compare both sides",
-                "Copies the keys of one moment, with their leases. Asks before it"
-                        + " overwrites a key, and deletes nothing. The keys get new revisions,"
-                        + " so stop etcd's clients first. --endpoints, --cacert, --cert and"
-                        + " --key refer to etcd. --to, --tls and --context refer to raftd.");
+                "Copies the keys and their leases as they were at one moment. Asks for"
+                        + " confirmation before it overwrites a key, and deletes nothing. Stop"
+                        + " etcd's clients first, because later writes are not copied. The keys"
+                        + " get new revisions in raftd. --endpoints, --cacert, --cert and --key"
+                        + " refer to etcd. --to, --tls and --context refer to raftd.");
         options.describe(syntax);
         syntax.option("--prefix")
                 .label("PREFIX")

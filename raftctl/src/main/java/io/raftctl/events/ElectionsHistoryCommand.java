@@ -33,7 +33,7 @@ final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
                 "Lists the changes oldest first, with times in UTC.",
                 "The column NO-LEADER-FOR shows how long the cluster had no leader.",
                 "A row with 'none' in the LEADER column means that the cluster lost its"
-                        + " quorum. JSON output leaves such rows out.",
+                        + " quorum. JSON output omits such rows.",
                 "-o wide adds who voted, who refused, and why.",
                 "Reads the events of all nodes that answer, and warns about each node that"
                         + " does not answer.");

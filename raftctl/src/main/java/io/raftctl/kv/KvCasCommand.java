@@ -51,9 +51,10 @@ final class KvCasCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Set a key if it is as expected",
-                "Prints the new revision of the store. If the key is not as expected,"
-                        + " nothing is written and the exit code is 7.");
+                "Set a key if it meets a condition",
+                "Prints the new revision of the store. Give the condition with --expect,"
+                        + " --expect-revision or --absent. If the condition is false, nothing is"
+                        + " written and the exit code is 7.");
         syntax.oneOf("Write the key only if it%n", expected::describe);
         arguments.describe(syntax);
         fence.describe(syntax);

@@ -29,13 +29,15 @@ final class KvDelCommand extends Verb implements Callable<Integer> {
                 "Delete a key, or all keys with a prefix",
                 "Prints the new revision of the store, or 'unchanged' if the key does"
                         + " not exist.",
-                "With --prefix, it asks first, and then deletes the keys in one atomic write.");
+                "With --prefix, the command asks for confirmation, and then deletes the"
+                        + " keys in one atomic write.");
         syntax.parameter("KEY").about("the key").takes(String.class, value -> key = value);
         syntax.option("--prefix")
                 .about("delete all keys that start with KEY")
                 .flag(on -> prefix = on);
         syntax.option("--force")
-                .about("with --prefix: allow a prefix that is empty or covers held locks")
+                .about("with --prefix: allow an empty prefix, or a prefix that matches the keys"
+                        + " of locks in use")
                 .flag(on -> force = on);
         syntax.option("--dry-run")
                 .about("with --prefix: show the plan and change nothing")

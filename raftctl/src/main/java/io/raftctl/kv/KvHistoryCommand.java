@@ -30,9 +30,10 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
                 "Lists puts and deletes, oldest first. 'raftctl status' shows how far"
                         + " back the history reaches. The exit code is 7 if the history has no"
                         + " change of the key.",
-                "A cluster begins to keep a history with its first watch, lock,"
-                        + " transaction or expiring key, or with --enable. That raises the"
-                        + " cluster to feature level 2, which an older raftd cannot run.");
+                "A cluster keeps no history at first. The history starts when you give"
+                        + " --enable, or when a client first uses a watch, a lock, a transaction"
+                        + " or an expiring key. Starting the history raises the cluster to"
+                        + " feature level 2. Older versions of raftd do not support that level.");
         syntax.optionalParameter("KEY").about("the key").takes(String.class, value -> key = value);
         syntax.option("--enable")
                 .about("begin to keep the changes of all keys")

@@ -39,12 +39,13 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Write the keys of a file of JSON lines",
-                "Each line is an object with 'key' and 'value', or with 'keyBase64'"
-                        + " and 'valueBase64'. The whole file is checked before the first write."
-                        + " The command asks before it replaces a value, and deletes no key.",
-                "A large file takes several writes. If the import stops between them,"
-                        + " you can run it again.");
+                "Import keys from a file of JSON lines",
+                "Each line is an object with 'key' and 'value', or with 'keyBase64' and"
+                        + " 'valueBase64'. The whole file is checked before the first write. The"
+                        + " command asks for confirmation before it replaces a value. It never"
+                        + " deletes a key.",
+                "A large file is imported in several writes. If the import stops partway,"
+                        + " you can run the command again.");
         syntax.optionalParameter("FILE")
                 .about("the file (default -, which is standard input)")
                 .takes(Path.class, value -> path = value);

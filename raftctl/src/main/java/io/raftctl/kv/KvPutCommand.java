@@ -28,7 +28,8 @@ final class KvPutCommand extends Verb implements Callable<Integer> {
         arguments.describe(syntax);
         syntax.option("--ttl")
                 .label("DURATION")
-                .about("delete the key after this time, unless it is written again")
+                .about("delete the key after this time, unless the key is written again before"
+                        + " then")
                 .takes(Duration.class, value -> ttl = value);
         fence.describe(syntax);
         syntax.examples(

@@ -33,20 +33,25 @@ final class KvWatchCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Print each change, or run a command for it",
-                "Prints 'REVISION put KEY VALUE' or 'REVISION delete KEY'. Changes"
-                        + " come in order, none lost and none twice, even if nodes fail. If a"
-                        + " needed change has left the history, the watch exits with 7. With"
-                        + " --resume, it instead prints 'resync' and the current keys, and"
-                        + " continues.",
+                "Prints 'REVISION put KEY VALUE' or 'REVISION delete KEY'. Each change is"
+                        + " printed exactly once and in order, even if nodes fail. The cluster"
+                        + " keeps only a limited history of changes. If the watch needs a change"
+                        + " that is no longer in the history, the watch exits with 7. With"
+                        + " --resume, the watch does not exit: it prints 'resync' and the"
+                        + " current keys, and then continues.",
                 "",
-                "CMD runs for one change at a time. It gets RAFTCTL_EVENT (put,"
-                        + " delete or resync), RAFTCTL_KEY, RAFTCTL_REVISION, and the value on"
+                "If you give CMD, it runs for one change at a time. The variables"
+                        + " RAFTCTL_EVENT (put, delete or resync), RAFTCTL_KEY and"
+                        + " RAFTCTL_REVISION describe the change. CMD gets the key's value on"
                         + " standard input. If CMD fails, the watch ends with CMD's exit code."
-                        + " With --resume, the next run retries that change.",
+                        + " With --resume, the watch retries that change when you start it"
+                        + " again.",
                 "",
-                "With --settle, CMD gets the last change of a burst, and the number"
-                        + " of changes in RAFTCTL_EVENTS. If changes never pause, CMD runs after "
-                        + WatchRunner.LONGEST_BURST + " times DURATION.");
+                "With --settle, CMD runs only once for a burst of changes, and gets the"
+                        + " last change of the burst. The variable RAFTCTL_EVENTS holds the"
+                        + " number of changes in the burst. If the changes never pause, CMD"
+                        + " still runs after "
+                        + WatchRunner.LONGEST_BURST + " times the --settle duration.");
         syntax.optionalParameter("PREFIX")
                 .about("watch only keys that start with this text (default: all keys)")
                 .takes(String.class, word -> firstWord = word);
@@ -58,7 +63,7 @@ final class KvWatchCommand extends Verb implements Callable<Integer> {
                 .about("begin with the changes of this revision")
                 .takes(Long.class, value -> from = value);
         syntax.option("--initial")
-                .about("begin with the present keys, then print 'synced'")
+                .about("first print the current keys, and then the line 'synced'")
                 .flag(on -> initial = on);
         syntax.option("--resume")
                 .label("FILE")
@@ -66,7 +71,7 @@ final class KvWatchCommand extends Verb implements Callable<Integer> {
                 .takes(Path.class, value -> resume = value);
         syntax.option("--settle")
                 .label("DURATION")
-                .about("run CMD once when nothing has changed for this long")
+                .about("wait until no key has changed for this long, and then run CMD")
                 .takes(Duration.class, value -> settle = value);
         syntax.examples(
                 "raftctl kv watch config/ --initial -o jsonl",

@@ -27,7 +27,7 @@ public final class LockFence {
 
     public void describe(Syntax syntax) {
         syntax.option("--no-fence")
-                .about("inside raftctl lock: write even if the lock is lost")
+                .about("when run by raftctl lock, write even if the lock has been lost")
                 .flag(on -> off = on);
     }
 

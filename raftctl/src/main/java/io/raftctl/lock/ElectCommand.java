@@ -13,9 +13,9 @@ public final class ElectCommand extends JobVerb {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Keep a service running on one machine",
-                "Run this on each machine. One of them gets the lock and runs CMD, as"
-                        + " with raftctl lock. If that machine loses the lock, it stops CMD and"
-                        + " waits to be elected again. CMD must stay in the foreground.",
+                "Run this command on each machine. One machine gets the lock and runs CMD,"
+                        + " as with raftctl lock. If that machine loses the lock, it stops CMD"
+                        + " and waits to be elected again. CMD must stay in the foreground.",
                 "If CMD exits by itself or raftctl gets a signal, raftctl releases the lock"
                         + " and exits with CMD's exit code.");
         describeJob(syntax);

@@ -20,13 +20,17 @@ public final class LockCommand extends JobVerb {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Run a command while holding a lock",
-                "Callers get the lock in the order in which they came. If the lock cannot be"
-                        + " renewed, or raftctl is killed, all processes of CMD are stopped before"
-                        + " anyone else can get the lock. Give a long job a long --ttl.",
-                "CMD sees the lock's name in RAFTCTL_LOCK, and a number that grows with each"
-                        + " holder in RAFTCTL_LOCK_TOKEN.",
-                "The exit code is CMD's own, or 123 if the lock was lost, 124 if --wait ran"
-                        + " out, and 125 to 127 if CMD did not start.");
+                "Callers get the lock in the order in which they asked for it. raftctl"
+                        + " renews the lock while CMD runs. If the renewals fail or raftctl is"
+                        + " killed, all processes of CMD are stopped before anyone else can get"
+                        + " the lock. A longer --ttl lets CMD survive a longer outage of the"
+                        + " cluster.",
+                "CMD finds the lock's name in the variable RAFTCTL_LOCK. The variable"
+                        + " RAFTCTL_LOCK_TOKEN holds a number that is higher for each new holder"
+                        + " of the lock.",
+                "raftctl normally exits with CMD's exit code. It exits with 123 if the"
+                        + " lock was lost, with 124 if --wait expired, and with 125 to 127 if"
+                        + " CMD did not start.");
         syntax.option("--wait")
                 .label("DURATION")
                 .about("how long to wait for the lock; 0 does not wait (default: no limit)")

@@ -42,15 +42,16 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Take a lock from its holder",
-                "The holder stops its command and exits with 123. The next waiter"
-                        + " gets the lock once the holder confirms the stop, or once the"
-                        + " holder's ttl ends. If that takes longer than --timeout (default"
-                        + " 20s), the exit code is 11.");
+                "The holder stops its command and exits with 123. The next waiter gets the"
+                        + " lock when the holder confirms that its command has stopped, or when"
+                        + " the holder's --ttl expires. If that takes longer than --timeout"
+                        + " (default 20s), the exit code is 11.");
         syntax.parameter("LOCK")
                 .about("the name of the lock")
                 .takes(String.class, LockNames::parse, value -> name = value);
         syntax.option("--force")
-                .about("let the next command start at once; for a holder that is dead")
+                .about("give the lock to the next waiter at once; use this option if the holder"
+                        + " is dead")
                 .flag(on -> force = on);
         syntax.option("--dry-run")
                 .about("show what would happen, and change nothing")

@@ -27,8 +27,10 @@ public final class LocksCommand extends VerbGroup implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Show who holds locks and who waits",
-                "With a name, it also lists the waiters in order, and exits with 7 if nobody"
-                        + " holds that lock. -o wide adds the user and the lease.");
+                "If you name a lock, the command also lists the callers that wait for it,"
+                        + " in order. It exits with 7 if nobody holds that lock. -o wide adds"
+                        + " the user and the lease, which is the timer that makes the lock"
+                        + " expire.");
         syntax.optionalParameter("LOCK")
                 .about("the name of one lock")
                 .takes(String.class, LockNames::parse, value -> name = value);

@@ -39,19 +39,21 @@ public final class OnceCommand extends JobVerb {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Run a scheduled job on only one machine",
-                "Schedule this on each machine. raftctl runs CMD under a lock. It"
-                        + " skips CMD and exits with 0 if CMD is running elsewhere, or if the"
-                        + " last success is more recent than --per. With -q, a skipped run"
-                        + " prints nothing.",
-                "Each machine uses its own clock for this check. Set --per to half"
-                        + " the time between runs, such as 12h for a daily job.");
+                "Schedule this command on each machine. raftctl runs CMD under a lock."
+                        + " raftctl skips CMD and exits with 0 if CMD is running elsewhere, or"
+                        + " if less time than --per has passed since CMD last succeeded. With"
+                        + " -q, a skipped run prints nothing.",
+                "Each machine measures the time since the last success with its own clock."
+                        + " Set --per to half the time between runs, such as 12h for a daily"
+                        + " job.");
         syntax.option("--per")
                 .label("DURATION")
                 .about("skip the job for this long after a success")
                 .required()
                 .takes(Duration.class, value -> period = value);
         syntax.option("--takeover")
-                .about("wait for a running job, and run CMD if that job fails or dies")
+                .about("if the job is running elsewhere, wait for it, and run CMD here if that"
+                        + " run fails or is killed")
                 .flag(on -> takeover = on);
         describeJob(syntax);
         syntax.examples(

@@ -22,9 +22,10 @@ final class LogRepairCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Cut off a write that a crash left torn",
+                "Remove an incomplete write after a crash",
                 "Run this on a stopped node. It asks for confirmation.",
-                "The node never acknowledged the torn write, so no data is lost.",
+                "A crash can leave the last write incomplete (torn). The node never"
+                        + " acknowledged that write, so removing it loses no data.",
                 "raftd also cuts off a torn write by itself when it starts.",
                 "Exit code 9: the log is damaged, not just torn; see 'raftctl log rebuild'.");
         syntax.option("--data-dir")

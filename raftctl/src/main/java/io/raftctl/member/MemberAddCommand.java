@@ -49,7 +49,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
                 .about("id of the new node")
                 .takes(String.class, value -> idText = value);
         syntax.parameter("ADDR")
-                .about("HOST:PORT at which the other nodes reach it")
+                .about("HOST:PORT at which the other nodes reach the new node")
                 .takes(String.class, value -> addressText = value);
         syntax.option("--learner")
                 .about("wait until the node has caught up, but do not make it a voter")

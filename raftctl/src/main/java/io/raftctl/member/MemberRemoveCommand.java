@@ -20,8 +20,9 @@ final class MemberRemoveCommand extends Verb implements Callable<Integer> {
                 "Asks for confirmation. Prints 'unchanged' if the member was already"
                         + " removed. The exit code is 7 if the node was never a member, and 6 if"
                         + " too few voters would stay up. Two members can have the same id while"
-                        + " one replaces the other. To choose one of them, write its id, a slash"
-                        + " and its disk id. 'raftctl member list -o wide' shows the disk ids.");
+                        + " one replaces the other. To choose one of the two, write ID/DISK,"
+                        + " where DISK is the id of that member's data directory. 'raftctl"
+                        + " member list -o wide' shows the disk ids.");
         syntax.parameter("ID")
                 .about("id or address of the member")
                 .takes(String.class, value -> name = MemberArguments.normalize(value));

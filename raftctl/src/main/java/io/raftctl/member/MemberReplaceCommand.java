@@ -47,7 +47,7 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                         + " voter in one step. The old voter can never join again with its"
                         + " old data directory.",
                 "If a node has lost its disk, start the node with an empty data directory"
-                        + " and --join. Then give its id as both OLD and NEW.",
+                        + " and --join. Then give the node's id as both OLD and NEW.",
                 "Asks for confirmation. Prints 'unchanged' if the voter was already"
                         + " replaced. Exit code 11 means that the new node is a learner, but the"
                         + " change is not complete. Run the same command again to continue.");

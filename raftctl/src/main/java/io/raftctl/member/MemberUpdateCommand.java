@@ -30,9 +30,10 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
                         + " the command still makes the change, provided that the other voters"
                         + " form a quorum without this member.",
                 "If all members have moved, they cannot find each other, so there is no"
-                        + " leader. In that case, start them all, pass their new addresses with"
-                        + " -e, and update one member after the other. The first update sends the"
-                        + " new addresses to all members, so that they can elect a leader.");
+                        + " leader. In that case, start all members, pass their new addresses"
+                        + " with -e, and run this command once for each member. The first update"
+                        + " sends the new addresses to all members, so that they can elect a"
+                        + " leader.");
         syntax.parameter("ID")
                 .about("id or address of the member")
                 .takes(String.class, value -> name = MemberArguments.normalize(value));

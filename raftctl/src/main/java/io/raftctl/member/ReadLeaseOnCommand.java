@@ -37,16 +37,17 @@ final class ReadLeaseOnCommand extends Verb implements Callable<Integer> {
                         + " settings already apply.",
                 "",
                 "Risk: reads are safe only if the speeds of the nodes' monotonic clocks"
-                        + " differ by at most --max-drift. A clock may stop while a machine"
-                        + " is suspended, or while a virtual machine is paused or migrated."
-                        + " A leader on such a machine can then serve a stale read. Writes,"
-                        + " and reads without a lease, never depend on clocks.",
+                        + " differ by at most --max-drift. A clock may stop while a machine is"
+                        + " suspended, or while a virtual machine is paused or migrated. A"
+                        + " leader on such a machine can then serve a stale read. Writes never"
+                        + " depend on clocks. Reads depend on clocks only while the read lease"
+                        + " is on.",
                 "",
                 "Cost: if the leader dies, no new leader is elected until the lease"
-                        + " expires, even if the voters see that the old leader's process"
-                        + " is gone. Turning the read lease on also prevents a downgrade to"
-                        + " a version of raftd that lacks this feature, because that"
-                        + " version cannot read the log entry with the setting.");
+                        + " expires, even if the voters see that the old leader's process is"
+                        + " gone. Also, once you have turned the read lease on, you cannot"
+                        + " downgrade to a version of raftd without this feature. The setting is"
+                        + " stored in a log entry that such a version cannot read.");
         syntax.option("--duration")
                 .label("DURATION")
                 .about("length of the lease, from 10ms to 10m (default 1s)")

@@ -38,7 +38,7 @@ final class RecoverPlanCommand extends Verb implements Callable<Integer>, Parser
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Choose a survivor, show what is lost",
+                "Choose a survivor and show what is lost",
                 "Chooses the node with the newest log and writes a plan. No node is changed.",
                 "To lose as few writes as possible, give a survey of every survivor (every"
                         + " node that is left).",

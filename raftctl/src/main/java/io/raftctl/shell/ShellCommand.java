@@ -29,10 +29,10 @@ public final class ShellCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Run many commands in one session",
-                "All commands run in one process, so each starts at once. On a"
-                        + " terminal, the shell has Tab completion and a history. Its prompt shows"
-                        + " the cluster, the leader and the health. Ctrl-C stops a command. To"
-                        + " leave, type exit or quit, or press Ctrl-D.",
+                "All commands run in one process, so they have no start-up delay. On a"
+                        + " terminal, the shell has Tab completion and a history. Its prompt"
+                        + " shows the cluster, the leader and the health. Ctrl-C stops a"
+                        + " command. To leave, type exit or quit, or press Ctrl-D.",
                 "With a file, or if standard input is not a terminal, the shell runs a"
                         + " script. It stops at the first command that fails, and returns the exit"
                         + " code of that command. A script may be UTF-8 or UTF-16, with Unix or"

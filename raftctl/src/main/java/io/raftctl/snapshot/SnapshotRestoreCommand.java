@@ -28,25 +28,27 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Replace all keys with those of a file",
+                "Replace all keys with the keys in a file",
                 "Verifies the file, then asks for confirmation.",
                 "The file may come from another cluster.",
                 "All keys change in one write, on all nodes. Until that write, nothing changes.",
                 "The store's revision (its counter of changes) keeps growing and is not"
                         + " reset to the file's revision. The restore does not change the"
-                        + " members, the client sessions, or the clock that the cluster"
-                        + " uses to decide when a session expires.",
-                "Expiring keys, such as locks, are not restored: the cluster keeps"
-                        + " its own. The history of changes starts again.",
+                        + " members or the client sessions. It also does not change the"
+                        + " cluster's clock, which determines when sessions expire.",
+                "The file's expiring keys, such as locks, are not restored. The cluster's"
+                        + " current expiring keys stay in place. The history of earlier changes"
+                        + " is discarded.",
                 "",
                 "With --data-dir, the command does not restore into a running cluster. It"
                         + " creates a new cluster in DIR and contacts no node.",
                 "That cluster has a new id, one voter, and the file's keys and sessions.",
-                "Its revision starts 1,000,000,000 higher, so that lock tokens keep"
-                        + " growing. Its history is empty, and expiring keys have their full"
-                        + " ttl.",
-                "If you have already recreated the cluster since this backup, lock"
-                        + " tokens may repeat. To prevent that, give --bump-revision"
+                "Its history is empty, and each expiring key starts again with its full"
+                        + " time to live. Its revision is the file's revision plus"
+                        + " 1,000,000,000. Lock tokens (RAFTCTL_LOCK_TOKEN) are revisions, so"
+                        + " this jump keeps new tokens above the old cluster's tokens.",
+                "If you have already recreated the cluster since this backup was made,"
+                        + " lock tokens may repeat. To prevent that, give --bump-revision"
                         + " 2000000000 the second time, 3000000000 the third time, and so on.",
                 "Add more nodes with 'raftd --join' and 'raftctl member add'.",
                 "",

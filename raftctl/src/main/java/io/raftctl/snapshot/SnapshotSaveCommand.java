@@ -61,12 +61,13 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 "The file has every write that was committed before this command started.",
                 "The file appears only when it is complete, verified and on disk.",
                 "Only its owner can read it (mode 0600).",
-                "If FILE is -, the snapshot goes to stdout, where a failure can leave it"
-                        + " incomplete, so check the exit code.",
-                "If FILE ends with /, it is a directory of backups. The file's name"
-                        + " contains the time. The nodes record that time, so that raftctl"
-                        + " health can report an overdue backup. With --keep, older backups"
-                        + " are deleted once the new one is verified.");
+                "If FILE is -, the snapshot goes to stdout. A failure can leave that"
+                        + " output incomplete, so check the exit code.",
+                "If FILE ends with /, it is a directory of backups. The command creates a"
+                        + " file there, with the current time in its name. The nodes record the"
+                        + " time of the backup, so that raftctl health can report an overdue"
+                        + " backup. With --keep, older backups are deleted once the new one is"
+                        + " verified.");
         syntax.optionalParameter("FILE")
                 .about("file to write, DIR/ for a directory, or - for stdout")
                 .takes(Path.class, this::parseDestination, value -> destination = value);

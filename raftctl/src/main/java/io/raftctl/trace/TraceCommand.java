@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class TraceCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
-        syntax.about("Show where the time of a write goes");
+        syntax.about("Show how long each step of a write takes");
         syntax.examples("raftctl trace put greeting hello", "raftctl trace show");
     }
 

@@ -35,7 +35,8 @@ final class TracePutCommand extends Verb implements Callable<Integer> {
         arguments.describe(syntax);
         syntax.option("--wait")
                 .label("DURATION")
-                .about("how long to wait for members outside the quorum (default: 1s)")
+                .about("how long to wait for the slower members after a quorum has the write"
+                        + " (default: 1s)")
                 .takes(Duration.class, value -> wait = value);
         fence.describe(syntax);
         syntax.examples(

@@ -23,8 +23,8 @@ final class TraceShowCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Show the steps of a recent write",
-                "The leader keeps the step times of its latest 4096 batches of writes. This"
-                        + " verb writes nothing, and shows no key or value.");
+                "The leader remembers how long each step took for its latest 4096 batches"
+                        + " of writes. This verb writes nothing, and shows no key or value.");
         syntax.optionalParameter("INDEX")
                 .about("the write's index in the log (default: the latest write)")
                 .takes(Long.class, value -> index = value);

@@ -77,7 +77,9 @@ final class ConfigurationPage {
                 .paragraph("Put the table `[backup]` after all top-level settings. The command"
                         + " `raftctl snapshot save --config FILE` makes a backup with the"
                         + " settings in this table.")
-                .item(Roff.bold("dir") + " = " + form("DIR"), "The full path of the backups.")
+                .item(
+                        Roff.bold("dir") + " = " + form("DIR"),
+                        "The absolute path of the directory that holds the backups.")
                 .item(
                         Roff.bold("keep") + " = " + form("NUMBER"),
                         "How many good backups to keep. Default: 7.")

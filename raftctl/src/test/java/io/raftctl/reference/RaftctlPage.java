@@ -18,16 +18,17 @@ final class RaftctlPage {
     static final Map<String, String> VARIABLES = new TreeMap<>(Map.ofEntries(
             Map.entry(
                     "RAFTCTL_ENDPOINTS",
-                    "The default for `--endpoints`. If you set neither the variable nor the"
-                            + " option, raftctl uses the current context, or the node on this"
-                            + " machine, or 127.0.0.1:7001 to 7003, the ports of"
-                            + " `raftctl playground`."),
+                    "The default for `--endpoints`. If you set neither the variable nor"
+                            + " the option, raftctl uses the current context. Without a context,"
+                            + " it uses the node on this machine. If there is no such node, it"
+                            + " uses 127.0.0.1:7001 to 7003, which are the ports of `raftctl"
+                            + " playground`."),
             Map.entry("RAFTCTL_CONTEXT", "The context to use instead of the current one."),
             Map.entry("RAFTCTL_CONFIG", "The file with your contexts (see FILES)."),
             Map.entry(
                     "RAFTCTL_NODE_FILES",
-                    "The files in which raftctl looks for a node on this machine, separated"
-                            + " by colons. The default is"
+                    "A colon-separated list of files. raftctl reads these files to find"
+                            + " the address of a node on this machine. The default is"
                             + " /run/raftd/raftctl.toml:/etc/raftd/raftd.toml."),
             Map.entry("RAFTCTL_CLUSTER", "The default for `--cluster`."),
             Map.entry("RAFTCTL_TLS", "The default for `--tls`."),
@@ -38,17 +39,41 @@ final class RaftctlPage {
             Map.entry("RAFTCTL_CACERT", "The default for `--cacert`, unless RAFTCTL_TLS is set."),
             Map.entry("RAFTCTL_CERT", "The certificate to use with RAFTCTL_CACERT."),
             Map.entry("RAFTCTL_KEY_FILE", "The private key to use with RAFTCTL_CACERT."),
-            Map.entry("RAFTCTL_LOCK", "Set for CMD: the name of the lock that it runs under."),
-            Map.entry("RAFTCTL_LOCK_TOKEN", "Set for CMD: a number that grows with each holder."),
             Map.entry(
-                    "RAFTCTL_LOCK_FENCE", "Set for CMD: makes writes fail once the lock is lost."),
+                    "RAFTCTL_LOCK",
+                    "raftctl lock, elect and once set this variable for CMD."
+                            + " It holds the name of the lock."),
+            Map.entry(
+                    "RAFTCTL_LOCK_TOKEN",
+                    "raftctl lock, elect and once set this variable for"
+                            + " CMD. It holds a number that is higher for each new"
+                            + " holder of the lock."),
+            Map.entry(
+                    "RAFTCTL_LOCK_FENCE",
+                    "raftctl lock, elect and once set this variable for"
+                            + " CMD. If CMD runs raftctl to write a key, the variable makes that"
+                            + " write fail once the lock is lost."),
             Map.entry(
                     "RAFTCTL_JOB",
-                    "Set for CMD, so that raftctl can find and stop CMD's processes."),
-            Map.entry("RAFTCTL_EVENT", "Set for the CMD of a watch: put, delete or resync."),
-            Map.entry("RAFTCTL_EVENTS", "Set for the CMD of a watch: the number of changes."),
-            Map.entry("RAFTCTL_KEY", "Set for the CMD of a watch: the key that changed."),
-            Map.entry("RAFTCTL_REVISION", "Set for the CMD of a watch: the change's revision."),
+                    "raftctl sets this variable when it runs a CMD. raftctl later uses the"
+                            + " variable to find and stop CMD's processes."),
+            Map.entry(
+                    "RAFTCTL_EVENT",
+                    "raftctl kv watch sets this variable for CMD. It holds"
+                            + " the kind of change: put, delete or resync."),
+            Map.entry(
+                    "RAFTCTL_EVENTS",
+                    "raftctl kv watch sets this variable for CMD. It holds"
+                            + " the number of changes that this run of CMD covers (see"
+                            + " `--settle`)."),
+            Map.entry(
+                    "RAFTCTL_KEY",
+                    "raftctl kv watch sets this variable for CMD. It holds the"
+                            + " key that changed."),
+            Map.entry(
+                    "RAFTCTL_REVISION",
+                    "raftctl kv watch sets this variable for CMD. It holds"
+                            + " the revision of the change."),
             Map.entry("RAFTCTL_OUTPUT", "The default for `--output`."),
             Map.entry("RAFTCTL_TIMEOUT", "The default for `--timeout`."),
             Map.entry("RAFTCTL_DIAL_TIMEOUT", "The default for `--dial-timeout`."),
@@ -88,9 +113,10 @@ final class RaftctlPage {
                         + "check the exit status. With these formats, an error is one JSON "
                         + "object.");
         page.paragraph("Many commands of etcdctl, Consul and kubectl work too, such as `get`,"
-                        + " `members` and `endpoint status`. Some of their commands, such as `get"
-                        + " nodes`, could mean more than one thing here. raftctl does not run an"
-                        + " ambiguous command. It prints an error that suggests a raftctl command.")
+                        + " `members` and `endpoint status`. Some commands of those tools, such as"
+                        + " `get nodes`, could mean more than one thing here. raftctl does not run"
+                        + " an ambiguous command. It prints an error that suggests a raftctl"
+                        + " command.")
                 .paragraph("When something is broken, start with `raftctl doctor` or `raftctl "
                         + "help recovery`.");
         page.section("OPTIONS")

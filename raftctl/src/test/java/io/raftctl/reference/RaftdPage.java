@@ -114,8 +114,9 @@ final class RaftdPage {
                 .item(
                         Roff.bold("JAVA_HOME"),
                         "The Java installation to use. If the variable is unset or names a"
-                                + " version older than Java 17, the package's own runtime is"
-                                + " used, or else the newest installed Java.")
+                                + " version older than Java 17, raftd uses the Java runtime that"
+                                + " came with its package. If there is no such runtime, raftd"
+                                + " uses the newest installed Java.")
                 .item(
                         Roff.bold("LC_ALL") + ", " + Roff.bold("LANG"),
                         "Ignored. File names are always UTF-8, and messages are always "
@@ -140,13 +141,13 @@ final class RaftdPage {
                         + " node exits with status 69.")
                 .item(
                         Roff.italic("DIR/lock") + ", " + Roff.italic("DIR/.raftd"),
-                        "Both files are locked while the node runs. This keeps a second "
-                                + "process out, even if one of the files is deleted.")
+                        "Both files are locked while the node runs. The two locks keep a"
+                                + " second process from using the directory, even if one of the"
+                                + " files is deleted.")
                 .item(
                         Roff.italic("DIR/identity"),
-                        "The cluster id, the node id and the disk"
-                                + " id. The disk id distinguishes this data directory from any"
-                                + " other that has the same node id.")
+                        "The cluster id, the node id and the disk id. The disk id tells"
+                                + " data directories apart if they have the same node id.")
                 .item(Roff.italic("DIR/hardstate"), "Two copies of the current term and vote.")
                 .item(
                         Roff.italic("DIR/commit"),
