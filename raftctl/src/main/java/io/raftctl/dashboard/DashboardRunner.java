@@ -83,12 +83,15 @@ final class DashboardRunner {
     record DoctorOnly(ActionRunner actions) implements ActionRunner {
         @Override
         public void plan(Action action) {
-            (action instanceof Action.Doctor ? actions : new NoActions()).plan(action);
+            if (!(action instanceof Action.Doctor)) {
+                throw unexpected(action);
+            }
+            actions.plan(action);
         }
 
         @Override
         public void perform(Action action) {
-            new NoActions().perform(action);
+            throw unexpected(action);
         }
     }
 
@@ -96,12 +99,16 @@ final class DashboardRunner {
     private record NoActions() implements ActionRunner {
         @Override
         public void plan(Action action) {
-            throw new IllegalStateException("a read-only dashboard requested " + action);
+            throw unexpected(action);
         }
 
         @Override
         public void perform(Action action) {
-            plan(action);
+            throw unexpected(action);
         }
+    }
+
+    private static IllegalStateException unexpected(Action action) {
+        return new IllegalStateException("a read-only dashboard requested " + action);
     }
 }

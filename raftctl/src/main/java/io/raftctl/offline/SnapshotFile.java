@@ -12,7 +12,6 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotFile {
     static final String KIND = "snapshot";
 
-    private static final byte[] MAGIC = "raftsnap".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] GZIP_MAGIC = {0x1f, (byte) 0x8b};
     private static final String ANOTHER_COPY = "copy the file again, or use another backup";
 
@@ -61,10 +59,10 @@ public final class SnapshotFile {
 
     /** Returns whether the stream starts like a snapshot. The stream keeps its position. */
     public static boolean isSnapshot(BufferedInputStream in) throws IOException {
-        in.mark(MAGIC.length);
-        byte[] start = in.readNBytes(MAGIC.length);
+        in.mark(Long.BYTES);
+        byte[] start = in.readNBytes(Long.BYTES);
         in.reset();
-        return Arrays.equals(start, MAGIC);
+        return start.length == Long.BYTES && SnapshotHeader.matchesMagic(start, start.length);
     }
 
     /**

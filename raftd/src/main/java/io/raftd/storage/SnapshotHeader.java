@@ -88,7 +88,7 @@ public record SnapshotHeader(UUID cluster, SnapshotPoint point) {
     }
 
     /** Returns whether the first {@code n} bytes match the magic number, or a prefix of it. */
-    static boolean matchesMagic(byte[] bytes, int n) {
+    public static boolean matchesMagic(byte[] bytes, int n) {
         int compared = Math.min(n, Long.BYTES);
         byte[] magic = ByteBuffer.allocate(Long.BYTES).putLong(0, MAGIC).array();
         return Arrays.equals(bytes, 0, compared, magic, 0, compared);
