@@ -44,17 +44,17 @@ record LockTimes(Duration ttl, Duration grace) {
     }
 
     /**
-     * Returns the time at which KILL is sent, which is at 95% of the ttl. The remaining 5% allows for clocks
-     * that run at different rates, and for the time that the kill takes.
+     * Returns the time at which KILL is sent, which is at 95% of the ttl. The remaining 5% allows
+     * for clocks that run at different rates, and for the time that the kill takes.
      */
     Duration killAfter() {
         return Quantities.fraction(ttl, 19, 20);
     }
 
     /**
-     * Returns the time at which TERM is sent, which is normally one grace period before the ttl ends. If the ttl
-     * is longer than ten grace periods, that time would be close to KILL or even after it. In that
-     * case, TERM is sent one grace period before KILL instead.
+     * Returns the time at which TERM is sent, which is normally one grace period before the ttl
+     * ends. If the ttl is longer than ten grace periods, that time would be close to KILL or even
+     * after it. In that case, TERM is sent one grace period before KILL instead.
      */
     Duration termAfter() {
         return (ttl.toMillis() > 10 * grace.toMillis() ? killAfter() : ttl).minus(grace);

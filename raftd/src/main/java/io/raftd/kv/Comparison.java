@@ -43,7 +43,8 @@ public record Comparison(
     }
 
     /**
-     * Evaluates the condition for a range that contains no key. The result is always false for {@link Target#VALUE}. Every other target counts as 0.
+     * Evaluates the condition for a range that contains no key. The result is always false for
+     * {@link Target#VALUE}. Every other target counts as 0.
      */
     boolean holdsWithoutKeys() {
         return target != Target.VALUE && accepts(Long.compare(0, number));

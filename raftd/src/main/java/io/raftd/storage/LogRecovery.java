@@ -136,7 +136,9 @@ final class LogRecovery implements LogVisitor {
     /**
      * Removes torn writes and leftover files, and makes the recovered log durable.
      *
-     * <p>To replace its log with a snapshot, a node creates a new segment and then deletes the old segments. A crash between these two steps leaves the old segments behind. This method fsyncs the directory before it deletes them, so that the new segment is durable first.
+     * <p>To replace its log with a snapshot, a node creates a new segment and then deletes the old
+     * segments. A crash between these two steps leaves the old segments behind. This method fsyncs
+     * the directory before it deletes them, so that the new segment is durable first.
      *
      * <p>The last fsync mark and the records after it are rewritten unchanged. After a failed
      * fsync, these bytes may exist only in the page cache, in pages that the kernel considers

@@ -43,9 +43,9 @@ public record Outages(List<Silence> silences, @Nullable Long ledMs) {
     }
 
     /**
-     * Returns the time at which the last leader stepped down or fell silent, or null if that is unknown. The
-     * time normally comes from the nodes' events. If the events do not show the end of that
-     * leadership, the result is the time at which the dashboard last saw the leader.
+     * Returns the time at which the last leader stepped down or fell silent, or null if that is
+     * unknown. The time normally comes from the nodes' events. If the events do not show the end of
+     * that leadership, the result is the time at which the dashboard last saw the leader.
      */
     @Nullable
     Long leaderEndMs(List<NodeEvent> events) {
