@@ -448,14 +448,17 @@ class SnapshotCrashTest {
     }
 
     /**
-     * Simulates a second crash during recovery, and then recovers again. If recovery resets the
-     * log, the test tries a crash at every disk operation. Otherwise it tries every 40th operation.
+     * Simulates a second crash during recovery, and then recovers again. If recovery resets the log
+     * or deletes a segment, the test tries a crash at every disk operation. Otherwise it tries
+     * every 40th operation.
      */
     private static void recoverTwice(Scenario scenario, CrashableFiles image, int n) {
         CrashableFiles whole = image.killed();
         boolean all;
         try {
-            all = TestDirectory.open(whole).notes().stream().anyMatch(s -> s.contains("new log"));
+            all = TestDirectory.open(whole).notes().stream().anyMatch(s -> s.contains("new log"))
+                    || image.list("log").stream()
+                            .anyMatch(f -> f.endsWith(".log") && !whole.list("log").contains(f));
         } catch (StorageFailure removed) {
             assertThat(scenario.retiring).isTrue();
             return;
@@ -467,7 +470,12 @@ class SnapshotCrashTest {
             String when = "change " + n + ", then change " + at + " of the recovery";
             check(broken.killed(), scenario, when + ", killed");
             check(broken.powerLost(), scenario, when + ", power lost");
-            check(broken.powerLost(new Random(1)), scenario, when + ", power lost with a seed");
+            check(broken.powerLost(new Random(1)), scenario, when + ", power lost with seed 1");
+            int seed = 1000 * n + at;
+            check(
+                    broken.powerLost(new Random(seed)),
+                    scenario,
+                    when + ", power lost with seed " + seed);
         }
     }
 
