@@ -20,6 +20,9 @@ import java.util.Map;
  * @param document the last line of stdout, or JSON null if that line is not a JSON object
  */
 record VerbResult(int exit, String error, JsonElement document) {
+    /** A list that may be empty in any release: timing decides whether a voter refuses a vote. */
+    private static final String REFUSALS = ".refusals";
+
     static VerbResult of(Ended ended) {
         JsonElement error = lastLine(ended.err());
         return new VerbResult(
@@ -65,7 +68,7 @@ record VerbResult(int exit, String error, JsonElement document) {
             for (int i = 0; i < Math.min(list.size(), exact ? list.size() : 1); i++) {
                 if (i < others.size()) {
                     compare(where + "[" + i + "]", list.get(i), others.get(i), exact, missing);
-                } else {
+                } else if (!where.endsWith(REFUSALS)) {
                     missing.add("no " + where + "[" + i + "]");
                 }
             }
