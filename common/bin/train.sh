@@ -92,6 +92,18 @@ run_raftctl() {
 # processor and the disk from a node that runs on the same machine.
 load() { [ -z "$loaded" ] || run_raftctl bench "$1" --keep --warmup "$2" --duration 1s; }
 
+# call_etcd_api: makes the node at $port load the classes for etcd's API, by importing a key from
+# that node into its own cluster. Without them in the cache, the first call stalls the event loop.
+call_etcd_api() {
+    class_path raftctl
+    CLASSPATH=$CLASSPATH:$run/lib/*
+    set --
+    [ -z "$tls" ] || set -- --cacert "$RAFTCTL_TLS/ca.crt" --cert "$RAFTCTL_TLS/tls.crt" \
+        --key "$RAFTCTL_TLS/tls.key"
+    "$java_home/bin/java" -XX:+UseSerialGC io.raftctl.Main import etcd --prefix key --yes "$@" \
+        --endpoints "127.0.0.1:$port" --to "$nodes" </dev/null >>"$work/log" 2>&1
+}
+
 # cached NAME FILE: creates an ahead-of-time cache for raftctl by running the commands in FILE.
 # It records no profiles, because the early compilation that they trigger slows down short verbs.
 cached() {
@@ -141,6 +153,7 @@ train() {
     [ -n "$tls" ] || cached raftctl-kv "$work/kv.verbs"
     run_raftctl leader transfer r1 || :
     load W2 4ms || :
+    { run_raftctl kv put key value && call_etcd_api; } || :
     stop_nodes
     for cache in "raftd$tls" "raftctl$tls" raftctl-kv; do
         [ ! -e "$work/$cache.aot" ] || mv "$work/$cache.aot" "$archives/$cache.$major.aot"
