@@ -150,7 +150,7 @@ hold() {
 
 measure_tail() {
     local -x RAFTD_JAVA_OPTS="${RAFTD_JAVA_OPTS-} -Xmx1g"
-    local keys=(--keys 1000000 --size 100) half node event
+    local keys=(--keys 1000000 --size 100) half node event runs
     start_cluster 0
     fill 0 1000000
     half=$(load 0 W2 5s 5s "${keys[@]}" | jq '.rate / 2 | round')
@@ -161,9 +161,14 @@ measure_tail() {
         start_node "$node" --join "$(endpoints 0)"
         timed snapshot_and_join "$node" >"$work/event" &
         event=$!
-        record '1 million keys: p99.9 with snapshots and a learner (ms)' '≤ 10' \
-            "$(load 0 paced 3s 20s "${keys[@]}" --rate "$half").p999Us / 1000"
+        # The load is repeated until the work is done, and the worst run counts.
+        runs=$(load 0 paced 3s 20s "${keys[@]}" --rate "$half")
+        while kill -0 $event 2>/dev/null; do
+            runs+=,$(load 0 paced 1s 10s "${keys[@]}" --rate "$half")
+        done
         wait $event
+        record '1 million keys: p99.9 with snapshots and a learner (ms)' '≤ 10' \
+            "[$runs | .p999Us] | max / 1000"
         record '1 million keys: time for the snapshots and the learner (s)' '' \
             "$(<"$work/event") / 1000 - 5"
         ctl 0 member remove "n$node" --yes >/dev/null
