@@ -201,7 +201,7 @@ raftd_flags="$raftd_flags -Dio.netty.leakDetection.level=disabled"
 # The flags of raftctl, which are tuned for start-up time.
 #
 # Keep JVM log messages off standard output. The operator can still log to a file.
-raftctl_flags="-Xlog:all=off:stdout $collector"
+raftctl_flags="-Xlog:all=off:stdout"
 # Most verbs finish before the optimizing compiler (C2) could help.
 raftctl_flags="$raftctl_flags -XX:TieredStopAtLevel=1"
 # Do not create the memory-mapped statistics file in /tmp.
@@ -212,17 +212,18 @@ raftctl_flags="$raftctl_flags -XX:Tier3MinInvocationThreshold=1000 -XX:Tier3Comp
 # Map the archive at its original address if possible, because relocating it takes 4 ms. raftd keeps
 # the random address as a defence, because it runs for long and accepts connections.
 raftctl_flags="$raftctl_flags -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
-# Let libraries load native code without a warning.
-raftctl_flags="$raftctl_flags --enable-native-access=ALL-UNNAMED"
 # Stop picocli from searching all jars for Groovy.
 raftctl_flags="$raftctl_flags -Dpicocli.disable.closures=true"
 # Stop picocli from looking up 19 type converters for each command. raftctl has its own.
 raftctl_flags="$raftctl_flags -Dpicocli.converters.excludes=java.+"
 # Cache DNS results for only 1 s, so that a shell or dashboard finds a node that has moved.
 raftctl_flags="$raftctl_flags -Dsun.net.inetaddr.ttl=1"
+# Choose the collector, and let libraries load native code without a warning.
+# shellcheck disable=SC2034
+raftctl_runtime="$collector --enable-native-access=ALL-UNNAMED"
 
-# The next three variables depend on the Java version. The launchers use them only together with an
-# ahead-of-time cache, whose existence proves that this Java accepts them.
+# The next three variables depend on the Java version. The launchers use them with an ahead-of-time
+# cache, whose existence proves that this Java accepts them. Java 17 accepts known_flags too.
 #
 # Name Linux's selector, so that the JVM does not search all jars for a provider.
 known_flags="-Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider"

@@ -109,7 +109,7 @@ call_etcd_api() {
 cached() {
     # shellcheck disable=SC2086 # word splitting is intended
     "$java_home/bin/java" -XX:AOTCacheOutput="$work/$1.aot" -XX:+UnlockDiagnosticVMOptions \
-        -XX:-AOTRecordTraining $known_flags $raftctl_flags $unprofiled_flags \
+        -XX:-AOTRecordTraining $known_flags $raftctl_flags $raftctl_runtime $unprofiled_flags \
         io.raftctl.Main --endpoints "$nodes" shell -f "$2" </dev/null >>"$work/log" 2>&1 || :
 }
 
