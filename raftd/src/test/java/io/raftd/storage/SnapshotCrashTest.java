@@ -458,7 +458,8 @@ class SnapshotCrashTest {
         try {
             all = TestDirectory.open(whole).notes().stream().anyMatch(s -> s.contains("new log"))
                     || image.list("log").stream()
-                            .anyMatch(f -> f.endsWith(".log") && !whole.list("log").contains(f));
+                            .anyMatch(f ->
+                                    f.endsWith(".log") && !whole.list("log").contains(f));
         } catch (StorageFailure removed) {
             assertThat(scenario.retiring).isTrue();
             return;
