@@ -869,7 +869,7 @@ function __raftctl_options
             printf '%s\t%s\n' --days 'how long new certificates are valid'
         case 'tls rotate-ca'
             printf '%s\t%s\n' --days 'how long new certificates are valid'
-            printf '%s\t%s\n' --force 'do not ask the members whether they are ready'
+            printf '%s\t%s\n' --force 'skip all checks of the members'
         case 'lock'
             printf '%s\t%s\n' --wait 'how long to wait for the lock; 0 does not wait'
             printf '%s\t%s\n' --ttl 'how long the lock lasts if raftctl cannot reach the cluster'

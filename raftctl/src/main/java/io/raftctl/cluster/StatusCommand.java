@@ -33,7 +33,7 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
                         + " which features of raftd the cluster may use. Next to the feature"
                         + " level, 'max' is the highest level that all members support.",
                 "Use -o wide to see the cluster id and more columns.",
-                "Exits with 0 if any node answers, and with 3 otherwise.");
+                "Exits with code 0 if any node answers, and with 3 otherwise.");
         syntax.option("--watch").about("refresh until interrupted").flag(on -> watch = on);
         syntax.option("--interval")
                 .label("DURATION")

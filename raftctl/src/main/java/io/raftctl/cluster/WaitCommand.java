@@ -32,7 +32,7 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
                 "Wait until a condition is true",
                 "With several conditions, waits until all are true at the same time."
                         + " Keeps trying if nodes do not answer."
-                        + " Exits with 5 when --timeout expires (default 60s).",
+                        + " Exits with code 5 when --timeout expires (default 60s).",
                 "",
                 "Conditions:",
                 "  leader           a leader is up and confirmed by a quorum",

@@ -57,8 +57,8 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
                 "A node counts as unreachable if it does not answer within --timeout (default 2s).",
                 "",
                 "With --once, the dashboard prints one screen and needs no terminal. It then"
-                        + " exits with 3 if no node answers. The variables COLUMNS and LINES set"
-                        + " the size of the screen (default 80 by 24).");
+                        + " exits with code 3 if no node answers. The variables COLUMNS and"
+                        + " LINES set the size of the screen (default 80 by 24).");
         syntax.option("--readonly")
                 .about("disable the keys that change the cluster")
                 .flag(on -> readonly = on);

@@ -39,7 +39,7 @@ final class KvTxnCommand extends Verb implements Callable<Integer> {
                 "Check and write several keys at once",
                 "If all conditions are true, the command makes all writes in one atomic"
                         + " step and prints the new revision. Otherwise it writes nothing, names"
-                        + " a condition that failed, and exits with 7.",
+                        + " a condition that failed, and exits with code 7.",
                 "You can repeat each option, up to 128 conditions and 128 writes. A"
                         + " transaction may write each key only once. Unlike etcdctl txn, this"
                         + " command does not read standard input. Give the conditions with"

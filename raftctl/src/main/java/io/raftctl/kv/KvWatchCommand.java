@@ -36,7 +36,7 @@ final class KvWatchCommand extends Verb implements Callable<Integer> {
                 "Prints 'REVISION put KEY VALUE' or 'REVISION delete KEY'. Each change is"
                         + " printed exactly once and in order, even if nodes fail. The cluster"
                         + " keeps only a limited history of changes. If the watch needs a change"
-                        + " that is no longer in the history, the watch exits with 7. With"
+                        + " that is no longer in the history, the watch exits with code 7. With"
                         + " --resume, the watch does not exit: it prints 'resync' and the"
                         + " current keys, and then continues.",
                 "",

@@ -28,7 +28,7 @@ public final class LockCommand extends JobVerb {
                 "CMD finds the lock's name in the variable RAFTCTL_LOCK. The variable"
                         + " RAFTCTL_LOCK_TOKEN holds a number that is higher for each new holder"
                         + " of the lock.",
-                "raftctl normally exits with CMD's exit code. It exits with 123 if the"
+                "raftctl normally exits with CMD's exit code. It exits with code 123 if the"
                         + " lock was lost, with 124 if --wait expired, and with 125 to 127 if"
                         + " CMD did not start.");
         syntax.option("--wait")

@@ -42,7 +42,7 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Take a lock from its holder",
-                "The holder stops its command and exits with 123. The next waiter gets the"
+                "The holder stops its command and exits with code 123. The next waiter gets the"
                         + " lock when the holder confirms that its command has stopped, or when"
                         + " the holder's --ttl expires. If that takes longer than --timeout"
                         + " (default 20s), the exit code is 11.");

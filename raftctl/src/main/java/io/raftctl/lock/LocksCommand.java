@@ -28,7 +28,7 @@ public final class LocksCommand extends VerbGroup implements Callable<Integer> {
         syntax.about(
                 "Show who holds locks and who waits",
                 "If you name a lock, the command also lists the callers that wait for it,"
-                        + " in order. It exits with 7 if nobody holds that lock. -o wide adds"
+                        + " in order. It exits with code 7 if nobody holds that lock. -o wide adds"
                         + " the user and the lease, which is the timer that makes the lock"
                         + " expire.");
         syntax.optionalParameter("LOCK")

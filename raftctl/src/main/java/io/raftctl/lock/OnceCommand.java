@@ -40,7 +40,7 @@ public final class OnceCommand extends JobVerb {
         syntax.about(
                 "Run a scheduled job on only one machine",
                 "Schedule this command on each machine. raftctl runs CMD under a lock."
-                        + " raftctl skips CMD and exits with 0 if CMD is running elsewhere, or"
+                        + " raftctl skips CMD and exits with code 0 if CMD is running elsewhere, or"
                         + " if less time than --per has passed since CMD last succeeded. With"
                         + " -q, a skipped run prints nothing.",
                 "Each machine measures the time since the last success with its own clock."

@@ -38,12 +38,10 @@ final class TlsRotateCaCommand extends IssuingVerb {
                         + " removes the old CA. After each step, copy the files to all"
                         + " nodes and clients, and run this command again. If a member does"
                         + " not yet use the files from the previous step, the command exits"
-                        + " with 6. The command cannot check whether the clients have the"
+                        + " with code 6. The command cannot check whether the clients have the"
                         + " new files.");
         describeDirectory(syntax, "the directory of the CA");
-        syntax.option("--force")
-                .about("do not ask the members whether they are ready")
-                .flag(on -> force = on);
+        syntax.option("--force").about("skip all checks of the members").flag(on -> force = on);
         syntax.examples("raftctl tls rotate-ca pki");
     }
 

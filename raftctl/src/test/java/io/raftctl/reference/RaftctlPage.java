@@ -178,7 +178,7 @@ final class RaftctlPage {
             page.item(Roff.bold(String.valueOf(code.exit())), code.meaning() + " (" + code + ").");
         }
         page.paragraph("The names in parentheses appear in the `error` field of a JSON "
-                + "error. A command also exits with 10 if it made its change but "
+                + "error. A command also exits with code 10 if it made its change but "
                 + "cannot print the result.");
     }
 }
