@@ -43,7 +43,7 @@ class EtcdHttpIT {
     private static final String DENIED = "'code':7,'message':'etcdserver: permission denied'}403";
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons();
+    final LaunchedDaemons daemons = new LaunchedDaemons(SecuredCluster.LONG_ELECTION_TIMEOUT);
 
     @TempDir
     private Path directory;

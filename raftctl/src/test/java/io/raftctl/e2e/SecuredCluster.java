@@ -33,6 +33,13 @@ public record SecuredCluster(LaunchedDaemons daemons, Path directory, String cli
         implements ProcessCluster {
     static final List<String> IDS = List.of("n1", "n2", "n3");
 
+    /**
+     * A daemon option for tests that send megabytes over TLS. Test daemons encrypt slowly, because
+     * they run without the optimizing compiler. On a busy machine, one large value would keep the
+     * leader from sending heartbeats for longer than the default election timeout.
+     */
+    static final String LONG_ELECTION_TIMEOUT = "--election-timeout=5s";
+
     /** Creates and copies the certificates, but starts no daemon. */
     public static SecuredCluster prepare(LaunchedDaemons daemons, Path directory)
             throws IOException {
