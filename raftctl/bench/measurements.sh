@@ -176,10 +176,12 @@ measure_tail() {
     done
 }
 
-# Starts after 5 s, when the load has warmed up.
+# Starts after 5 s, when the load has warmed up. The voters are named one by one, because --all
+# could also reach the learner before it has any data.
 snapshot_and_join() {
+    local voter
     sleep 5
-    ctl 0 snapshot take --all &
+    for voter in $(members 0); do ctl 0 snapshot take "n$voter"; done &
     ctl 0 member add "n$1" "$(address "$1")" --learner
     wait $!
 }
