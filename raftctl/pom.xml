@@ -132,6 +132,14 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
+        <dependencies>
+          <!-- src/build/Lift.java uses this library. It is not part of the programs. -->
+          <dependency>
+            <groupId>org.ow2.asm</groupId>
+            <artifactId>asm</artifactId>
+            <version>${asm.version}</version>
+          </dependency>
+        </dependencies>
         <executions>
           <execution>
             <id>publish</id>
@@ -141,9 +149,11 @@
             </goals>
             <configuration>
               <executable>${project.basedir}/src/build/publish</executable>
+              <includePluginDependencies>true</includePluginDependencies>
               <arguments>
                 <argument>${raftd.classpath}</argument>
                 <argument>${project.build.directory}/${project.build.finalName}.jar:${raftctl.classpath}</argument>
+                <classpath/>
               </arguments>
               <environmentVariables>
                 <SKIP_TRAINING>${skipTraining}</SKIP_TRAINING>
