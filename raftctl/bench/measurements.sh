@@ -49,6 +49,7 @@ measure_calls() {
     javac --release 17 -cp "$jars" -d "$work" "$work/Bare.java" "$bench/ReadLoop.java"
     measure_loops
     IFS=, read -ra homes <<<"${option[java]}"
+    for home in "${homes[@]}"; do JAVA_HOME=$home build_package; done
     for home in "${homes[@]}"; do
         JAVA_HOME=$home XDG_CACHE_HOME=$work measure_start
     done
@@ -68,22 +69,44 @@ measure_loops() {
     done
 }
 
+java_major() { sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$JAVA_HOME/release"; }
+
+# Builds the last commit with the Java in JAVA_HOME, and unpacks its tar.gz in packages/MAJOR.
+build_package() {
+    local sources=$work/sources package
+    package=$work/packages/$(java_major)
+    mkdir -p "$sources" "$package"
+    git -C "$root" archive HEAD | tar -x -C "$sources"
+    (cd "$sources" && mvn -B -q -Pdist -DskipChecks -DskipTraining package >&2)
+    tar -xf "$sources"/raftctl/target/dist/*.tar.gz --strip-components 1 -C "$package"
+    rm -rf "$sources"
+}
+
 # Each round adds up five starts of each kind.
 measure_start() {
-    local major limit=3 bare plain tls
-    major=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$JAVA_HOME/release")
+    local major limit=3 bare plain tls package packages=("$work"/packages/*)
+    local -A packaged
+    major=$(java_major)
     ((major < 25)) || limit=2.2
     [ "$root/raftctl/target/stage/java" -ef "$JAVA_HOME/bin/java" ] ||
         "$root/common/bin/cache" "$work/raftd" >&2
+    for package in "${packages[@]}"; do "$package/libexec/cache" "$work/raftd" >&2; done
     for _ in {1..5}; do
-        bare=0 plain=0 tls=0
+        bare=0 plain=0 tls=0 packaged=()
         for _ in {1..5}; do
             bare+=+$(timed "$JAVA_HOME/bin/java" -cp "$work" Bare)
             plain+=+$(timed "$raftctl" kv get key)
+            for package in "${packages[@]}"; do
+                packaged[$package]+=$(timed "$package/bin/raftctl" kv get key)+
+            done
             tls+=+$(timed "$raftctl" kv get key "${secure[@]}")
         done
         record "Java $major: \`raftctl kv get\` (ms)" '' "($plain) / 5"
         record "Java $major: \`raftctl kv get\` / bare JVM" "≤ $limit" "($plain) / ($bare)"
+        for package in "${packages[@]}"; do
+            record "Java $major: the same, built and packaged with Java ${package##*/}" "≤ $limit" \
+                "(${packaged[$package]}0) / ($bare)"
+        done
         record "Java $major: extra time with TLS / bare JVM" '≤ 1' "($tls - ($plain)) / ($bare)"
     done
 }
