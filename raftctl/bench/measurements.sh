@@ -82,7 +82,7 @@ build_package() {
     rm -rf "$sources"
 }
 
-# Each round adds up five starts of each kind.
+# Each round adds up ten starts of each kind.
 measure_start() {
     local major limit=3 bare plain tls package packages=("$work"/packages/*)
     local -A packaged
@@ -93,7 +93,7 @@ measure_start() {
     for package in "${packages[@]}"; do "$package/libexec/cache" "$work/raftd" >&2; done
     for _ in {1..5}; do
         bare=0 plain=0 tls=0 packaged=()
-        for _ in {1..5}; do
+        for _ in {1..10}; do
             bare+=+$(timed "$JAVA_HOME/bin/java" -cp "$work" Bare)
             plain+=+$(timed "$raftctl" kv get key)
             for package in "${packages[@]}"; do
@@ -101,7 +101,7 @@ measure_start() {
             done
             tls+=+$(timed "$raftctl" kv get key "${secure[@]}")
         done
-        record "Java $major: \`raftctl kv get\` (ms)" '' "($plain) / 5"
+        record "Java $major: \`raftctl kv get\` (ms)" '' "($plain) / 10"
         record "Java $major: \`raftctl kv get\` / bare JVM" "≤ $limit" "($plain) / ($bare)"
         for package in "${packages[@]}"; do
             record "Java $major: the same, built and packaged with Java ${package##*/}" "≤ $limit" \
