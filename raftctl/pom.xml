@@ -101,8 +101,8 @@
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <!-- Each program gets only the jars that it needs. At every start, protobuf searches for a class that
-               does not exist, and the JVM opens every jar for that search. -->
+          <!-- Each program gets only the jars that it needs. Whenever the JDK looks for a service provider, such
+               as a resolver of host names, it opens every jar. -->
           <execution>
             <id>raftd-classpath</id>
             <phase>package</phase>
@@ -133,7 +133,7 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <dependencies>
-          <!-- src/build/Lift.java uses this library. It is not part of the programs. -->
+          <!-- src/build/TuneJar.java uses this library. It is not part of the programs. -->
           <dependency>
             <groupId>org.ow2.asm</groupId>
             <artifactId>asm</artifactId>

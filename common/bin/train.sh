@@ -70,8 +70,7 @@ trace() {
 }
 
 # archive NAME: creates the optional class-data archive of program NAME from its class lists.
-# Class ids are removed, because several lists are merged. Resolved constants (@cp) are removed,
-# because they would link picocli's old classes, which could then not be archived.
+# Class ids and resolved constants (@cp) are removed, because several lists are merged.
 archive() {
     sed -e '/ source: /d' -e '/^@cp /d' -e 's/ id: [0-9]*//' "$work/$1".[0-9]* |
         LC_ALL=C sort -u >"$work/$1.classes"
