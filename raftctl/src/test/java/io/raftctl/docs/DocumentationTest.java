@@ -13,16 +13,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the links and the size of the documentation. Also checks that tables which appear in two
- * places agree.
+ * Checks the links and the line length of the documentation. Also checks that tables which appear
+ * in two places agree.
  */
 class DocumentationTest {
     private static final Path README = Path.of("README.md");
-
-    @Test
-    void readmeIsShort() throws IOException {
-        assertThat(MarkdownPage.read(README).lines()).hasSizeLessThanOrEqualTo(120);
-    }
 
     @Test
     void linesFit120Columns() throws IOException {

@@ -1,9 +1,7 @@
 package io.raftctl.house;
 
 import com.sun.source.tree.CompilationUnitTree;
-import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
-import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.Trees;
 import java.io.IOException;
@@ -83,21 +81,9 @@ public final class Sources {
         return all().filter(Source::isMain);
     }
 
-    /** Returns the number of lines that {@code tree} spans, without its doc comment. */
-    int length(Source source, Tree tree) {
-        SourcePositions positions = trees.getSourcePositions();
-        return line(source, positions.getEndPosition(source.unit, tree))
-                - line(source, positions.getStartPosition(source.unit, tree))
-                + 1;
-    }
-
     @Nullable
     String docComment(TreePath type) {
         return trees.getDocComment(type);
-    }
-
-    private static int line(Source source, long position) {
-        return Math.toIntExact(source.unit.getLineMap().getLineNumber(position));
     }
 
     private static Source source(CompilationUnitTree unit) {

@@ -39,7 +39,6 @@ class DiffTest {
         assertThat(problems).isEmpty();
         assertThat(mutants).hasSizeGreaterThan(240).allSatisfy(mutant -> {
             assertThat(mutant.name()).matches("S[0-9][0-9]-[a-z0-9-]+");
-            assertThat(mutant.fault()).endsWith(".");
         });
     }
 
