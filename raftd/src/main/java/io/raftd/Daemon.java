@@ -237,7 +237,6 @@ final class Daemon {
         return new Coordination(
                 query -> (QueryResult) node.query(query),
                 input -> nodeLoop.offer(input),
-                loop,
                 () -> nodeLoop.request());
     }
 

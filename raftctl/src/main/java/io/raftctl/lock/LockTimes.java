@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 record LockTimes(Duration ttl, Duration grace) {
     /**
      * The minimum difference between the ttl and the grace period. It leaves time for two renewals
-     * before TERM, even though the leader may delay each renewal by 200 ms.
+     * before TERM, even if each takes 200 ms.
      */
     private static final long MIN_MARGIN_MS = 500;
 

@@ -1,7 +1,6 @@
 package io.raftd.etcd;
 
 import com.google.protobuf.ByteString;
-
 import io.raftd.etcd.wire.Compare;
 import io.raftd.etcd.wire.DeleteRangeRequest;
 import io.raftd.etcd.wire.LeaderKey;
@@ -61,6 +60,39 @@ final class QueueKeys {
                         .setTarget(Compare.CompareTarget.CREATE)
                         .setCreateRevision(own.getRev()))
                 .addSuccess(op)
+                .build();
+    }
+
+    /** Returns a transaction that runs {@code put} if the key is absent, and else reads the key. */
+    static TxnRequest createOrRead(LeaderKey absent, RequestOp put) {
+        return ifUnchanged(absent, put).toBuilder()
+                .addFailure(RequestOp.newBuilder()
+                        .setRequestRange(RangeRequest.newBuilder().setKey(absent.getKey())))
+                .build();
+    }
+
+    static TxnRequest ifLastWrittenAt(LeaderKey own, long revision, RequestOp op) {
+        return TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder()
+                        .setKey(own.getKey())
+                        .setTarget(Compare.CompareTarget.MOD)
+                        .setModRevision(revision))
+                .addSuccess(op)
+                .build();
+    }
+
+    /** Returns an operation that runs {@code op} only if the queue has an older key. */
+    static RequestOp unlessFirst(LeaderKey own, RequestOp op) {
+        KeySpan keys = Txns.span(all(own.getName()));
+        return RequestOp.newBuilder()
+                .setRequestTxn(TxnRequest.newBuilder()
+                        .addCompare(Compare.newBuilder()
+                                .setKey(keys.getKey())
+                                .setRangeEnd(keys.getEnd())
+                                .setTarget(Compare.CompareTarget.CREATE)
+                                .setResult(Compare.CompareResult.GREATER)
+                                .setCreateRevision(own.getRev() - 1))
+                        .addFailure(op))
                 .build();
     }
 

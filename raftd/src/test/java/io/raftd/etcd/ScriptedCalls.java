@@ -58,6 +58,9 @@ record ScriptedCalls(EtcdTestClient client, AnswerLog log) {
                 "/etcdserverpb.Auth/Authenticate",
                 AuthenticateRequest.newBuilder().setName("root").build(),
                 AuthenticateResponse.parser());
+        // This comes last and without its header, because in raftd it takes a revision.
+        log.record(
+                "lock again", () -> next(lock(102, 1)).toBuilder().clearHeader().build());
     }
 
     private <R extends Message> @Nullable R call(String path, Message request, Parser<R> parser)
@@ -97,7 +100,6 @@ record ScriptedCalls(EtcdTestClient client, AnswerLog log) {
     private void locks() throws Exception {
         log.record("lock with unknown lease", () -> next(lock(999, 0)));
         LockResponse first = log.record("lock", () -> next(lock(101, 1)));
-        log.record("lock again", () -> next(lock(101, 1)));
         var cancelled = lock(102, 2);
         var patient = lock(103, 3);
         var expiring = lock(104, 4);

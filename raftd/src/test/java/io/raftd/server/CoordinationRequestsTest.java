@@ -97,11 +97,11 @@ class CoordinationRequestsTest {
     }
 
     @Test
-    void renewalsOfManyClientsShareOneEntry() throws IOException {
+    void eachClientHearsOnlyOfItsOwnRenewals() throws IOException {
         store.apply(new CoordinationCommand.Grant(7, 5000));
         send(1, "lease {renew {ids: 7}}");
         send(2, "lease {renew {ids: 8}}");
-        server.pass(1);
+        send(3, "lease {renew {ids: 7}}");
         assertThat(server.inputs).hasSize(1);
         turn();
         assertThat(ServerFixture.expect(client, 1, ErrorCode.OK)
@@ -111,6 +111,8 @@ class CoordinationRequestsTest {
                 .isEqualTo(5000);
         assertThat(ServerFixture.expect(client, 2, ErrorCode.OK).getLeases().getLeasesList())
                 .isEmpty();
+        assertThat(ServerFixture.expect(client, 3, ErrorCode.OK).getLeases().getLeasesList())
+                .hasSize(1);
     }
 
     @Test

@@ -100,8 +100,8 @@ final class ServerFixture {
      */
     final KeyValueStore store = new KeyValueStore();
 
-    final Coordination coordination = new Coordination(
-            store::query, input -> !inboxFull && inputs.add(input), loop.eventLoop(), () -> {});
+    final Coordination coordination =
+            new Coordination(store::query, input -> !inboxFull && inputs.add(input), () -> {});
 
     ServerFixture() {
         this(false);

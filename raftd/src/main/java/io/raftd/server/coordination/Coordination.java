@@ -15,7 +15,6 @@ import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.watch.Watches;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 
 /**
@@ -35,14 +34,10 @@ public final class Coordination {
     private final RenewalBatcher renewals;
 
     /** Creates the services. {@code store} answers queries from the node's own state. */
-    public Coordination(
-            Function<Query, QueryResult> store,
-            Inbox inbox,
-            ScheduledExecutorService loop,
-            Runnable requestTurn) {
+    public Coordination(Function<Query, QueryResult> store, Inbox inbox, Runnable requestTurn) {
         this.store = store;
         watches = new Watches(store, requestTurn, Runtime.getRuntime().maxMemory() / 16);
-        renewals = new RenewalBatcher(inbox, loop, () -> watches.totals().leases());
+        renewals = new RenewalBatcher(inbox);
     }
 
     public Watches watches() {

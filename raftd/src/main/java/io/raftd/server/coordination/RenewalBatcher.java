@@ -18,64 +18,41 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines the lease renewals of many clients into one log entry. Each batch waits a short time to
- * collect renewals. This wait grows with the number of leases in the store, so the delay is
- * negligible if the store has only a few leases. Use this class only on the event loop.
+ * Combines the lease renewals of many clients into few log entries. A renewal is proposed at once,
+ * unless an earlier batch is still on its way through the log. The renewals that arrive meanwhile
+ * form the next batch. Use this class only on the event loop.
  */
 public final class RenewalBatcher {
-    /**
-     * The maximum number of lease ids in one request. A batch that reaches this number of ids is
-     * proposed without further waiting.
-     */
+    /** The maximum number of lease ids in one request. A batch of this size does not wait. */
     public static final int MAX_IDS = 8192;
 
-    private static final long WAIT_PER_LEASE_US = 200;
-    private static final long MAX_WAIT_US = 200_000;
-
     private final Inbox inbox;
-    private final ScheduledExecutorService loop;
-    private final LongSupplier leases;
     private @Nullable Batch open;
+    private int inFlight;
 
-    /** Creates a batcher. {@code leases} supplies the number of leases in the store. */
-    public RenewalBatcher(Inbox inbox, ScheduledExecutorService loop, LongSupplier leases) {
+    public RenewalBatcher(Inbox inbox) {
         this.inbox = inbox;
-        this.loop = loop;
-        this.leases = leases;
     }
 
-    /**
-     * Adds the leases to the next batch of renewals. The reply is a {@link Renewed} that lists only
-     * these leases, not the whole batch.
-     */
-    @SuppressWarnings("FutureReturnValueIgnored") // the task's result goes to the replies
+    /** Renews the leases. The reply is a {@link Renewed} that lists only these leases. */
     public void renew(List<Long> ids, Reply<Result> reply) {
         Batch batch = open == null ? new Batch() : open;
-        if (open == null) {
-            open = batch;
-            loop.schedule(
-                    () -> propose(batch),
-                    Math.min(leases.getAsLong() * WAIT_PER_LEASE_US, MAX_WAIT_US),
-                    TimeUnit.MICROSECONDS);
-        }
+        open = batch;
         batch.ids.addAll(ids);
         batch.requests.add(new Waiting(ids, reply));
-        if (batch.ids.size() >= MAX_IDS) {
-            propose(batch);
-        }
+        proposeIfDue();
     }
 
-    private void propose(Batch batch) {
-        if (open != batch) {
+    private void proposeIfDue() {
+        Batch batch = open;
+        if (batch == null || inFlight > 0 && batch.ids.size() < MAX_IDS) {
             return;
         }
         open = null;
+        inFlight++;
         byte[] command = CommandCodec.encode(new Proposal(
                 SessionStamp.NONE, new CoordinationCommand.Renew(List.copyOf(batch.ids))));
         if (!inbox.offer(new Input.Propose(command, CoordinationCommand.LEVEL, batch))) {
@@ -83,9 +60,14 @@ public final class RenewalBatcher {
         }
     }
 
+    private void landed() {
+        inFlight--;
+        proposeIfDue();
+    }
+
     private record Waiting(List<Long> ids, Reply<Result> reply) {}
 
-    private static final class Batch implements Reply<Result> {
+    private final class Batch implements Reply<Result> {
         final Set<Long> ids = new LinkedHashSet<>();
         final List<Waiting> requests = new ArrayList<>();
 
@@ -103,11 +85,13 @@ public final class RenewalBatcher {
                 }
                 request.reply.done(new Renewed(all.revision(), own));
             }
+            landed();
         }
 
         @Override
         public void refused(Refusal refusal) {
             requests.forEach(request -> request.reply.refused(refusal));
+            landed();
         }
     }
 }
