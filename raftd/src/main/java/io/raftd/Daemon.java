@@ -29,7 +29,7 @@ import io.raftd.security.NodeTls;
 import io.raftd.server.ClientService;
 import io.raftd.server.RequestDispatcher;
 import io.raftd.server.StatusReport;
-import io.raftd.server.coordination.Coordination;
+import io.raftd.server.coordination.StoreServices;
 import io.raftd.server.events.DiskWarnings;
 import io.raftd.server.events.EventJournal;
 import io.raftd.server.events.EventLog;
@@ -95,7 +95,7 @@ final class Daemon {
     private final Node node;
     private final NodeLoop nodeLoop;
     private final ClientService clients;
-    private final Coordination coordination;
+    private final StoreServices services;
     private final EventJournal journal;
     private final Listener listener;
     private final LazyRpcServer etcd = new LazyRpcServer(this::etcdApi);
@@ -183,12 +183,12 @@ final class Daemon {
         tracer = instrument(links, opened.recovered().self(), instruments);
         metrics = new DaemonMetrics(storage, links, instruments.fsyncs(), tls, tracer);
         DiskThread snapshots = new DiskThread("raftd-snapshots", this.fatal);
-        coordination = coordination();
+        services = storeServices();
         Ports ports = new Ports(
                 tracer.timed(storage),
                 new PacedSnapshots(opened.storage().snapshots(), snapshots::pause, disk::busy),
                 links,
-                opened.restore(new KeyValueStore().listen(coordination.watches()::changed)),
+                opened.restore(new KeyValueStore().listen(services.watches()::changed)),
                 disk,
                 snapshots,
                 this::complete,
@@ -199,9 +199,16 @@ final class Daemon {
         node.observe(tracer);
         nodeLoop = new NodeLoop(loop, node, this::afterTurn, this.fatal);
         report = new StatusReport(
-                this::status, metrics, housekeeping, faults, version, coordination);
+                this::status, metrics, housekeeping, faults, version, services::status);
         requests = new RequestDispatcher(
-                nodeLoop, report, journal, links::moved, maxRequest, metrics::markServed);
+                nodeLoop,
+                report,
+                services,
+                faults,
+                journal,
+                links::moved,
+                maxRequest,
+                metrics::markServed);
         clients = new ClientService(loop, this::status, local::welcome, requests, this.fatal);
         Identity.Parent parent = storage.parent();
         AddressClaim claim = new AddressClaim(parent == null ? null : parent.cluster());
@@ -230,14 +237,14 @@ final class Daemon {
     }
 
     private RpcApi etcdApi() {
-        return new EtcdApi(node, clients.local(), links, coordination.watches(), loop, fatal);
+        return new EtcdApi(node, clients.local(), links, services, loop, fatal);
     }
 
-    private Coordination coordination() {
-        return new Coordination(
+    private StoreServices storeServices() {
+        return new StoreServices(
                 query -> (QueryResult) node.query(query),
                 input -> nodeLoop.offer(input),
-                () -> nodeLoop.request());
+                () -> nodeLoop.requestAfterSockets());
     }
 
     private @Nullable NodeTls startTls(DaemonConfig config) {
@@ -424,7 +431,9 @@ final class Daemon {
     }
 
     private void afterTurn() {
-        coordination.watches().deliver();
+        if (services.runTurn()) {
+            nodeLoop.requestAfterSockets();
+        }
         clients.flush();
         metrics.afterTurn();
         term = node.term();

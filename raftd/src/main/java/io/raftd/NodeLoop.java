@@ -23,6 +23,7 @@ final class NodeLoop implements Inbox {
     private @Nullable ScheduledFuture<?> timer;
     private long timerAt;
     private boolean due;
+    private boolean turning;
     private boolean stopped;
 
     /**
@@ -43,11 +44,25 @@ final class NodeLoop implements Inbox {
         return taken;
     }
 
-    /** Schedules a turn. The event loop first handles any I/O that is ready. */
+    /** Schedules a turn for input that has arrived. */
     void request() {
-        if (!due) {
+        if (turning) {
+            requestAfterSockets();
+        } else if (!due) {
             due = true;
             loop.execute(this::turn);
+        }
+    }
+
+    /**
+     * Schedules a turn for work that is left over. Netty runs a chain of plain tasks for up to a
+     * second without looking at its sockets, whereas it starts a timer only after it has served
+     * them.
+     */
+    void requestAfterSockets() {
+        if (!due) {
+            due = true;
+            loop.schedule(this::turn, 0, TimeUnit.NANOSECONDS);
         }
     }
 
@@ -64,6 +79,7 @@ final class NodeLoop implements Inbox {
         if (stopped) {
             return;
         }
+        turning = true;
         try {
             node.turn(System.nanoTime(), System.currentTimeMillis());
             afterTurn.run();
@@ -71,6 +87,8 @@ final class NodeLoop implements Inbox {
         } catch (RuntimeException | Error e) {
             stop();
             fatal.accept(e);
+        } finally {
+            turning = false;
         }
     }
 

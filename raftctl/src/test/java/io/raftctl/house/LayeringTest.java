@@ -81,6 +81,7 @@ class LayeringTest {
     private static final String ETCD = "io.raftd.etcd";
     private static final String IMPORT = "io.raftctl.etcd";
     private static final String WATCH = "io.raftd.watch";
+    private static final String WORK = "io.raftd.work";
     private static final String TEXT = "io.raftd.text";
     private static final String TLS = "io.raftd.tls";
     private static final String SECURITY = "io.raftd.security";
@@ -123,12 +124,14 @@ class LayeringTest {
             Map.entry(TRANSPORT, Set.of(TRACE, SECURITY, TLS, RAFT, NODE, METRICS, PROTOCOL)),
             Map.entry(KV, Set.of(RAFT, NODE)),
             Map.entry(
-                    SERVER, Set.of(WATCH, SECURITY, TLS, RAFT, NODE, KV, METRICS, FILES, PROTOCOL)),
+                    SERVER,
+                    Set.of(WATCH, WORK, SECURITY, TLS, RAFT, NODE, KV, METRICS, FILES, PROTOCOL)),
             Map.entry(
                     DAEMON,
                     Set.of(
                             ETCD,
                             WATCH,
+                            WORK,
                             SECURITY,
                             TLS,
                             RAFT,
@@ -146,11 +149,12 @@ class LayeringTest {
                             SIGNALS)),
             Map.entry(TEXT, Set.of()),
             Map.entry(KEYS, Set.of()),
-            Map.entry(WATCH, Set.of(KV)),
+            Map.entry(WORK, Set.of()),
+            Map.entry(WATCH, Set.of(KV, WORK)),
             Map.entry(
                     ETCD,
                     Set.of(
-                            SERVER, WATCH, TRANSPORT, SECURITY, TLS, RAFT, NODE, KV, FILES,
+                            SERVER, WATCH, WORK, TRANSPORT, SECURITY, TLS, RAFT, NODE, KV, FILES,
                             PROTOCOL)),
             Map.entry(TLS, Set.of(FILES)),
             Map.entry(SECURITY, Set.of(RAFT, PROTOCOL, TLS)),
@@ -219,7 +223,7 @@ class LayeringTest {
                     .toList());
 
     /** The code that runs on a single thread, both in the daemon and in the simulator. */
-    private static final DescribedPredicate<JavaClass> SIMULATED = in(RAFT, NODE, KV, WATCH);
+    private static final DescribedPredicate<JavaClass> SIMULATED = in(RAFT, NODE, KV, WATCH, WORK);
 
     @Test
     void everyPackageBelongsToALayer() {

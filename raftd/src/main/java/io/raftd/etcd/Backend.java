@@ -5,8 +5,8 @@ import io.raftd.etcd.routing.RequestRouter;
 import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.node.Node;
 import io.raftd.node.NodeStatus;
+import io.raftd.server.coordination.StoreServices;
 import io.raftd.watch.Watches;
-
 import java.util.UUID;
 
 /**
@@ -18,7 +18,7 @@ final class Backend {
 
     private final Node node;
     private final RequestRouter router;
-    private final Watches watches;
+    private final StoreServices services;
     private final EventLoop loop;
     private final long memberId;
     private long clusterId;
@@ -32,10 +32,10 @@ final class Backend {
      */
     private long announced;
 
-    Backend(Node node, RequestRouter router, Watches watches, EventLoop loop) {
+    Backend(Node node, RequestRouter router, StoreServices services, EventLoop loop) {
         this.node = node;
         this.router = router;
-        this.watches = watches;
+        this.services = services;
         this.loop = loop;
         memberId = id(node.status().self().disk());
     }
@@ -55,7 +55,7 @@ final class Backend {
     }
 
     Watches watches() {
-        return watches;
+        return services.watches();
     }
 
     EventLoop loop() {
@@ -67,13 +67,13 @@ final class Backend {
     }
 
     boolean keepsHistory() {
-        keepsHistory = keepsHistory || watches.totals().keepsHistory();
+        keepsHistory = keepsHistory || services.store().totals().keepsHistory();
         return keepsHistory;
     }
 
     /** Returns the newest revision that this node knows to be committed. */
     long revision() {
-        return Math.max(announced, watches.totals().revision());
+        return Math.max(announced, services.store().totals().revision());
     }
 
     /**
@@ -82,7 +82,7 @@ final class Backend {
      * allowed if there is no leader to catch up with.
      */
     boolean allowsStaleRead() {
-        return announced <= watches.totals().revision() || !hasLeader();
+        return announced <= services.store().totals().revision() || !hasLeader();
     }
 
     ResponseHeader header() {

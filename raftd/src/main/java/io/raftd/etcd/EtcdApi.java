@@ -37,8 +37,8 @@ import io.raftd.etcd.wire.WatchRequest;
 import io.raftd.node.Node;
 import io.raftd.security.Caller;
 import io.raftd.server.LocalRequests;
+import io.raftd.server.coordination.StoreServices;
 import io.raftd.transport.PeerLinks;
-import io.raftd.watch.Watches;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -75,10 +75,10 @@ public final class EtcdApi implements RpcApi {
             Node node,
             LocalRequests local,
             PeerLinks links,
-            Watches watches,
+            StoreServices services,
             EventLoop loop,
             Consumer<Throwable> fatal) {
-        backend = new Backend(node, new RequestRouter(node, local, links, loop), watches, loop);
+        backend = new Backend(node, new RequestRouter(node, local, links, loop), services, loop);
         addKeys();
         addLeases();
         addCluster();

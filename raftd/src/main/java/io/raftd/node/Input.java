@@ -10,6 +10,7 @@ import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Snapshot;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** An event for a node to process: a peer's message, a client's request or a finished disk job. */
@@ -49,8 +50,17 @@ public sealed interface Input {
     /**
      * A query of the state machine. It is linearizable unless {@code stale} is set. A stale read
      * uses this node's current state.
+     *
+     * @param executor runs the query on the event loop, at any time after the state is recent
+     *     enough for it
      */
-    record Read(Query query, boolean stale, Reply<Answer> reply) implements Request {}
+    record Read(Query query, boolean stale, Reply<Answer> reply, Executor executor)
+            implements Request {
+        /** Creates a read that is answered as soon as the state is recent enough. */
+        public Read(Query query, boolean stale, Reply<Answer> reply) {
+            this(query, stale, reply, Runnable::run);
+        }
+    }
 
     /**
      * Transfers leadership to {@code target}, or to the best follower if the target is null. The

@@ -134,11 +134,11 @@ final class PendingRequests {
     }
 
     void add(Input.Read request) {
+        Runnable query = () -> request.reply().done(machine.query(request.query()));
         if (request.stale()) {
-            request.reply().done(machine.query(request.query()));
+            request.executor().execute(query);
         } else {
-            add(new Waiting(
-                    () -> request.reply().done(machine.query(request.query())), request.reply()));
+            add(new Waiting(() -> request.executor().execute(query), request.reply()));
         }
     }
 

@@ -16,7 +16,9 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.security.Caller;
 import io.raftd.security.Permissions;
 import io.raftd.server.ClientRequest.Arrival;
+import io.raftd.server.coordination.StoreServices;
 import io.raftd.tls.AccessRole;
+import io.raftd.work.Lane;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,15 +36,13 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     static final long MAX_WAITING_BYTES = 8 << 20;
 
-    /** The connection's watches stop sending changes while at least this many bytes are unsent. */
+    /** The connection's reads and watches wait while at least this many bytes are unsent. */
     private static final long MAX_STREAMED_BYTES = 512 << 10;
-
-    private static final ClientResponse TOO_MANY_UNSENT = ClientResponse.failed(
-            ErrorCode.BUSY, "too many answers are waiting for clients to read them");
 
     private final ClientService service;
     private final Caller caller;
     private final ClientWatches watches;
+    private final Lane lane;
 
     /**
      * Describes each unanswered request that will be recorded in the audit trail. The key is the
@@ -63,7 +63,9 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     ClientConnection(ClientService service, Caller caller) {
         this.service = service;
         this.caller = caller;
-        this.watches = new ClientWatches(this, service.requests().watches());
+        StoreServices services = service.requests().services();
+        lane = services.scheduler().lane(() -> unsent < MAX_STREAMED_BYTES);
+        watches = new ClientWatches(this, services);
     }
 
     @Override
@@ -74,6 +76,11 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     @Override
     public ClientWatches watches() {
         return watches;
+    }
+
+    @Override
+    public Lane lane() {
+        return lane;
     }
 
     @Override
@@ -93,6 +100,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         audited.clear();
         service.removeUnsent(unsent);
         unsent = 0;
+        lane.resume();
         service.cancel(check);
         service.closed(this);
     }
@@ -174,10 +182,11 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         waitingBytes -= pending.bytes();
         Frame frame = answer.frame(pending.id());
         if (!service.hasRoom(unsent, frame.prefix().rest())) {
-            ClientResponse sent = pending.isWrite() ? answer.shortened() : TOO_MANY_UNSENT;
+            ClientResponse sent = pending.isWrite() ? answer.shortened() : ClientResponse.NO_ROOM;
             pending.count(sent);
             frame = sent.frame(pending.id());
         }
+        lane.spend(frame.prefix().rest());
         write(frame);
         updateAutoRead();
     }
@@ -245,6 +254,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
             service.removeUnsent(unsent);
             unsent = 0;
             stuck = false;
+            lane.resume();
         } else if (!stuck) {
             stuck = true;
             stuckSince = System.nanoTime();

@@ -5,7 +5,6 @@ import io.raftd.node.NodeStatus;
 import io.raftd.node.Refusal;
 import io.raftd.node.Reply;
 import io.raftd.protocol.ErrorCode;
-
 import java.util.function.Function;
 
 /**
@@ -38,6 +37,9 @@ final class ClientRequest<T> implements Reply<T> {
     private final RequestMeter meter;
     private final Kind kind;
     private final Function<T, ClientResponse> answer;
+    /** Whether only this node's own work is left: the quorum has confirmed the read. */
+    private boolean confirmed;
+
     private boolean ended;
     private boolean counted;
 
@@ -76,6 +78,12 @@ final class ClientRequest<T> implements Reply<T> {
      */
     boolean await() {
         return connection.await(this);
+    }
+
+    /** Runs the query of a confirmed read when it is the client's turn. */
+    void serve(Runnable query) {
+        confirmed = true;
+        connection.lane().execute(query);
     }
 
     long id() {
@@ -138,6 +146,9 @@ final class ClientRequest<T> implements Reply<T> {
     }
 
     private ClientResponse expired(NodeStatus status) {
+        if (confirmed) {
+            return ClientResponse.NO_ROOM;
+        }
         return switch (kind) {
             case WRITE ->
                 ClientResponse.failed(

@@ -1,7 +1,6 @@
 package io.raftd.server;
 
 import com.google.protobuf.UnsafeByteOperations;
-
 import io.raftd.kv.CommandResult;
 import io.raftd.kv.Declined;
 import io.raftd.kv.Item;
@@ -23,7 +22,6 @@ import io.raftd.raft.Member;
 import io.raftd.raft.ReadLease;
 import io.raftd.server.coordination.ResultEncoder;
 import io.raftd.text.Phrases;
-
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -34,6 +32,9 @@ record ClientResponse(Response.Builder header, byte[] body) {
 
     private static final int DEFAULT_PAGE_BYTES = 256 << 10;
     private static final int MAX_PAGE_BYTES = 1 << 20;
+
+    static final ClientResponse NO_ROOM =
+            failed(ErrorCode.BUSY, "too many answers are waiting for clients to read them");
 
     /**
      * Returns the size limit in bytes for one page of results. A page holds log entries, journal

@@ -58,7 +58,7 @@ public final class ClientService implements AutoCloseable {
      */
     private final TreeSet<Check> checks = new TreeSet<>();
 
-    private final LocalRequests local = new LocalRequests(this);
+    private final LocalRequests local;
     private final Future<?> sweeping;
     private List<ClientConnection> dirty = new ArrayList<>();
     private long unsentTotal;
@@ -96,6 +96,7 @@ public final class ClientService implements AutoCloseable {
         this.welcome = welcome;
         this.announcedConfiguration = status.get().membership().index();
         this.requests = requests;
+        local = new LocalRequests(this, requests.services().scheduler().lane());
         this.sweeping = loop.scheduleWithFixedDelay(
                         () -> sweep(System.nanoTime()), SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS)
                 .addListener(ended -> {

@@ -2,6 +2,7 @@ package io.raftd.server;
 
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.Declined;
+import io.raftd.kv.LocalStore;
 import io.raftd.kv.QueryResult;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangePage;
@@ -9,12 +10,12 @@ import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Response;
 import io.raftd.server.coordination.ResultEncoder;
+import io.raftd.server.coordination.StoreServices;
 import io.raftd.server.coordination.TxnDecoder;
 import io.raftd.text.Phrases;
 import io.raftd.watch.Watch;
 import io.raftd.watch.Watcher;
 import io.raftd.watch.Watches;
-
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -27,13 +28,15 @@ import java.util.concurrent.TimeUnit;
 final class ClientWatches {
     private final ClientConnection connection;
     private final Watches watches;
+    private final LocalStore store;
     private final Map<Long, Opened> open = new HashMap<>();
 
     private record Opened(Watch watch, Sender sender) {}
 
-    ClientWatches(ClientConnection connection, Watches watches) {
+    ClientWatches(ClientConnection connection, StoreServices services) {
         this.connection = connection;
-        this.watches = watches;
+        watches = services.watches();
+        store = services.store();
     }
 
     boolean contains(long id) {
@@ -43,7 +46,7 @@ final class ClientWatches {
     /** Opens a watch and returns its first response. */
     ClientResponse open(long id, HistoryOp.Watch request) {
         KeyRange keys = TxnDecoder.range(request.getKeys());
-        if (!watches.totals().keepsHistory()) {
+        if (!store.totals().keepsHistory()) {
             return ClientResponse.failed(ErrorCode.BUSY, "this node keeps no history yet");
         }
         Sender sender = new Sender(id, request);
@@ -85,7 +88,7 @@ final class ClientWatches {
     }
 
     private ChangePage.Builder progress(Watch watch) {
-        QueryResult.Totals totals = watches.totals();
+        QueryResult.Totals totals = store.totals();
         return ChangePage.newBuilder()
                 .setThrough(watches.through(watch))
                 .setRevision(totals.revision())

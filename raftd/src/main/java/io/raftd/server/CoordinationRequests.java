@@ -10,6 +10,7 @@ import io.raftd.kv.Declined;
 import io.raftd.kv.Query;
 import io.raftd.kv.QueryResult;
 import io.raftd.kv.Transaction;
+import io.raftd.node.NodeStatus;
 import io.raftd.node.StateMachine;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.HistoryOp;
@@ -20,14 +21,17 @@ import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.server.ClientRequest.Kind;
 import io.raftd.server.coordination.RenewalBatcher;
 import io.raftd.server.coordination.ResultEncoder;
+import io.raftd.server.coordination.StoreServices;
 import io.raftd.server.coordination.TxnDecoder;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Handles client requests for transactions, for leases, and for the history of changes to keys
  * (which includes watches). The methods throw IllegalArgumentException for an invalid request.
  */
-record CoordinationRequests(RequestDispatcher dispatcher, StatusReport report) {
+record CoordinationRequests(
+        RequestDispatcher dispatcher, StoreServices services, Supplier<NodeStatus> node) {
     void transaction(Arrival arrival, Request request) {
         Transaction transaction = TxnDecoder.transaction(request.getTxn());
         if (transaction.isTooLong()) {
@@ -90,7 +94,7 @@ record CoordinationRequests(RequestDispatcher dispatcher, StatusReport report) {
         ClientRequest<StateMachine.Result> pending =
                 new ClientRequest<>(arrival, Kind.WRITE, ClientResponse::written);
         if (pending.await()) {
-            report.coordination().renewals().renew(ids, pending);
+            services.renewals().renew(ids, pending);
         } else {
             pending.reject(RequestDispatcher.BUSY);
         }
@@ -100,7 +104,7 @@ record CoordinationRequests(RequestDispatcher dispatcher, StatusReport report) {
         Query query = new Query.Leases(
                 read.getId(),
                 read.getKeys() ? KeyRange.prefix(prefix) : null,
-                report.node().machine().clusterTimeMs());
+                node.get().machine().clusterTimeMs());
         dispatcher.read(arrival, query, false, answer -> {
             QueryResult.Leases found = (QueryResult.Leases) answer;
             return ClientResponse.of(
@@ -131,7 +135,7 @@ record CoordinationRequests(RequestDispatcher dispatcher, StatusReport report) {
     }
 
     private void enable(Arrival arrival, Request request) {
-        QueryResult.Totals totals = report.coordination().watches().totals();
+        QueryResult.Totals totals = services.store().totals();
         if (totals.keepsHistory()) {
             arrival.answer(
                     ClientResponse.written(new CommandResult.Written(totals.revision(), false, 0)));

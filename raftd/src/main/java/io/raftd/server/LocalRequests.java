@@ -7,9 +7,11 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.security.Caller;
 import io.raftd.security.Permissions;
-
+import io.raftd.work.Lane;
 import java.util.LinkedHashSet;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Accepts requests from code within this process. Adapters for other protocols, such as etcd's API,
@@ -18,6 +20,7 @@ import java.util.Set;
  */
 public final class LocalRequests {
     private final ClientService service;
+    private final Lane sharedLane;
     private final Set<ClientRequest<?>> waiting = new LinkedHashSet<>();
 
     /**
@@ -26,10 +29,16 @@ public final class LocalRequests {
      */
     public interface Receiver {
         void receive(Response response, byte[] body);
+
+        /** Returns the lane of the client on whose behalf the request is made, if there is one. */
+        default @Nullable Lane lane() {
+            return null;
+        }
     }
 
-    LocalRequests(ClientService service) {
+    LocalRequests(ClientService service, Lane sharedLane) {
         this.service = service;
+        this.sharedLane = sharedLane;
     }
 
     /**
@@ -81,6 +90,11 @@ public final class LocalRequests {
         @Override
         public ClientWatches watches() {
             throw new IllegalArgumentException("a watch needs a connection");
+        }
+
+        @Override
+        public Lane lane() {
+            return Objects.requireNonNullElse(receiver.lane(), sharedLane);
         }
 
         @Override

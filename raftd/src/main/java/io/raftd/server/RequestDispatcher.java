@@ -30,10 +30,10 @@ import io.raftd.raft.Configuration;
 import io.raftd.raft.ReplicaId;
 import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.server.ClientRequest.Kind;
+import io.raftd.server.coordination.StoreServices;
 import io.raftd.server.coordination.TxnDecoder;
 import io.raftd.server.events.EventJournal;
 import io.raftd.text.Phrases;
-import io.raftd.watch.Watches;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
@@ -60,6 +60,8 @@ public final class RequestDispatcher {
 
     private final Inbox inbox;
     private final StatusReport report;
+    private final StoreServices services;
+    private final @Nullable FaultInjection faults;
     private final LogRequests logs;
     private final CoordinationRequests coordination;
     private final Map<RequestType, RequestMeter> meters = RequestMeter.perType();
@@ -70,26 +72,35 @@ public final class RequestDispatcher {
     /** Runs for each completed read or write of the key-value store. */
     private final Runnable served;
 
-    /** Creates a dispatcher. {@code maxBytes} limits the combined size of a key and its value. */
+    /**
+     * Creates a dispatcher.
+     *
+     * @param faults null if fault injection is off
+     * @param maxBytes the limit for the combined size of a key and its value
+     */
     public RequestDispatcher(
             Inbox inbox,
             StatusReport report,
+            StoreServices services,
+            @Nullable FaultInjection faults,
             EventJournal journal,
             PeerAddresses addresses,
             int maxBytes,
             Runnable served) {
         this.inbox = inbox;
         this.report = report;
+        this.services = services;
+        this.faults = faults;
         this.journal = journal;
         this.addresses = addresses;
         this.logs = new LogRequests(report);
-        this.coordination = new CoordinationRequests(this, report);
+        this.coordination = new CoordinationRequests(this, services, report::node);
         this.maxBytes = maxBytes;
         this.served = served;
     }
 
-    Watches watches() {
-        return report.coordination().watches();
+    StoreServices services() {
+        return services;
     }
 
     /** Returns the metrics for each type of request. They count the responses. */
@@ -314,7 +325,7 @@ public final class RequestDispatcher {
                     served.run();
                     return f.apply(answer);
                 });
-        submit(pending, new Input.Read(query, stale, pending));
+        submit(pending, new Input.Read(query, stale, pending, pending::serve));
     }
 
     private void transfer(Arrival arrival, String target) {
@@ -361,7 +372,7 @@ public final class RequestDispatcher {
 
     private void injectFaults(Arrival arrival, InjectFaults wire) {
         NodeStatus now = report.node();
-        FaultInjection faults = report.faults();
+
         ClientResponse answer =
                 FaultRequests.put(wire.getFaults(), faults, now.self().node());
         if (faults != null) {

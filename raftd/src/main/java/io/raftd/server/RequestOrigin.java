@@ -1,6 +1,7 @@
 package io.raftd.server;
 
 import io.raftd.security.Caller;
+import io.raftd.work.Lane;
 
 /**
  * A source of requests, to which the node also sends the responses. The source is either a client
@@ -10,6 +11,9 @@ interface RequestOrigin {
     Caller caller();
 
     ClientWatches watches();
+
+    /** Returns the lane in which the reads run. It waits while their answers have no room. */
+    Lane lane();
 
     /**
      * Registers a request that {@link #settle} will answer later. Returns false if the node has too

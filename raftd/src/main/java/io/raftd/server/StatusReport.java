@@ -5,6 +5,7 @@ import io.raftd.node.NodeStatus;
 import io.raftd.node.PeerCapabilities;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.SnapshotTransfer;
@@ -15,7 +16,6 @@ import io.raftd.raft.Event.RoleName;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Snapshot;
-import io.raftd.server.coordination.Coordination;
 import io.raftd.server.housekeeping.Housekeeping;
 import java.util.List;
 import java.util.Locale;
@@ -35,7 +35,7 @@ public final class StatusReport {
     private final Housekeeping housekeeping;
     private final @Nullable FaultInjection faults;
     private final String version;
-    private final Coordination coordination;
+    private final Supplier<CoordinationStatus> store;
     private final long startedAt = System.nanoTime();
 
     /** Creates the report. {@code faults} is null if fault injection is off. */
@@ -45,17 +45,13 @@ public final class StatusReport {
             Housekeeping housekeeping,
             @Nullable FaultInjection faults,
             String version,
-            Coordination coordination) {
-        this.coordination = coordination;
+            Supplier<CoordinationStatus> store) {
+        this.store = store;
         this.node = node;
         this.gauges = gauges;
         this.housekeeping = housekeeping;
         this.faults = faults;
         this.version = version;
-    }
-
-    Coordination coordination() {
-        return coordination;
     }
 
     NodeStatus node() {
@@ -68,11 +64,6 @@ public final class StatusReport {
 
     Gauges gauges() {
         return gauges;
-    }
-
-    @Nullable
-    FaultInjection faults() {
-        return faults;
     }
 
     /** Returns the status that a client would get. */
@@ -110,7 +101,7 @@ public final class StatusReport {
         }
         addMembers(status, members.configuration());
         addLevel(status, now);
-        status.setCoordination(coordination.status());
+        status.setCoordination(store.get());
         for (NodeStatus.Peer p : members.peers()) {
             status.addPeers(peer(p, members.capabilities().get(p.replica())));
         }

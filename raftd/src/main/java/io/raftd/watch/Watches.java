@@ -2,6 +2,7 @@ package io.raftd.watch;
 
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.Change;
+import io.raftd.kv.LocalStore;
 import io.raftd.kv.Query;
 import io.raftd.kv.QueryResult;
 import io.raftd.kv.QueryResult.Changes;
@@ -11,7 +12,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +33,7 @@ public final class Watches {
     /** The approximate heap size of a watch without its keys. */
     private static final int WATCH_BYTES = 512;
 
-    private final Function<Query, QueryResult> store;
+    private final LocalStore store;
     private final Runnable requestTurn;
     private final long maxBytes;
     private final WatchIndex index = new WatchIndex();
@@ -55,15 +55,10 @@ public final class Watches {
      * @param store answers queries from the node's own state
      * @param maxBytes how much memory all watches together may use
      */
-    public Watches(Function<Query, QueryResult> store, Runnable requestTurn, long maxBytes) {
+    public Watches(LocalStore store, Runnable requestTurn, long maxBytes) {
         this.store = store;
         this.requestTurn = requestTurn;
         this.maxBytes = maxBytes;
-    }
-
-    /** Returns the counters of the node's own state. */
-    public Totals totals() {
-        return (Totals) store.apply(new Query.Totals());
     }
 
     public int size() {
@@ -86,7 +81,7 @@ public final class Watches {
         if (bytes + bytes(keys) > maxBytes) {
             return null;
         }
-        long revision = totals().revision();
+        long revision = store.totals().revision();
         if (open.isEmpty()) {
             delivered = revision;
             reported = revision;
@@ -159,7 +154,7 @@ public final class Watches {
             touched.clear();
             return;
         }
-        Totals now = totals();
+        Totals now = store.totals();
         if (reported != now.revision()) {
             // A snapshot or a restore has moved the revision without reporting changes.
             open.stream().filter(Watch::isCurrent).forEach(watch -> lag(watch, through(watch) + 1));
@@ -221,7 +216,7 @@ public final class Watches {
     }
 
     private void readPage(Watch watch) {
-        QueryResult result = store.apply(new Query.Changes(watch.keys, watch.next, watch.previous));
+        QueryResult result = store.query(new Query.Changes(watch.keys, watch.next, watch.previous));
         if (!(result instanceof Changes page)) {
             close(watch);
             watch.watcher.compacted(result.revision());

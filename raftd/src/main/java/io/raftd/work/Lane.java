@@ -5,8 +5,8 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
 /**
- * The jobs of one client, which take turns. The {@link Scheduler} shares the loop among lanes, so
- * a client gains nothing by having many jobs.
+ * The jobs of one client, which take turns. The {@link Scheduler} shares the loop among lanes, so a
+ * client gains nothing by having many jobs.
  */
 public final class Lane implements Executor {
     /** The least that a slice costs, which bounds the number of slices in a turn. */

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** Sends transactions, lease requests and watches through a connection to a real store. */
 class CoordinationRequestsTest {
     private final ServerFixture server = new ServerFixture();
-    private final Watches watches = server.coordination.watches();
+    private final Watches watches = server.services.watches();
     private final DrivenStore store = new DrivenStore(server.store.listen(watches::changed));
     private EmbeddedChannel client = server.client();
 
@@ -93,7 +93,7 @@ class CoordinationRequestsTest {
         }
         call("txn {" + put + " then {put {key: 'c' lease: 5}}}", ErrorCode.NOT_FOUND);
         call("txn {then {put {key: '" + "k".repeat(4097) + "'}}}", ErrorCode.TOO_LARGE);
-        assertThat(watches.totals().revision()).isOne();
+        assertThat(server.services.store().totals().revision()).isOne();
     }
 
     @Test

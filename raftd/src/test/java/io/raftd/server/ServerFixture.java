@@ -18,6 +18,7 @@ import io.raftd.node.NodeStatus.State;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
+import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.Get;
 import io.raftd.protocol.wire.JournalEvent;
 import io.raftd.protocol.wire.MemberInfo;
@@ -37,7 +38,7 @@ import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
 import io.raftd.security.Caller;
-import io.raftd.server.coordination.Coordination;
+import io.raftd.server.coordination.StoreServices;
 import io.raftd.server.events.EventJournal;
 import io.raftd.server.housekeeping.Housekeeping;
 import java.nio.file.Path;
@@ -100,8 +101,8 @@ final class ServerFixture {
      */
     final KeyValueStore store = new KeyValueStore();
 
-    final Coordination coordination =
-            new Coordination(store::query, input -> !inboxFull && inputs.add(input), () -> {});
+    final StoreServices services = new StoreServices(
+            store::query, input -> !inboxFull && inputs.add(input), () -> {});
 
     ServerFixture() {
         this(false);
@@ -110,10 +111,12 @@ final class ServerFixture {
     ServerFixture(boolean takesFaults) {
         faults = takesFaults ? new RecordedFaults() : null;
         StatusReport report = new StatusReport(
-                this::status, new FixedGauges(), housekeeping(), faults, "1.2.3", coordination);
+                this::status, new FixedGauges(), housekeeping(), faults, "1.2.3", services::status);
         RequestDispatcher requests = new RequestDispatcher(
                 input -> !inboxFull && inputs.add(input),
                 report,
+                services,
+                faults,
                 new EventJournal(N1, journal, writes::add, Runnable::run),
                 this::moved,
                 MAX_REQUEST,

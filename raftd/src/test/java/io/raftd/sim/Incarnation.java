@@ -1,6 +1,7 @@
 package io.raftd.sim;
 
 import io.raftd.kv.KeyValueStore;
+import io.raftd.kv.LocalStore;
 import io.raftd.kv.Query;
 import io.raftd.kv.QueryResult;
 import io.raftd.node.Input;
@@ -121,6 +122,10 @@ final class Incarnation {
 
     private QueryResult query(Query query) {
         return (QueryResult) node.query(query);
+    }
+
+    LocalStore store() {
+        return this::query;
     }
 
     Watches watches() {

@@ -63,7 +63,7 @@ final class SimWatcher {
         disconnect();
         SimNode node = world.anyNode(random);
         Incarnation process = node.process();
-        if (process != null && process.watches().totals().keepsHistory()) {
+        if (process != null && process.store().totals().keepsHistory()) {
             current = new Subscription(node, process);
         }
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.raftd.keys.KeyRange;
 import io.raftd.keys.LockKeys;
 import io.raftd.kv.Item;
+import io.raftd.kv.LocalStore;
 import io.raftd.kv.Query;
 import io.raftd.kv.QueryResult;
 import io.raftd.kv.Transaction;
@@ -13,15 +14,16 @@ import io.raftd.kv.TransactionResult;
 import io.raftd.node.Inbox;
 import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.watch.Watches;
+import io.raftd.work.Scheduler;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.concurrent.ScheduledExecutorService;
 
 /**
- * Holds two services that all client connections of a node share: the watches on keys, and the
- * batching of lease renewals. Also reports statistics on keys, leases, locks and watches.
+ * What all clients of a node share when they use the store: the scheduler, the watches, and the
+ * batching of lease renewals.
  */
-public final class Coordination {
+public final class StoreServices {
     private static final Query LOCKS = new Query.ReadOnly(Transaction.of(new TransactionOp.Range(
             KeyRange.prefix(LockKeys.PREFIX.getBytes(UTF_8)),
             0,
@@ -29,15 +31,32 @@ public final class Coordination {
             TransactionOp.Detail.KEYS,
             false)));
 
-    private final Function<Query, QueryResult> store;
+    private final LocalStore store;
+    private final Scheduler scheduler;
     private final Watches watches;
     private final RenewalBatcher renewals;
 
-    /** Creates the services. {@code store} answers queries from the node's own state. */
-    public Coordination(Function<Query, QueryResult> store, Inbox inbox, Runnable requestTurn) {
+    public StoreServices(
+            LocalStore store, Inbox inbox,  Runnable requestTurn) {
         this.store = store;
+        scheduler = new Scheduler(requestTurn);
         watches = new Watches(store, requestTurn, Runtime.getRuntime().maxMemory() / 16);
         renewals = new RenewalBatcher(inbox);
+    }
+
+    /** Serves reads and watches after a turn of the node. Returns whether work is left. */
+    public boolean runTurn() {
+        watches.deliver();
+        scheduler.runTurn();
+        return scheduler.hasWork();
+    }
+
+    public LocalStore store() {
+        return store;
+    }
+
+    public Scheduler scheduler() {
+        return scheduler;
     }
 
     public Watches watches() {
@@ -49,11 +68,11 @@ public final class Coordination {
     }
 
     public CoordinationStatus status() {
-        QueryResult.Totals totals = watches.totals();
+        QueryResult.Totals totals = store.totals();
         Set<String> locks = new HashSet<>();
         long waiters = 0;
         for (Item item :
-                ((TransactionResult) store.apply(LOCKS)).results().get(0).items()) {
+                ((TransactionResult) store.query(LOCKS)).results().get(0).items()) {
             String name = LockKeys.name(new String(item.key(), UTF_8));
             waiters += name == null || locks.add(name) ? 0 : 1;
         }

@@ -1,0 +1,11 @@
+package io.raftd.kv;
+
+/** This node's own store, as far as it has applied the log. Use it only on the event loop. */
+@FunctionalInterface
+public interface LocalStore {
+    QueryResult query(Query query);
+
+    default QueryResult.Totals totals() {
+        return (QueryResult.Totals) query(new Query.Totals());
+    }
+}
