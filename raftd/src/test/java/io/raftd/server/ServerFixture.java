@@ -101,8 +101,8 @@ final class ServerFixture {
      */
     final KeyValueStore store = new KeyValueStore();
 
-    final StoreServices services = new StoreServices(
-            store::query, input -> !inboxFull && inputs.add(input), () -> {});
+    final StoreServices services =
+            new StoreServices(store::query, input -> !inboxFull && inputs.add(input), () -> {});
 
     ServerFixture() {
         this(false);

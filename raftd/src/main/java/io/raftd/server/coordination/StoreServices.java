@@ -17,7 +17,6 @@ import io.raftd.watch.Watches;
 import io.raftd.work.Scheduler;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.ScheduledExecutorService;
 
 /**
  * What all clients of a node share when they use the store: the scheduler, the watches, and the
@@ -36,8 +35,7 @@ public final class StoreServices {
     private final Watches watches;
     private final RenewalBatcher renewals;
 
-    public StoreServices(
-            LocalStore store, Inbox inbox,  Runnable requestTurn) {
+    public StoreServices(LocalStore store, Inbox inbox, Runnable requestTurn) {
         this.store = store;
         scheduler = new Scheduler(requestTurn);
         watches = new Watches(store, requestTurn, Runtime.getRuntime().maxMemory() / 16);
