@@ -35,7 +35,7 @@ import io.raftd.server.events.EventJournal;
 import io.raftd.server.events.EventLog;
 import io.raftd.server.housekeeping.Housekeeping;
 import io.raftd.storage.DataDirectory;
-import io.raftd.storage.Files;
+import io.raftd.storage.DataFiles;
 import io.raftd.storage.Identity;
 import io.raftd.storage.journal.JournalDirectory;
 import io.raftd.text.Advice;
@@ -129,7 +129,7 @@ final class Daemon {
      * @param events a second handle on the directory's files, used by the event journal's thread
      * @param settings the node's settings as text, one per line
      */
-    record Start(DataDirectory.Opened opened, Files events, List<String> settings) {}
+    record Start(DataDirectory.Opened opened, DataFiles events, List<String> settings) {}
 
     /** The phases of a shutdown, in order. */
     private enum Phase {

@@ -13,8 +13,8 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.security.NodeTls;
 import io.raftd.signals.Signals;
 import io.raftd.storage.DataDirectory;
+import io.raftd.storage.DataFiles;
 import io.raftd.storage.DiskFiles;
-import io.raftd.storage.Files;
 import io.raftd.storage.Identity;
 import io.raftd.storage.SlowFiles;
 import io.raftd.storage.directory.OwnerOnly;
@@ -96,7 +96,7 @@ final class Service {
         Signals.handle("INT", () -> stop(ExitCode.INTERRUPTED));
         Signals.handle("HUP", this::reload);
         DiskFiles disk = openData();
-        Files files =
+        DataFiles files =
                 faults == null ? disk : new SlowFiles(disk, faults.fsyncDelayMs(), this::fsynced);
         MarkerFile ready = new MarkerFile(config.markers().readyFile());
         writePid(new MarkerFile(config.markers().pidFile()));
@@ -188,7 +188,7 @@ final class Service {
         log.info("serving /metrics, /livez and /readyz at http://{}", metrics);
     }
 
-    private DataDirectory.Opened recover(Files files) {
+    private DataDirectory.Opened recover(DataFiles files) {
         DataDirectory.Opened opened = DataDirectory.open(
                 files,
                 config.id(),

@@ -7,7 +7,6 @@ import io.raftd.raft.ElectionResult;
 import io.raftd.raft.Entry;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReplicaId;
-
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -71,11 +70,11 @@ public record LogEntry(
         return level + lease + (c.old() == null ? current : current + "; old " + summary(c.old()));
     }
 
-    private static String summary(Configuration.Half half) {
-        String voters = "voters " + summary(half.voters());
-        return half.learners().isEmpty()
+    private static String summary(Configuration.Group group) {
+        String voters = "voters " + summary(group.voters());
+        return group.learners().isEmpty()
                 ? voters
-                : voters + "; learners " + summary(half.learners());
+                : voters + "; learners " + summary(group.learners());
     }
 
     private static String summary(List<Member> members) {

@@ -2,10 +2,9 @@ package io.raftctl.offline;
 
 import io.raftd.node.journal.JournalPage;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.storage.DataFiles;
 import io.raftd.storage.DiskFiles;
-import io.raftd.storage.Files;
 import io.raftd.storage.journal.JournalReader;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +34,7 @@ public final class StoredEvents {
                     StoppedDirectory.NAME_DATA_DIRECTORY);
         }
         return StoppedDirectory.translated(directory, () -> {
-            try (Files files = DiskFiles.openUnlocked(directory)) {
+            try (DataFiles files = DiskFiles.openUnlocked(directory)) {
                 JournalReader reader = new JournalReader(files);
                 List<Event> events = new ArrayList<>();
                 List<String> flaws = new ArrayList<>();

@@ -4,7 +4,6 @@ import io.raftctl.cli.Failure;
 import io.raftctl.recover.Survivor.MemberInfo;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -29,12 +28,12 @@ import java.util.Set;
  *     unusable
  */
 record RecoveryPlan(
-        List<Survivor> ranked, Survivor chosen, List<Half> halves, List<MemberInfo> missing) {
+        List<Survivor> ranked, Survivor chosen, List<Group> halves, List<MemberInfo> missing) {
     static final String DAMAGED = "damaged";
     private static final String UNLISTED = "unlisted";
 
     /** The size of a voter set, and the number of its voters that survived intact. */
-    record Half(int voters, int intact) {
+    record Group(int voters, int intact) {
         int needed() {
             return voters / 2 + 1;
         }
@@ -78,8 +77,8 @@ record RecoveryPlan(
                 .allVoters()
                 .filter(member -> ranked.stream().noneMatch(s -> s.is(member) && canVote(s)))
                 .toList();
-        List<Half> halves = chosen.membership().halves().stream()
-                .map(voters -> half(voters, missing))
+        List<Group> halves = chosen.membership().halves().stream()
+                .map(voters -> group(voters, missing))
                 .toList();
         RecoveryPlan plan = new RecoveryPlan(ranked, chosen, halves, missing);
         plan.checkQuorumIsLost();
@@ -128,13 +127,13 @@ record RecoveryPlan(
                 && survivor.member() != null;
     }
 
-    private static Half half(List<MemberInfo> voters, List<MemberInfo> missing) {
-        return new Half(voters.size(), (int)
+    private static Group group(List<MemberInfo> voters, List<MemberInfo> missing) {
+        return new Group(voters.size(), (int)
                 voters.stream().filter(member -> !missing.contains(member)).count());
     }
 
     private void checkQuorumIsLost() {
-        if (halves.stream().allMatch(Half::isQuorum)) {
+        if (halves.stream().allMatch(Group::isQuorum)) {
             List<String> intact = ranked.stream()
                     .filter(survivor -> canVote(survivor) && isVoter(survivor))
                     .map(Survivor::node)
@@ -195,7 +194,7 @@ record RecoveryPlan(
 
     /** Returns whether the missing voters could have committed a write without any survivor. */
     boolean missingAreQuorum() {
-        return halves.stream().allMatch(Half::missingAreQuorum);
+        return halves.stream().allMatch(Group::missingAreQuorum);
     }
 
     /**

@@ -219,7 +219,7 @@ record Survivor(
             return new Membership(0, List.of(), List.of(), null);
         }
         Configuration configuration = end.configuration();
-        Configuration.Half old = configuration.old();
+        Configuration.Group old = configuration.old();
         return new Membership(
                 end.configurationIndex(),
                 members(configuration.current().voters()),

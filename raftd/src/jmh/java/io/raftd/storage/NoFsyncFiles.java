@@ -8,7 +8,7 @@ import java.util.List;
  * A file system wrapper that skips all fsyncs, so that benchmarks can measure the log without disk
  * latency.
  */
-record NoFsyncFiles(Files files) implements Files {
+record NoFsyncFiles(DataFiles files) implements DataFiles {
     @Override
     public void fsync(String file) {}
 

@@ -80,7 +80,7 @@ final class MembershipChanges {
             } else if (plan instanceof Refused r) {
                 request.reply().refused(r.refusal());
             } else if (plan instanceof Next next) {
-                carryOut(request, next);
+                execute(request, next);
             }
         }
     }
@@ -108,15 +108,15 @@ final class MembershipChanges {
                         + ifConfig + "; next: raftctl member list");
     }
 
-    private void carryOut(Input.ChangeMembers request, Next plan) {
+    private void execute(Input.ChangeMembers request, Next plan) {
         Configuration c = raft.configuration();
         if (request.dryRun()) {
             Configuration planned = new Configuration(
-                    plan.half(), null, c.removed(), plan.lease(), c.featureLevel());
+                    plan.group(), null, c.removed(), plan.lease(), c.featureLevel());
             request.reply().done(outcome(planned, plan));
             return;
         }
-        ChangeOutcome change = raft.changeMembership(plan.half(), plan.lease(), c.featureLevel());
+        ChangeOutcome change = raft.changeMembership(plan.group(), plan.lease(), c.featureLevel());
         if (change == ChangeOutcome.STARTED) {
             started = new Started(request, plan, raft.term());
         } else {
@@ -164,7 +164,7 @@ final class MembershipChanges {
         Configuration c = raft.configuration();
         return !c.isJoint()
                 && raft.configurationIndex() <= raft.commit()
-                && c.current().equals(plan.half())
+                && c.current().equals(plan.group())
                 && Objects.equals(c.lease(), plan.lease());
     }
 

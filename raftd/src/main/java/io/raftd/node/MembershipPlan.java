@@ -1,7 +1,7 @@
 package io.raftd.node;
 
 import io.raftd.client.view.Quorum;
-import io.raftd.raft.Configuration.Half;
+import io.raftd.raft.Configuration.Group;
 import io.raftd.raft.ReadLease;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +23,10 @@ sealed interface MembershipPlan {
      * @param checks one sentence for each safety check that passed
      */
     record Next(
-            Half half, @Nullable ReadLease lease, Quorum before, Quorum after, List<String> checks)
+            Group group,
+            @Nullable ReadLease lease,
+            Quorum before,
+            Quorum after,
+            List<String> checks)
             implements MembershipPlan {}
 }

@@ -16,7 +16,7 @@ import io.raftd.node.MembershipPlan.Refused;
 import io.raftd.node.MembershipPlan.Unchanged;
 import io.raftd.node.Refusal.Reason;
 import io.raftd.raft.Configuration;
-import io.raftd.raft.Configuration.Half;
+import io.raftd.raft.Configuration.Group;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReadLease;
 import io.raftd.raft.ReplicaId;
@@ -60,7 +60,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
 
     private final LeaderView view;
     private final boolean force;
-    private final Half current;
+    private final Group current;
     private final List<String> checks = new ArrayList<>();
     private final Set<ReplicaId> moved = new HashSet<>();
 
@@ -418,12 +418,12 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     }
 
     private MembershipPlan next(List<Member> voters, List<Member> learners, String what) {
-        return next(new Half(voters, learners), view.configuration().lease(), what);
+        return next(new Group(voters, learners), view.configuration().lease(), what);
     }
 
     /** Returns the plan, or a refusal if the old or the new voters lack a reachable quorum. */
-    private MembershipPlan next(Half half, @Nullable ReadLease lease, String what) {
-        List<Member> voters = half.voters();
+    private MembershipPlan next(Group group, @Nullable ReadLease lease, String what) {
+        List<Member> voters = group.voters();
         Quorum before = before();
         Quorum after = quorum(voters, this::willAnswer);
         boolean live = before.isThere() && after.isThere();
@@ -435,7 +435,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                             : "no quorum: " + describe(before) + startFirst(current.voters()));
         }
         checks.add("the change leaves " + describe(after) + (live ? "" : "; forced"));
-        return new Next(half, lease, before, after, checks);
+        return new Next(group, lease, before, after, checks);
     }
 
     /** Returns the advice to start the voters that would be unreachable. */

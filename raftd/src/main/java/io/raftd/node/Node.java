@@ -252,7 +252,7 @@ public final class Node {
         Ready ready = c.raft.ready();
         long leaderTerm = c.raft.roleName() == RoleName.LEADER ? c.raft.term() : 0;
         observer.beforeReady(ready, leaderTerm, c.raft.configuration());
-        carryOut(c, ready);
+        execute(c, ready);
         observer.afterReady(ready);
         Entry applied = c.machine.last();
         if (applied != null) {
@@ -421,7 +421,7 @@ public final class Node {
         }
     }
 
-    private void carryOut(Cluster c, Ready ready) {
+    private void execute(Cluster c, Ready ready) {
         for (Message m : ready.messages()) {
             if (c.capabilities.supports(m.to(), levelOf(m, c.raft))) {
                 ports.transport().send(m);
@@ -437,7 +437,7 @@ public final class Node {
             c.requests.applied(e, c.machine.apply(e));
             c.snapshots.applied(e);
         }
-        c.snapshots.carryOut(ready, now);
+        c.snapshots.execute(ready, now);
         ready.reads().forEach(c.requests::granted);
         for (Event e : ready.events()) {
             if (e instanceof Event.ConfigurationChanged changed) {

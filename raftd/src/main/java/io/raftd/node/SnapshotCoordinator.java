@@ -54,7 +54,7 @@ final class SnapshotCoordinator {
     private long entries;
     private @Nullable Incoming incoming;
 
-    /** The time of the last call of {@link #carryOut}, in ns. */
+    /** The time of the last call of {@link #execute}, in ns. */
     private long turnAt;
 
     private @Nullable String problem;
@@ -186,7 +186,7 @@ final class SnapshotCoordinator {
         reply.refused(new Refusal(reason, message));
     }
 
-    void carryOut(Ready ready, long now) {
+    void execute(Ready ready, long now) {
         turnAt = now;
         ready.chunkReads().forEach(this::read);
         if (ready.chunk() != null) {

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *     node must support this level to read the log. The level never decreases.
  */
 public record Configuration(
-        Half current,
-        @Nullable Half old,
+        Group current,
+        @Nullable Group old,
         List<ReplicaId> removed,
         @Nullable ReadLease lease,
         int featureLevel) {
@@ -48,20 +48,21 @@ public record Configuration(
 
     /** Creates a configuration at the first feature level. */
     public Configuration(
-            Half current, @Nullable Half old, List<ReplicaId> removed, @Nullable ReadLease lease) {
+            Group current,
+            @Nullable Group old,
+            List<ReplicaId> removed,
+            @Nullable ReadLease lease) {
         this(current, old, removed, lease, FIRST_LEVEL);
     }
 
     /** Creates a configuration with no removed replicas and no read lease. */
-    public Configuration(Half current, @Nullable Half old) {
+    public Configuration(Group current, @Nullable Group old) {
         this(current, old, List.of(), null);
     }
 
-    /**
-     * The voters and learners of one half of a configuration. Both lists keep their given order.
-     */
-    public record Half(List<Member> voters, List<Member> learners) {
-        public Half {
+    /** A set of voters and learners, in their given order. A joint configuration has two. */
+    public record Group(List<Member> voters, List<Member> learners) {
+        public Group {
             voters = List.copyOf(voters);
             learners = List.copyOf(learners);
         }
@@ -69,7 +70,7 @@ public record Configuration(
 
     /** Returns a configuration of only these voters. */
     public static Configuration of(List<Member> voters) {
-        return new Configuration(new Half(voters, List.of()), null);
+        return new Configuration(new Group(voters, List.of()), null);
     }
 
     /**
@@ -77,7 +78,7 @@ public record Configuration(
      * members. If the set of voters changes, the result is joint. Otherwise the result is already
      * the final configuration, and it lists the departing members as removed.
      */
-    Configuration towards(Half next, @Nullable ReadLease nextLease) {
+    Configuration towards(Group next, @Nullable ReadLease nextLease) {
         return replicas(next.voters).equals(replicas(current.voters))
                 ? new Configuration(next, null, removedBy(current, next), nextLease, featureLevel)
                 : new Configuration(next, current, removed, nextLease, featureLevel);
@@ -98,7 +99,7 @@ public record Configuration(
         return new Configuration(current, old, removed, lease, level);
     }
 
-    private List<ReplicaId> removedBy(Half before, Half after) {
+    private List<ReplicaId> removedBy(Group before, Group after) {
         List<ReplicaId> all = new ArrayList<>(removed);
         List<Member> left = new ArrayList<>(before.voters);
         left.addAll(before.learners);

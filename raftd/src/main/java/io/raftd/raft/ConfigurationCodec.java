@@ -1,6 +1,6 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Configuration.Half;
+import io.raftd.raft.Configuration.Group;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -62,9 +62,9 @@ public final class ConfigurationCodec {
         return w.bytes();
     }
 
-    private static void put(Binary.Writer w, Half half) {
-        put(w, half.voters());
-        put(w, half.learners());
+    private static void put(Binary.Writer w, Group group) {
+        put(w, group.voters());
+        put(w, group.learners());
     }
 
     private static void put(Binary.Writer w, List<Member> members) {
@@ -89,8 +89,8 @@ public final class ConfigurationCodec {
         int level = version == WITH_LEVEL ? level(r) : Configuration.FIRST_LEVEL;
         boolean leased = version == WITH_LEVEL ? r.flag() : version == WITH_LEASE;
         boolean joint = r.flag();
-        Half current = half(r);
-        @Nullable Half old = joint ? half(r) : null;
+        Group current = group(r);
+        @Nullable Group old = joint ? group(r) : null;
         List<ReplicaId> removed = version == 1 ? List.of() : r.replicas();
         @Nullable ReadLease lease = leased ? lease(r) : null;
         r.end();
@@ -115,9 +115,9 @@ public final class ConfigurationCodec {
         return new ReadLease(durationMs, r.number());
     }
 
-    private static Half half(Binary.Reader r) {
+    private static Group group(Binary.Reader r) {
         List<Member> voters = members(r);
-        return new Half(voters, members(r));
+        return new Group(voters, members(r));
     }
 
     private static List<Member> members(Binary.Reader r) {

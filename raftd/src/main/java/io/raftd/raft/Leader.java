@@ -1,6 +1,6 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Configuration.Half;
+import io.raftd.raft.Configuration.Group;
 import io.raftd.raft.Event.RoleName;
 import io.raftd.raft.Event.StepDownReason;
 import io.raftd.raft.LeaderReads.Reader;
@@ -458,7 +458,7 @@ final class Leader implements Role {
      * @param featureLevel determines which features the cluster may use. It must not decrease, and
      *     all old and new members must support it.
      */
-    ChangeOutcome reconfigure(Half next, @Nullable ReadLease lease, int featureLevel) {
+    ChangeOutcome reconfigure(Group next, @Nullable ReadLease lease, int featureLevel) {
         Configuration present = raft.configuration();
         if (next.voters().isEmpty()) {
             throw new IllegalArgumentException("a configuration without voters");

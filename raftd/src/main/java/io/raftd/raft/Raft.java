@@ -1,6 +1,6 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Configuration.Half;
+import io.raftd.raft.Configuration.Group;
 import io.raftd.raft.Event.RoleName;
 import io.raftd.raft.Event.StepDownReason;
 import io.raftd.raft.LeaderReads.Reader;
@@ -161,7 +161,7 @@ public final class Raft {
     }
 
     /** Starts a membership change. See {@link Leader#reconfigure}. */
-    public ChangeOutcome changeMembership(Half next, @Nullable ReadLease lease, int featureLevel) {
+    public ChangeOutcome changeMembership(Group next, @Nullable ReadLease lease, int featureLevel) {
         return role instanceof Leader l
                 ? l.reconfigure(next, lease, featureLevel)
                 : ChangeOutcome.NOT_LEADER;

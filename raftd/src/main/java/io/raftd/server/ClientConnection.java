@@ -127,7 +127,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         if (caller.audit() != null && !authorize(arrival, request)) {
             return;
         }
-        service.requests().carryOut(arrival, request, frame.body());
+        service.requests().execute(arrival, request, frame.body());
     }
 
     /** Returns whether the caller may send the request. If not, refuses the request. */

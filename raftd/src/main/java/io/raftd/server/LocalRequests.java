@@ -56,7 +56,7 @@ public final class LocalRequests {
 
     /** Carries out a request that {@link #authorize} has allowed. */
     public void send(Caller caller, Request request, Receiver receiver) {
-        service.requests().carryOut(arrival(caller, request, receiver), request, Frame.EMPTY);
+        service.requests().execute(arrival(caller, request, receiver), request, Frame.EMPTY);
     }
 
     private ClientRequest.Arrival arrival(Caller caller, Request request, Receiver receiver) {

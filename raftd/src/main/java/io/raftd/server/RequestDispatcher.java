@@ -108,7 +108,7 @@ public final class RequestDispatcher {
         return meters;
     }
 
-    void carryOut(Arrival arrival, Request request, byte[] body) {
+    void execute(Arrival arrival, Request request, byte[] body) {
         String excess = excess(request, body);
         if (excess != null) {
             arrival.answer(ClientResponse.failed(ErrorCode.TOO_LARGE, excess));

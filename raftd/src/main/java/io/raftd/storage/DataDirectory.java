@@ -15,6 +15,7 @@ import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
 import io.raftd.raft.Write;
+import io.raftd.storage.directory.DirectoryLayout;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,7 +116,7 @@ public final class DataDirectory implements Storage {
      * @throws StorageFailure if the directory is damaged, or belongs to another node or to a
      *     removed replica
      */
-    public static Opened open(Files files, String node, Options options, Supplier<UUID> uuids) {
+    public static Opened open(DataFiles files, String node, Options options, Supplier<UUID> uuids) {
         FailStopFiles disk = new FailStopFiles(files);
         List<String> notes = new ArrayList<>();
         Identity identity = identify(disk, node, uuids);
@@ -126,7 +127,7 @@ public final class DataDirectory implements Storage {
         directory.removeUnfinishedSnapshots(notes);
         @Nullable
         Snapshot snapshot = identity.rebuilding() && cluster != null
-                ? LogRebuild.newestIntact(disk, cluster, notes)
+                ? LogReplacement.newestIntact(disk, cluster, notes)
                 : new SnapshotScan(disk, cluster).newest();
         LogSummary summary;
         if (cluster == null) {
@@ -150,7 +151,7 @@ public final class DataDirectory implements Storage {
     }
 
     /** Returns whether the directory holds no node data, so that a new node can use it. */
-    public static boolean isEmpty(Files files) {
+    public static boolean isEmpty(DataFiles files) {
         return isEmpty(new FailStopFiles(files));
     }
 
@@ -158,8 +159,8 @@ public final class DataDirectory implements Storage {
         List<String> names = disk.list(ROOT);
         return !names.contains(Identity.FILE)
                 && !names.contains(HardStateFile.NAME)
-                && disk.list(SegmentedLog.DIRECTORY).isEmpty()
-                && disk.list(SnapshotDirectory.DIRECTORY).isEmpty();
+                && disk.list(DirectoryLayout.LOG).isEmpty()
+                && disk.list(DirectoryLayout.SNAPSHOTS).isEmpty();
     }
 
     private static Identity identify(FailStopFiles disk, String node, Supplier<UUID> uuids) {
@@ -169,7 +170,7 @@ public final class DataDirectory implements Storage {
                 String reason = "missing, although a log, a hardstate or a snapshot exists";
                 throw Defect.damage(Identity.FILE, 0, reason).failure();
             }
-            disk.createDirectory(SnapshotDirectory.DIRECTORY);
+            disk.createDirectory(DirectoryLayout.SNAPSHOTS);
             Identity fresh = new Identity(node, uuids.get(), null);
             replaceIdentity(disk, fresh);
             return fresh;
@@ -192,7 +193,7 @@ public final class DataDirectory implements Storage {
         if (identity.removed()) {
             throw removed(identity);
         }
-        disk.createDirectory(SnapshotDirectory.DIRECTORY);
+        disk.createDirectory(DirectoryLayout.SNAPSHOTS);
         disk.fsync(Identity.FILE);
         disk.fsyncDirectory(ROOT);
         return identity;
@@ -217,12 +218,12 @@ public final class DataDirectory implements Storage {
 
     /** Deletes the temporary files of snapshots that a crash interrupted. */
     private void removeUnfinishedSnapshots(List<String> notes) {
-        List<String> files = SnapshotScan.leftovers(disk.list(SnapshotDirectory.DIRECTORY));
+        List<String> files = SnapshotScan.leftovers(disk.list(DirectoryLayout.SNAPSHOTS));
         for (String file : files) {
             disk.delete(file);
             notes.add(SnapshotScan.leftover(file) + "; removed");
         }
-        disk.fsyncDirectory(SnapshotDirectory.DIRECTORY);
+        disk.fsyncDirectory(DirectoryLayout.SNAPSHOTS);
     }
 
     private LogSummary recover(UUID cluster, @Nullable Snapshot snapshot, List<String> notes) {
@@ -237,7 +238,7 @@ public final class DataDirectory implements Storage {
         }
         @Nullable
         LogRecovery recovery = identity.get().rebuilding()
-                ? LogRebuild.usable(disk, cluster, point, hint, notes)
+                ? LogReplacement.usable(disk, cluster, point, hint, notes)
                 : LogRecovery.read(disk, cluster, point, hint);
         if (recovery == null) {
             SegmentedLog.create(disk, cluster, null, options.segmentSize, uuids);
@@ -264,7 +265,7 @@ public final class DataDirectory implements Storage {
         LogSummary summary = recovery.summary();
         @Nullable String obsolete = recovery.obsolete();
         if (point != null && obsolete != null) {
-            notes.add(SegmentedLog.DIRECTORY + ": " + obsolete
+            notes.add(DirectoryLayout.LOG + ": " + obsolete
                     + "; started a new log after the snapshot");
             summary = finishReset(file, recovered, point);
         }
@@ -284,17 +285,17 @@ public final class DataDirectory implements Storage {
      */
     private void rebuildAfter(String loss, LogRecovery recovery, List<String> notes) {
         ReplicaId self = new ReplicaId(identity.get().node(), identity.get().disk());
-        if (LogRebuild.alone(recovery.configuration(), self) != null) {
+        if (LogReplacement.alone(recovery.configuration(), self) != null) {
             String advice = "; next: restore the newest copy of the log; or,"
                     + " to accept the loss, delete the file " + CommitHint.FILE
                     + " and start the node again";
             throw new StorageFailure(
                     StorageFailure.Kind.CORRUPT,
-                    SegmentedLog.DIRECTORY + ": " + loss + "; the others cannot elect a leader"
+                    DirectoryLayout.LOG + ": " + loss + "; the others cannot elect a leader"
                             + " without this node" + advice);
         }
         identity.change(disk, Identity::withoutLog);
-        notes.add(SegmentedLog.DIRECTORY + ": " + loss
+        notes.add(DirectoryLayout.LOG + ": " + loss
                 + "; this node does not vote until it has caught up with the others");
     }
 
@@ -330,8 +331,7 @@ public final class DataDirectory implements Storage {
         }
         hint.forget();
         List<String> left = new ArrayList<>();
-        disk.list(SegmentedLog.DIRECTORY)
-                .forEach(name -> left.add(SegmentedLog.DIRECTORY + "/" + name));
+        disk.list(DirectoryLayout.LOG).forEach(name -> left.add(DirectoryLayout.LOG + "/" + name));
         if (disk.list(ROOT).contains(HardStateFile.NAME)) {
             left.add(HardStateFile.NAME);
         }
@@ -347,7 +347,7 @@ public final class DataDirectory implements Storage {
      *
      * @throws StorageFailure if the disk cannot be read
      */
-    public static Inspected inspect(Files files, LogVisitor visitor) {
+    public static Inspected inspect(DataFiles files, LogVisitor visitor) {
         FailStopFiles disk = new FailStopFiles(files);
         List<String> names = disk.list(ROOT);
         Identity identity = null;

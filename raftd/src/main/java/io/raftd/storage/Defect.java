@@ -1,6 +1,7 @@
 package io.raftd.storage;
 
 import io.raftd.node.StorageFailure;
+import io.raftd.storage.directory.DirectoryLayout;
 import io.raftd.text.Advice;
 
 /**
@@ -53,7 +54,7 @@ public record Defect(Kind kind, String file, long offset, String reason, boolean
 
     /** Creates a defect. {@code sealed} is true only if the file is a snapshot. */
     Defect(Kind kind, String file, long offset, String reason) {
-        this(kind, file, offset, reason, file.startsWith(SnapshotDirectory.DIRECTORY + "/"));
+        this(kind, file, offset, reason, file.startsWith(DirectoryLayout.SNAPSHOTS + "/"));
     }
 
     static Defect damage(String file, long offset, String reason) {
@@ -89,8 +90,9 @@ public record Defect(Kind kind, String file, long offset, String reason, boolean
 
     /** Returns whether the file is in the log directory but is not named like a segment. */
     private boolean isMisnamed() {
-        String log = SegmentedLog.DIRECTORY + "/";
-        return file.startsWith(log) && SegmentHeader.firstIndex(file.substring(log.length())) == 0;
+        String log = DirectoryLayout.LOG + "/";
+        return file.startsWith(log)
+                && DirectoryLayout.firstIndexOfSegment(file.substring(log.length())) == 0;
     }
 
     /**
@@ -98,8 +100,7 @@ public record Defect(Kind kind, String file, long offset, String reason, boolean
      * snapshots.
      */
     boolean canBeRebuilt() {
-        return file.startsWith(SegmentedLog.DIRECTORY)
-                || file.startsWith(SnapshotDirectory.DIRECTORY);
+        return file.startsWith(DirectoryLayout.LOG) || file.startsWith(DirectoryLayout.SNAPSHOTS);
     }
 
     @Override

@@ -30,11 +30,11 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@link Files} on a real directory, which stays locked until this object is closed.
+ * Implements {@link DataFiles} on a real directory, which stays locked until this object is closed.
  * Files are not memory-mapped. Never interrupt a thread that uses this class, because an interrupt
  * closes the file channel.
  */
-public final class DiskFiles implements Files {
+public final class DiskFiles implements DataFiles {
     static final String LOCK = DirectoryLock.FILE;
 
     /**
@@ -311,7 +311,7 @@ public final class DiskFiles implements Files {
 
     /** The returned instance does not report the duration of its fsyncs. */
     @Override
-    public Files forAnotherThread() {
+    public DataFiles forAnotherThread() {
         return new DiskFiles(root, store, readOnly, true, null, nanos -> {});
     }
 

@@ -3,7 +3,7 @@ package io.raftd.storage;
 import io.raftd.files.FileProblem;
 import io.raftd.node.StorageFailure;
 import io.raftd.node.StorageFailure.Kind;
-import io.raftd.storage.Files.NoSpaceException;
+import io.raftd.storage.DataFiles.NoSpaceException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps {@link Files} so that the first I/O failure is permanent: every later call throws the same
- * exception. Continuing would be unsafe, because the contents of the disk are unknown after a
+ * Wraps {@link DataFiles} so that the first I/O failure is permanent: every later call throws the
+ * same exception. Continuing would be unsafe, because the contents of the disk are unknown after a
  * failed write or fsync. The next fsync can succeed even though the kernel has discarded the
  * unwritten data.
  *
@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class FailStopFiles implements AutoCloseable {
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(1 << 18).asReadOnlyBuffer();
 
-    private final Files files;
+    private final DataFiles files;
     private @Nullable StorageFailure failure;
 
-    FailStopFiles(Files files) {
+    FailStopFiles(DataFiles files) {
         this.files = files;
     }
 

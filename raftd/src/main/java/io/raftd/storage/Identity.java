@@ -90,7 +90,7 @@ public record Identity(
      *
      * @throws StorageFailure if the file is invalid
      */
-    public static @Nullable Identity read(Files files) {
+    public static @Nullable Identity read(DataFiles files) {
         FailStopFiles disk = new FailStopFiles(files);
         if (!disk.list("").contains(FILE)) {
             return null;

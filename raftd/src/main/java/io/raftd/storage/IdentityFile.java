@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
  * at a time update the file. Both the log thread and the snapshot thread make updates. Each thread
  * passes its own {@link FailStopFiles}.
  */
-final class IdentityFile {
+final class IdentityFile implements FormatGuard {
     private Identity identity;
 
     IdentityFile(Identity stored) {
@@ -34,7 +34,8 @@ final class IdentityFile {
      * to open the directory instead of misreading the data. If the node crashes before writing the
      * data, the number is merely higher than necessary.
      */
-    synchronized void admit(FailStopFiles disk, int level) {
+    @Override
+    public synchronized void admit(FailStopFiles disk, int level) {
         change(disk, old -> old.format() < level ? old.ofFormat(level) : old);
     }
 }

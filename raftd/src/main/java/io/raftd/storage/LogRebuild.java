@@ -1,17 +1,12 @@
 package io.raftd.storage;
 
-import io.raftd.node.StorageFailure;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.Configuration.Half;
 import io.raftd.raft.HardState;
 import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Snapshot;
-import io.raftd.raft.SnapshotPoint;
 import io.raftd.storage.DataDirectory.Inspected;
 import io.raftd.storage.Defect.Kind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,10 +27,6 @@ public record LogRebuild(
         List<Defect> damage,
         List<String> dropped,
         @Nullable Snapshot basis) {
-    /** The advice given when no other node can supply the lost data. */
-    private static final String RECOVER = "raftctl recover survey --data-dir DIR; or,"
-            + " from a backup: raftctl snapshot restore FILE";
-
     private static final String REPLACE =
             "; next: " + Defect.REPLACE + "; " + Defect.WITHOUT_QUORUM;
 
@@ -51,7 +42,7 @@ public record LogRebuild(
     }
 
     /** Plans a rebuild and changes nothing. Throws StorageFailure if the disk is unreadable. */
-    public static LogRebuild find(Files files) {
+    public static LogRebuild find(DataFiles files) {
         LogDiagnosis diagnosis = new LogDiagnosis();
         Inspected found = DataDirectory.inspect(files, diagnosis);
         List<Defect> damage = diagnosis.refusals();
@@ -68,7 +59,7 @@ public record LogRebuild(
         }
         Identity identity = found.identity();
         FailStopFiles disk = new FailStopFiles(files);
-        List<String> dropped = new ArrayList<>(segments(disk));
+        List<String> dropped = new ArrayList<>(LogReplacement.segments(disk));
         dropped.addAll(damagedSnapshots);
         Verdict verdict = Verdict.READY;
         String reason = lost(identity, found.hardState(), diagnosis);
@@ -125,44 +116,7 @@ public record LogRebuild(
                 return d + "; next: move this file out of the data directory";
             }
         }
-        return alone(diagnosis.configuration(), self);
-    }
-
-    /**
-     * Returns null if the voters other than {@code self} form a quorum, and an error message
-     * otherwise. A replica does not vote while it rebuilds its log, so the other voters must be
-     * able to elect a leader on their own.
-     */
-    static @Nullable String alone(@Nullable Configuration c, ReplicaId self) {
-        if (c == null) {
-            return null;
-        }
-        @Nullable String now = alone(c.current(), self);
-        return now != null || c.old() == null ? now : alone(c.old(), self);
-    }
-
-    private static @Nullable String alone(Half half, ReplicaId self) {
-        int voters = half.voters().size();
-        int needed = voters / 2 + 1;
-        int others = (int)
-                half.voters().stream().filter(m -> !m.replica().equals(self)).count();
-        if (others == voters || others >= needed) {
-            return null;
-        }
-        return others == 0
-                ? "this node is the only voter, so no other node can supply the log;" + " next: "
-                        + RECOVER
-                : "a node cannot vote during a rebuild: " + others + " of " + voters
-                        + " voters would be left, " + needed + " are needed; next: " + RECOVER;
-    }
-
-    /** Returns the files of the log, newest first. */
-    private static List<String> segments(FailStopFiles disk) {
-        List<String> files = new ArrayList<>();
-        for (String name : disk.list(SegmentedLog.DIRECTORY)) {
-            files.add(0, SegmentedLog.DIRECTORY + "/" + name);
-        }
-        return files;
+        return LogReplacement.alone(diagnosis.configuration(), self);
     }
 
     /**
@@ -171,7 +125,7 @@ public record LogRebuild(
      *
      * @param files the directory that was passed to {@link #find}
      */
-    public void run(Files files) {
+    public void run(DataFiles files) {
         if (verdict != Verdict.READY) {
             throw new IllegalStateException("the log must not be dropped: " + reason);
         }
@@ -179,60 +133,7 @@ public record LogRebuild(
         byte[] bytes = disk.readAll(Identity.FILE, Identity.MAX_BYTES);
         DataDirectory.replaceIdentity(disk, Identity.decode(bytes).withoutLog());
         for (String file : dropped) {
-            delete(disk, file);
+            LogReplacement.delete(disk, file);
         }
-    }
-
-    private static void delete(FailStopFiles disk, String file) {
-        disk.delete(file);
-        disk.fsyncDirectory(file.substring(0, file.indexOf('/')));
-    }
-
-    /**
-     * Returns the newest intact snapshot, or null if there is none. Deletes any newer snapshots
-     * that are damaged. Their data is lost, so call this only for a replica that is already marked
-     * as rebuilding.
-     */
-    static @Nullable Snapshot newestIntact(FailStopFiles disk, UUID cluster, List<String> notes) {
-        SnapshotScan scan = new SnapshotScan(disk, cluster);
-        List<String> files = SnapshotScan.files(disk.list(SnapshotDirectory.DIRECTORY));
-        for (int i = files.size() - 1; i >= 0; i--) {
-            StoredSnapshot stored = scan.read(files.get(i));
-            Defect defect = stored.defect();
-            if (defect == null) {
-                return stored.snapshot();
-            }
-            if (defect.kind() == Kind.FOREIGN) {
-                throw defect.failure();
-            }
-            notes.add(defect + "; removed");
-            delete(disk, stored.file());
-        }
-        return null;
-    }
-
-    /**
-     * Reads the log of a replica that is marked as rebuilding. If the log is damaged or its start
-     * is missing, deletes the log and returns null. Deleting is safe, because a replica that is
-     * marked as rebuilding does not vote until it has fetched the missing entries.
-     */
-    static @Nullable LogRecovery usable(
-            FailStopFiles disk,
-            UUID cluster,
-            @Nullable SnapshotPoint snapshot,
-            CommitHint hint,
-            List<String> notes) {
-        try {
-            return LogRecovery.read(disk, cluster, snapshot, hint);
-        } catch (StorageFailure damage) {
-            if (damage.kind() != StorageFailure.Kind.CORRUPT) {
-                throw damage;
-            }
-        }
-        List<String> files = segments(disk);
-        files.forEach(file -> delete(disk, file));
-        notes.add(SegmentedLog.DIRECTORY + ": started a new log"
-                + (files.isEmpty() ? "" : "; removed " + String.join(", ", files)));
-        return null;
     }
 }

@@ -8,6 +8,7 @@ import io.raftd.raft.LogSummary;
 import io.raftd.raft.LogSummary.TermStart;
 import io.raftd.raft.SnapshotPoint;
 import io.raftd.storage.Defect.Kind;
+import io.raftd.storage.directory.DirectoryLayout;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +63,7 @@ final class LogRecovery implements LogVisitor {
         LogRecovery recovery = new LogRecovery(disk, snapshot, hint);
         LogScan.run(disk, LogStart.of(cluster, snapshot), recovery);
         if (recovery.segments.isEmpty()) {
-            throw Defect.damage(SegmentedLog.DIRECTORY, 0, "the log has no segment")
+            throw Defect.damage(DirectoryLayout.LOG, 0, "the log has no segment")
                     .failure();
         }
         if (recovery.hasLostGenesis()) {
@@ -145,7 +146,7 @@ final class LogRecovery implements LogVisitor {
      * clean. Another fsync would skip those pages unless they are written again.
      */
     List<Segment> repair(List<String> notes) {
-        disk.fsyncDirectory(SegmentedLog.DIRECTORY);
+        disk.fsyncDirectory(DirectoryLayout.LOG);
         for (Defect defect : unfinished) {
             notes.add(defect + "; removed");
             if (defect.kind() == Kind.LEFTOVER) {
@@ -164,7 +165,7 @@ final class LogRecovery implements LogVisitor {
             disk.write(newest.file(), at, copy.flip());
         }
         disk.fsync(newest.file());
-        disk.fsyncDirectory(SegmentedLog.DIRECTORY);
+        disk.fsyncDirectory(DirectoryLayout.LOG);
         return segments;
     }
 

@@ -1,5 +1,6 @@
 package io.raftd.storage;
 
+import io.raftd.storage.directory.DirectoryLayout;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,7 @@ public record LogRepair(
         @Nullable Defect torn,
         long firstLost) {
     /** Plans a repair and changes nothing. Throws StorageFailure if the disk is unreadable. */
-    public static LogRepair find(Files files) {
+    public static LogRepair find(DataFiles files) {
         LogDiagnosis diagnosis = new LogDiagnosis();
         Identity identity = DataDirectory.inspect(files, diagnosis).identity();
         List<Defect> damage = diagnosis.refusals();
@@ -36,10 +37,10 @@ public record LogRepair(
     }
 
     /** Truncates the torn write durably, in the directory that was passed to {@link #find}. */
-    public void run(Files files) {
+    public void run(DataFiles files) {
         if (torn != null) {
             FailStopFiles disk = new FailStopFiles(files);
-            disk.fsyncDirectory(SegmentedLog.DIRECTORY);
+            disk.fsyncDirectory(DirectoryLayout.LOG);
             disk.truncate(torn.file(), torn.offset());
             disk.fsync(torn.file());
         }

@@ -6,6 +6,7 @@ import io.raftd.storage.Defect.Kind;
 import io.raftd.storage.Segment.Slot;
 import io.raftd.storage.SegmentScanner.Found;
 import io.raftd.storage.SegmentScanner.Rest;
+import io.raftd.storage.directory.DirectoryLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -50,10 +51,10 @@ final class LogScan {
 
     private void run() {
         List<String> segments = new ArrayList<>();
-        for (String name : disk.list(SegmentedLog.DIRECTORY)) {
+        for (String name : disk.list(DirectoryLayout.LOG)) {
             if (name.endsWith(SegmentedLog.TEMP_SUFFIX)) {
                 visitor.defect(new Defect(Kind.LEFTOVER, file(name), 0, "an unfinished segment"));
-            } else if (SegmentHeader.firstIndex(name) == 0) {
+            } else if (DirectoryLayout.firstIndexOfSegment(name) == 0) {
                 visitor.defect(Defect.damage(file(name), 0, "not a log segment"));
             } else {
                 segments.add(name);
@@ -62,7 +63,7 @@ final class LogScan {
         skipObsolete(segments);
         for (int i = 0; i < segments.size(); i++) {
             if (i == 0) {
-                expected = logStart.start(SegmentHeader.firstIndex(segments.get(0)));
+                expected = logStart.start(DirectoryLayout.firstIndexOfSegment(segments.get(0)));
             }
             scan(segments.get(i), i == segments.size() - 1);
         }
@@ -97,13 +98,13 @@ final class LogScan {
     }
 
     private static String file(String name) {
-        return SegmentedLog.DIRECTORY + "/" + name;
+        return DirectoryLayout.LOG + "/" + name;
     }
 
     private void scan(String name, boolean newest) {
         String file = file(name);
         long bytes = disk.size(file);
-        @Nullable String gap = gap(SegmentHeader.firstIndex(name));
+        @Nullable String gap = gap(DirectoryLayout.firstIndexOfSegment(name));
         if (gap == null && bytes == 0 && newest) {
             visitor.defect(new Defect(
                     Kind.LEFTOVER, file, 0, "an empty file; its creation was interrupted"));

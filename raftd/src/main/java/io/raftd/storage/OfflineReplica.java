@@ -11,6 +11,7 @@ import io.raftd.raft.LogSummary.TermStart;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
 import io.raftd.storage.DataDirectory.Inspected;
+import io.raftd.storage.directory.DirectoryLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -41,7 +42,7 @@ public record OfflineReplica(
      *
      * @throws StorageFailure if the identity is missing, is invalid or names no cluster
      */
-    public static OfflineReplica read(Files files) {
+    public static OfflineReplica read(DataFiles files) {
         RangeCollector collector = new RangeCollector();
         Inspected inspected = DataDirectory.inspect(files, collector);
         Identity identity = inspected.identity();
@@ -73,7 +74,7 @@ public record OfflineReplica(
      * @param files the directory that was passed to {@link #read}
      * @param empty a state machine that has applied no entry
      */
-    public StateMachine replay(Files files, StateMachine empty) {
+    public StateMachine replay(DataFiles files, StateMachine empty) {
         if (end == null) {
             throw new IllegalStateException("no state to replay: " + damage);
         }
@@ -89,7 +90,7 @@ public record OfflineReplica(
             LogScan.run(disk, LogStart.of(cluster, begin), replay);
             boolean hasGrown = replay.last > end.index() && damage.isEmpty();
             if (replay.applied != end.index() || replay.chain != end.chain() || hasGrown) {
-                throw Defect.damage(SegmentedLog.DIRECTORY, 0, "has changed since it was verified")
+                throw Defect.damage(DirectoryLayout.LOG, 0, "has changed since it was verified")
                         .failure();
             }
         }
@@ -180,7 +181,7 @@ public record OfflineReplica(
         public void defect(Defect defect) {
             if (isDamage(defect)) {
                 damage.add(defect);
-                broken |= defect.file().startsWith(SegmentedLog.DIRECTORY);
+                broken |= defect.file().startsWith(DirectoryLayout.LOG);
             }
         }
 

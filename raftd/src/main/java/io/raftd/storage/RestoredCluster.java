@@ -9,7 +9,7 @@ import io.raftd.raft.ReplicaId;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
 import io.raftd.storage.Identity.Parent;
-
+import io.raftd.storage.directory.DirectoryLayout;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
@@ -57,7 +57,7 @@ public record RestoredCluster(
      * @throws IOException if the state cannot be read or written
      * @throws IllegalArgumentException if the directory is not empty
      */
-    public Snapshot write(Files files, StateMachine.View state, Supplier<UUID> uuids)
+    public Snapshot write(DataFiles files, StateMachine.View state, Supplier<UUID> uuids)
             throws IOException {
         FailStopFiles disk = new FailStopFiles(files);
         List<String> found = contents(files);
@@ -65,7 +65,7 @@ public record RestoredCluster(
             throw new IllegalArgumentException("not empty: " + String.join(", ", found));
         }
         SnapshotPoint point = point();
-        disk.createDirectory(SnapshotDirectory.DIRECTORY);
+        disk.createDirectory(DirectoryLayout.SNAPSHOTS);
         Parent origin = new Parent(parent, from.index(), from.term());
         Identity identity = new Identity(
                 point.configuration().featureLevel(),
@@ -87,7 +87,7 @@ public record RestoredCluster(
     }
 
     /** Lists the directory without its lock file. {@link #write} requires an empty result. */
-    public static List<String> contents(Files files) throws IOException {
+    public static List<String> contents(DataFiles files) throws IOException {
         return files.list("").stream()
                 .filter(name -> !name.equals(DiskFiles.LOCK))
                 .toList();

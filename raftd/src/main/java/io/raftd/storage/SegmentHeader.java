@@ -1,10 +1,10 @@
 package io.raftd.storage;
 
 import io.raftd.storage.Segment.Slot;
+import io.raftd.storage.directory.DirectoryLayout;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -36,19 +36,10 @@ public record SegmentHeader(
     private static final long MAGIC = 0x72616674646C6F67L;
     private static final int VERSION = 1;
     private static final int CRC_AT = 12;
-    private static final Pattern NAME = Pattern.compile("(\\d{20})\\.log");
 
     /** Returns the segment's file name within the data directory. */
     public String file() {
-        return SegmentedLog.DIRECTORY + "/" + String.format(Locale.ROOT, "%020d", firstIndex)
-                + ".log";
-    }
-
-    /** Returns the first index encoded in a segment's file name, or 0 for any other name. */
-    static long firstIndex(String name) {
-        return NAME.matcher(name).matches() && name.compareTo("09223372036854775808") < 0
-                ? Long.parseLong(name, 0, 20, 10)
-                : 0;
+        return DirectoryLayout.LOG + "/" + String.format(Locale.ROOT, "%020d", firstIndex) + ".log";
     }
 
     /** Returns the position of the segment's first record. */

@@ -6,6 +6,7 @@ import io.raftd.raft.Entry;
 import io.raftd.raft.SnapshotPoint;
 import io.raftd.storage.Segment.Slot;
 import io.raftd.storage.SegmentScanner.Found;
+import io.raftd.storage.directory.DirectoryLayout;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * the log reports itself as full. Pending writes can still use the space already preallocated.
  */
 final class SegmentedLog {
-    static final String DIRECTORY = "log";
 
     /** The suffix of a temporary file that is not yet part of the log. */
     static final String TEMP_SUFFIX = ".tmp";
@@ -89,7 +89,7 @@ final class SegmentedLog {
             @Nullable Entry genesis,
             long segmentSize,
             Supplier<UUID> uuids) {
-        disk.createDirectory(DIRECTORY);
+        disk.createDirectory(DirectoryLayout.LOG);
         SegmentedLog log = new SegmentedLog(disk, cluster, segmentSize, uuids, new ArrayList<>());
         Slot start = new Slot(1, 0, Entry.chainSeed(cluster), 0);
         log.begin(log.createSegment(start, genesis == null));
@@ -107,7 +107,7 @@ final class SegmentedLog {
             SnapshotPoint snapshot,
             long segmentSize,
             Supplier<UUID> uuids) {
-        disk.createDirectory(DIRECTORY);
+        disk.createDirectory(DirectoryLayout.LOG);
         SegmentedLog log = new SegmentedLog(disk, cluster, segmentSize, uuids, new ArrayList<>());
         log.begin(log.createSegment(LogStart.after(snapshot), true));
     }
@@ -245,7 +245,7 @@ final class SegmentedLog {
         }
         disk.fsync(temporary);
         disk.rename(temporary, header.file());
-        disk.fsyncDirectory(DIRECTORY);
+        disk.fsyncDirectory(DirectoryLayout.LOG);
         return new Segment(header, bytes);
     }
 
@@ -273,7 +273,7 @@ final class SegmentedLog {
     private void deleteAfter(long index) {
         while (active().firstIndex() > index) {
             disk.delete(active().file());
-            disk.fsyncDirectory(DIRECTORY);
+            disk.fsyncDirectory(DirectoryLayout.LOG);
             segments.remove(segments.size() - 1);
         }
     }
@@ -285,7 +285,7 @@ final class SegmentedLog {
     void compact(long firstIndex) {
         while (segments.size() > 1 && segments.get(1).firstIndex() <= firstIndex) {
             disk.delete(segments.get(0).file());
-            disk.fsyncDirectory(DIRECTORY);
+            disk.fsyncDirectory(DirectoryLayout.LOG);
             segments.remove(0);
         }
         segmentsChanged();
@@ -320,7 +320,7 @@ final class SegmentedLog {
                 disk.delete(segment.file());
             }
         }
-        disk.fsyncDirectory(DIRECTORY);
+        disk.fsyncDirectory(DirectoryLayout.LOG);
     }
 
     /** See {@link io.raftd.node.Storage#read}. */

@@ -9,13 +9,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
 /**
- * Wraps {@link Files} and delays each file fsync, to simulate a slow disk. Instances returned by
- * {@link #forAnotherThread} are not delayed.
+ * Wraps {@link DataFiles} and delays each file fsync, to simulate a slow disk. Instances returned
+ * by {@link #forAnotherThread} are not delayed.
  *
  * @param delayMs the delay added to each file fsync; any thread may change it
  * @param fsynced receives the duration of each file fsync in nanoseconds, including the delay
  */
-public record SlowFiles(Files files, AtomicLong delayMs, LongConsumer fsynced) implements Files {
+public record SlowFiles(DataFiles files, AtomicLong delayMs, LongConsumer fsynced)
+        implements DataFiles {
     @Override
     public void fsync(String file) throws IOException {
         long start = System.nanoTime();
@@ -88,7 +89,7 @@ public record SlowFiles(Files files, AtomicLong delayMs, LongConsumer fsynced) i
     }
 
     @Override
-    public Files forAnotherThread() {
+    public DataFiles forAnotherThread() {
         return files.forAnotherThread();
     }
 

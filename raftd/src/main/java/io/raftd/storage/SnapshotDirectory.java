@@ -4,7 +4,8 @@ import io.raftd.node.SnapshotStore;
 import io.raftd.node.StateMachine;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
-import io.raftd.storage.Files.NoSpaceException;
+import io.raftd.storage.DataFiles.NoSpaceException;
+import io.raftd.storage.directory.DirectoryLayout;
 import io.raftd.text.Phrases;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,7 +33,6 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
-    static final String DIRECTORY = "snapshots";
 
     /** The suffix of a temporary file that is not yet a snapshot. */
     static final String TEMP_SUFFIX = ".tmp";
@@ -48,16 +48,16 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
 
     private static final Pattern SHA_256 = Pattern.compile("[0-9a-f]{64}");
 
-    private final Files files;
-    private final IdentityFile identity;
+    private final DataFiles files;
+    private final FormatGuard format;
     private volatile @Nullable UUID cluster;
     private volatile @Nullable Snapshot newest;
     private volatile boolean closed;
 
     /** Takes ownership of {@code files}, which {@link #close} closes. */
-    SnapshotDirectory(Files files, IdentityFile identity) {
+    SnapshotDirectory(DataFiles files, FormatGuard format) {
         this.files = files;
-        this.identity = identity;
+        this.format = format;
     }
 
     /**
@@ -136,7 +136,7 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
 
     /** Makes the snapshot's name durable, and only then registers the snapshot. */
     private void keep(Snapshot snapshot) throws IOException {
-        files.fsyncDirectory(DIRECTORY);
+        files.fsyncDirectory(DirectoryLayout.SNAPSHOTS);
         if (snapshot.index() >= newestIndex()) {
             newest = snapshot;
         }
@@ -225,9 +225,9 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     }
 
     private List<String> parts() throws IOException {
-        return files.list(DIRECTORY).stream()
+        return files.list(DirectoryLayout.SNAPSHOTS).stream()
                 .filter(name -> PART_NAME.matcher(name).matches())
-                .map(name -> DIRECTORY + "/" + name)
+                .map(name -> DirectoryLayout.SNAPSHOTS + "/" + name)
                 .toList();
     }
 
@@ -241,7 +241,7 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
 
     /** Returns the name prefix shared by all snapshot files at an index. */
     private static String namePrefix(long index) {
-        return DIRECTORY + String.format(Locale.ROOT, "/%020d", index);
+        return DirectoryLayout.SNAPSHOTS + String.format(Locale.ROOT, "/%020d", index);
     }
 
     /**
@@ -263,8 +263,7 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         StateMachine machine = new SnapshotReader(input(part)).load(reader);
         String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
         String temporary = file + TEMP_SUFFIX;
-        identity.admit(
-                new FailStopFiles(files), snapshot.point().configuration().featureLevel());
+        format.admit(new FailStopFiles(files), snapshot.point().configuration().featureLevel());
         files.rename(part, temporary);
         try {
             publish(temporary, file);
@@ -308,7 +307,8 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         Set<String> kept = new HashSet<>();
         kept.add(SnapshotHeader.file(last.index(), last.term()));
         some.forEach(s -> kept.add(SnapshotHeader.file(s.index(), s.term())));
-        List<String> gone = new ArrayList<>(SnapshotScan.files(files.list(DIRECTORY)));
+        List<String> gone =
+                new ArrayList<>(SnapshotScan.files(files.list(DirectoryLayout.SNAPSHOTS)));
         gone.removeAll(kept);
         String newer = namePrefix(last.index() + 1);
         parts().stream().filter(part -> part.compareTo(newer) < 0).forEach(gone::add);
@@ -316,7 +316,7 @@ final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             files.delete(file);
         }
         if (!gone.isEmpty()) {
-            files.fsyncDirectory(DIRECTORY);
+            files.fsyncDirectory(DirectoryLayout.SNAPSHOTS);
         }
     }
 

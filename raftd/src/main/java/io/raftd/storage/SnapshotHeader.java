@@ -3,6 +3,7 @@ package io.raftd.storage;
 import io.raftd.raft.Configuration;
 import io.raftd.raft.ConfigurationCodec;
 import io.raftd.raft.SnapshotPoint;
+import io.raftd.storage.directory.DirectoryLayout;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Locale;
@@ -55,7 +56,7 @@ public record SnapshotHeader(UUID cluster, SnapshotPoint point) {
 
     /** Returns the file name, within the data directory, for a snapshot at an index and term. */
     static String file(long index, long term) {
-        return SnapshotDirectory.DIRECTORY + "/"
+        return DirectoryLayout.SNAPSHOTS + "/"
                 + String.format(Locale.ROOT, "%020d-%d.snap", index, term);
     }
 

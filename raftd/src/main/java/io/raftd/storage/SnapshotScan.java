@@ -3,6 +3,7 @@ package io.raftd.storage;
 import io.raftd.node.StateMachine;
 import io.raftd.raft.Snapshot;
 import io.raftd.storage.Defect.Kind;
+import io.raftd.storage.directory.DirectoryLayout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -29,7 +30,7 @@ final class SnapshotScan {
     static List<String> files(List<String> names) {
         return names.stream()
                 .filter(name -> SnapshotHeader.name(name) != null)
-                .map(name -> SnapshotDirectory.DIRECTORY + "/" + name)
+                .map(name -> DirectoryLayout.SNAPSHOTS + "/" + name)
                 .toList();
     }
 
@@ -40,14 +41,14 @@ final class SnapshotScan {
     static List<String> leftovers(List<String> names) {
         return names.stream()
                 .filter(name -> name.endsWith(SnapshotDirectory.TEMP_SUFFIX))
-                .map(name -> SnapshotDirectory.DIRECTORY + "/" + name)
+                .map(name -> DirectoryLayout.SNAPSHOTS + "/" + name)
                 .toList();
     }
 
     /** Verifies and returns the newest snapshot, or returns null if there is none. */
     @Nullable
     Snapshot newest() {
-        List<String> files = files(disk.list(SnapshotDirectory.DIRECTORY));
+        List<String> files = files(disk.list(DirectoryLayout.SNAPSHOTS));
         if (files.isEmpty()) {
             return null;
         }
@@ -63,7 +64,7 @@ final class SnapshotScan {
      * affect the node's next start: leftover files and a defect in the newest snapshot.
      */
     List<StoredSnapshot> inspect(LogVisitor visitor) {
-        List<String> names = disk.list(SnapshotDirectory.DIRECTORY);
+        List<String> names = disk.list(DirectoryLayout.SNAPSHOTS);
         leftovers(names).forEach(file -> visitor.defect(leftover(file)));
         List<StoredSnapshot> all = new ArrayList<>();
         files(names).forEach(file -> all.add(read(file)));

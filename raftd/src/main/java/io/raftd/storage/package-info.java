@@ -227,9 +227,9 @@
  * preallocating and when creating the next segment. The log then reports that it is full until
  * space is available again.
  *
- * <p>Snapshots use their own thread and their own {@link io.raftd.storage.Files}. A failure there
- * aborts only that attempt, and the log keeps working. A partly written snapshot is deleted. A
- * partly received snapshot is kept, unless the disk is full. A file gets a snapshot's name only
+ * <p>Snapshots use their own thread and their own {@link io.raftd.storage.DataFiles}. A failure
+ * there aborts only that attempt, and the log keeps working. A partly written snapshot is deleted.
+ * A partly received snapshot is kept, unless the disk is full. A file gets a snapshot's name only
  * after its fsync has succeeded. Nothing relies on that name until the directory is fsynced.
  */
 @NullMarked

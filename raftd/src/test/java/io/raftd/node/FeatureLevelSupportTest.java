@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.node.FeatureLevelSupport.Laggard;
 import io.raftd.raft.Configuration;
-import io.raftd.raft.Configuration.Half;
+import io.raftd.raft.Configuration.Group;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReplicaId;
 import java.util.HashMap;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 class FeatureLevelSupportTest {
     private static final Configuration CLUSTER =
-            new Configuration(new Half(List.of(member(1), member(2)), List.of(member(3))), null);
+            new Configuration(new Group(List.of(member(1), member(2)), List.of(member(3))), null);
 
     private final Map<ReplicaId, PeerCapabilities> capabilities = new HashMap<>();
 

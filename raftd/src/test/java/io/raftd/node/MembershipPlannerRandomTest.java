@@ -15,7 +15,7 @@ import io.raftd.node.MembershipPlan.Next;
 import io.raftd.node.MembershipPlan.Unchanged;
 import io.raftd.node.MembershipPlanner.LeaderView;
 import io.raftd.raft.Configuration;
-import io.raftd.raft.Configuration.Half;
+import io.raftd.raft.Configuration.Group;
 import io.raftd.raft.ConfigurationCodec;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReplicaId;
@@ -77,7 +77,7 @@ class MembershipPlannerRandomTest {
         if (plan instanceof Next next) {
             planned++;
             assertSafe(view, next, force);
-            commit(next.half());
+            commit(next.group());
             assertThat(MembershipPlanner.plan(view(), change, force))
                     .as("plan for repeating the change %s", change)
                     .isInstanceOf(Unchanged.class);
@@ -99,8 +99,8 @@ class MembershipPlannerRandomTest {
     }
 
     private void assertSafe(LeaderView view, Next next, boolean force) {
-        Half before = configuration.current();
-        Half after = next.half();
+        Group before = configuration.current();
+        Group after = next.group();
         assertThat(after.voters()).isNotEmpty();
         if (!force) {
             assertThat(reachable(view, before)).isGreaterThan(before.voters().size() / 2);
@@ -125,9 +125,9 @@ class MembershipPlannerRandomTest {
         assertThat(read.current()).isEqualTo(after);
     }
 
-    private static int reachable(LeaderView view, Half half) {
+    private static int reachable(LeaderView view, Group group) {
         int count = 0;
-        for (Member m : half.voters()) {
+        for (Member m : group.voters()) {
             boolean self = m.replica().equals(view.self());
             count += self || view.matches().containsKey(m.replica()) ? 1 : 0;
         }
@@ -144,13 +144,13 @@ class MembershipPlannerRandomTest {
      * Asserts that node ids and addresses are unique. The only exception is that a learner may
      * share both with the voter that it will replace.
      */
-    private static void assertNoDuplicates(Half half) {
-        for (List<Member> some : List.of(half.voters(), half.learners())) {
+    private static void assertNoDuplicates(Group group) {
+        for (List<Member> some : List.of(group.voters(), group.learners())) {
             assertThat(some).extracting(m -> m.replica().node()).doesNotHaveDuplicates();
             assertThat(some).extracting(Member::address).doesNotHaveDuplicates();
         }
-        for (Member voter : half.voters()) {
-            for (Member learner : half.learners()) {
+        for (Member voter : group.voters()) {
+            for (Member learner : group.learners()) {
                 assertThat(voter.replica()).isNotEqualTo(learner.replica());
                 assertThat(voter.address().equals(learner.address())
                                 && !voter.replica()
@@ -162,14 +162,14 @@ class MembershipPlannerRandomTest {
     }
 
     /** Commits the configuration, and picks a new leader if the old leader is no longer a voter. */
-    private void commit(Half half) {
+    private void commit(Group group) {
         Set<ReplicaId> left = replicas(configuration.members());
-        Configuration next = new Configuration(half, null);
+        Configuration next = new Configuration(group, null);
         left.removeAll(replicas(next.members()));
         removed.addAll(left);
-        configuration = new Configuration(half, null, List.copyOf(removed), null);
+        configuration = new Configuration(group, null, List.copyOf(removed), null);
         if (!configuration.isVoter(self)) {
-            self = half.voters().get(random.nextInt(half.voters().size())).replica();
+            self = group.voters().get(random.nextInt(group.voters().size())).replica();
         }
     }
 

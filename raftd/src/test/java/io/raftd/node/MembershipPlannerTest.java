@@ -20,7 +20,7 @@ import io.raftd.node.MembershipPlan.Unchanged;
 import io.raftd.node.MembershipPlanner.LeaderView;
 import io.raftd.node.Refusal.Reason;
 import io.raftd.raft.Configuration;
-import io.raftd.raft.Configuration.Half;
+import io.raftd.raft.Configuration.Group;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReplicaId;
 import java.util.ArrayList;
@@ -114,7 +114,7 @@ class MembershipPlannerTest {
 
     private MembershipPlan plan(MembershipChange change, boolean force) {
         Configuration c =
-                new Configuration(new Half(voters, learners), null, removed, null, featureLevel);
+                new Configuration(new Group(voters, learners), null, removed, null, featureLevel);
         return MembershipPlanner.plan(
                 new LeaderView(replica("n1"), c, LAST, matches), change, force);
     }
@@ -129,8 +129,8 @@ class MembershipPlannerTest {
 
     private void expect(MembershipChange change, String newVoters, String newLearners) {
         Next next = planned(change);
-        assertThat(text(next.half().voters())).isEqualTo(newVoters);
-        assertThat(text(next.half().learners())).isEqualTo(newLearners);
+        assertThat(text(next.group().voters())).isEqualTo(newVoters);
+        assertThat(text(next.group().learners())).isEqualTo(newLearners);
     }
 
     private static String text(List<Member> members) {
@@ -508,9 +508,9 @@ class MembershipPlannerTest {
 
     @Test
     void nothingIsPlannedOnAJointConfiguration() {
-        Half half = new Half(List.of(member("n1")), List.of());
+        Group group = new Group(List.of(member("n1")), List.of());
         LeaderView view =
-                new LeaderView(replica("n1"), new Configuration(half, half), LAST, Map.of());
+                new LeaderView(replica("n1"), new Configuration(group, group), LAST, Map.of());
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> MembershipPlanner.plan(view, add("n4"), false));
     }

@@ -157,7 +157,7 @@ class SnapshotCoordinatorTest {
                 machine.apply(e);
                 coordinator.applied(e);
             }
-            coordinator.carryOut(ready, time);
+            coordinator.execute(ready, time);
         } while (n1.hasMoreToApply());
     }
 

@@ -3,7 +3,7 @@ package io.raftd.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.raftd.raft.Configuration.Half;
+import io.raftd.raft.Configuration.Group;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -22,8 +22,8 @@ class ConfigurationCodecTest {
             new Member(new ReplicaId("a", new UUID(0x0102030405060708L, 9)), "h:1");
     private static final Member B = new Member(new ReplicaId("b2", new UUID(-1, -2)), "");
     private static final Configuration SIMPLE = Configuration.of(List.of(A));
-    private static final Configuration JOINT =
-            new Configuration(new Half(List.of(A, B), List.of()), new Half(List.of(A), List.of(B)));
+    private static final Configuration JOINT = new Configuration(
+            new Group(List.of(A, B), List.of()), new Group(List.of(A), List.of(B)));
     private static final Configuration LEASED =
             new Configuration(SIMPLE.current(), null, List.of(), new ReadLease(1000, 10_000));
 
@@ -53,7 +53,7 @@ class ConfigurationCodecTest {
 
     @Test
     void featureLevelSurvivesMembershipChange() {
-        Configuration joint = LEASED.atLevel(2).towards(new Half(List.of(A, B), List.of()), null);
+        Configuration joint = LEASED.atLevel(2).towards(new Group(List.of(A, B), List.of()), null);
         assertThat(ConfigurationCodec.decode(ConfigurationCodec.encode(joint))).isEqualTo(joint);
         assertThat(joint.isJoint()).isTrue();
         assertThat(joint.featureLevel()).isEqualTo(2);
@@ -83,7 +83,7 @@ class ConfigurationCodecTest {
 
     @Test
     void leaseSurvivesMembershipChange() {
-        Half both = new Half(List.of(A, B), List.of());
+        Group both = new Group(List.of(A, B), List.of());
         Configuration joint = LEASED.towards(both, LEASED.lease());
         assertThat(joint.isJoint()).isTrue();
         assertThat(joint.left())
@@ -101,13 +101,13 @@ class ConfigurationCodecTest {
 
     @Test
     void recordsRemovedReplicasWhenChangeCompletes() {
-        Half one = new Half(List.of(A), List.of());
-        Half both = new Half(List.of(A, B), List.of());
+        Group one = new Group(List.of(A), List.of());
+        Group both = new Group(List.of(A, B), List.of());
         Configuration joint = Configuration.of(List.of(A, B)).towards(one, null);
         assertThat(joint).isEqualTo(new Configuration(one, both));
         assertThat(joint.left())
                 .isEqualTo(new Configuration(one, null, List.of(B.replica()), null));
-        Configuration learner = new Configuration(new Half(List.of(A), List.of(B)), null);
+        Configuration learner = new Configuration(new Group(List.of(A), List.of(B)), null);
         assertThat(learner.towards(one, null).removed()).containsExactly(B.replica());
         assertThat(learner.towards(both, null).left().removed()).isEmpty();
         assertThat(joint.left().towards(one, null).removed()).containsExactly(B.replica());
@@ -119,10 +119,10 @@ class ConfigurationCodecTest {
         for (int i = 0; i < 200; i++) {
             many.add(new Member(new ReplicaId("r" + i, new UUID(i, 0)), "h:1"));
         }
-        Configuration c = new Configuration(new Half(List.of(A), many), null);
-        c = c.towards(new Half(List.of(A), List.of()), null);
+        Configuration c = new Configuration(new Group(List.of(A), many), null);
+        c = c.towards(new Group(List.of(A), List.of()), null);
         for (int i = 0; i < 100; i++) {
-            c = c.towards(new Half(List.of(A), List.of(B)), null).towards(c.current(), null);
+            c = c.towards(new Group(List.of(A), List.of(B)), null).towards(c.current(), null);
         }
         assertThat(c.removed()).hasSize(Configuration.MAX_REMOVED).endsWith(B.replica());
         assertThat(ConfigurationCodec.decode(ConfigurationCodec.encode(c))).isEqualTo(c);
@@ -140,7 +140,7 @@ class ConfigurationCodecTest {
     void roundTripsAtEveryNodeIdLength() {
         for (int length = 1; length <= 255; length++) {
             Member m = new Member(new ReplicaId("n".repeat(length), new UUID(1, 2)), "h:1");
-            Configuration c = new Configuration(new Half(List.of(m, A, B), List.of(m)), null);
+            Configuration c = new Configuration(new Group(List.of(m, A, B), List.of(m)), null);
             assertThat(ConfigurationCodec.decode(ConfigurationCodec.encode(c))).isEqualTo(c);
         }
     }
@@ -211,7 +211,7 @@ class ConfigurationCodecTest {
     void membersOfBothHalvesAreListedOnceVotersFirst() {
         assertThat(JOINT.members()).containsExactly(A, B);
         Configuration demoted = new Configuration(
-                new Half(List.of(B), List.of(A)), new Half(List.of(A, B), List.of()));
+                new Group(List.of(B), List.of(A)), new Group(List.of(A, B), List.of()));
         assertThat(demoted.members()).containsExactly(B, A);
         assertThat(demoted.isVoter(A.replica())).isTrue();
         assertThat(SIMPLE.isVoter(B.replica())).isFalse();

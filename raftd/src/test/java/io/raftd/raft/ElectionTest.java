@@ -337,7 +337,7 @@ class ElectionTest {
     void learnerVoteDoesNotCount() {
         List<Member> all = TestCluster.members(List.of("n1", "n2", "n3")).members();
         TermLog log = TermLog.of(new Configuration(
-                new Configuration.Half(all.subList(0, 2), all.subList(2, 3)), null));
+                new Configuration.Group(all.subList(0, 2), all.subList(2, 3)), null));
         Raft n1 = new Raft(
                 N1,
                 TestCluster.SETTINGS,

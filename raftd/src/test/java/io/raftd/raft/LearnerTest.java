@@ -32,7 +32,7 @@ class LearnerTest {
     private static TermLog genesis() {
         List<Member> all = TestCluster.members(List.of("n1", "n2", "n3")).members();
         return TermLog.of(new Configuration(
-                new Configuration.Half(all.subList(0, 2), all.subList(2, 3)), null));
+                new Configuration.Group(all.subList(0, 2), all.subList(2, 3)), null));
     }
 
     @BeforeEach

@@ -3,7 +3,7 @@ package io.raftd.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.raft.Configuration.Half;
+import io.raftd.raft.Configuration.Group;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -23,30 +23,30 @@ class MajorityTest {
 
     private final Random random = new Random(31);
 
-    private Half half() {
+    private Group group() {
         List<Member> shuffled = new ArrayList<>(ALL);
         Collections.shuffle(shuffled, random);
         int voters = random.nextInt(8);
-        return new Half(shuffled.subList(0, voters), shuffled.subList(voters, 9));
+        return new Group(shuffled.subList(0, voters), shuffled.subList(voters, 9));
     }
 
     /**
      * Returns whether a majority of the voters in {@code half} has reached {@code index}. A half is
      * one set of voters and learners; a joint configuration has two.
      */
-    private static boolean have(Half half, Map<ReplicaId, Long> indexes, long index) {
-        long yes = half.voters().stream()
+    private static boolean have(Group group, Map<ReplicaId, Long> indexes, long index) {
+        long yes = group.voters().stream()
                 .filter(m -> indexes.getOrDefault(m.replica(), 0L) >= index)
                 .count();
-        return 2 * yes > half.voters().size();
+        return 2 * yes > group.voters().size();
     }
 
     @Case({"S31/quorum", "S32/quorum"})
     @Test
     void matchesNaiveCountingOnRandomConfigurations() {
         for (int i = 0; i < 50_000; i++) {
-            Half old = random.nextBoolean() ? half() : null;
-            Configuration c = new Configuration(half(), old);
+            Group old = random.nextBoolean() ? group() : null;
+            Configuration c = new Configuration(group(), old);
             Map<ReplicaId, Long> indexes = new HashMap<>();
             ALL.forEach(m -> indexes.put(m.replica(), (long) random.nextInt(6)));
             long highest = 0;
@@ -73,7 +73,7 @@ class MajorityTest {
     @Test
     void setAndItsComplementAreNeverBothQuorums() {
         for (int i = 0; i < 5_000; i++) {
-            Configuration c = new Configuration(half(), random.nextBoolean() ? half() : null);
+            Configuration c = new Configuration(group(), random.nextBoolean() ? group() : null);
             Set<ReplicaId> some = new HashSet<>();
             ALL.stream().filter(m -> random.nextBoolean()).forEach(m -> some.add(m.replica()));
             boolean those = Majority.reached(c, some::contains);
@@ -87,7 +87,7 @@ class MajorityTest {
         Configuration nobody = Configuration.of(List.of());
         assertThat(Majority.reached(nobody, r -> true)).isFalse();
         assertThat(Majority.agreed(nobody, r -> 9)).isZero();
-        Configuration halfOfNobody = new Configuration(new Half(ALL, List.of()), nobody.current());
+        Configuration halfOfNobody = new Configuration(new Group(ALL, List.of()), nobody.current());
         assertThat(Majority.reached(halfOfNobody, r -> true)).isFalse();
         assertThat(Majority.agreed(halfOfNobody, r -> 9)).isZero();
     }

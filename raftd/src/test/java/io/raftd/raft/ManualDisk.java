@@ -186,7 +186,7 @@ final class ManualDisk {
 
     /** Finishes the job and returns an action that reports its results to the core. */
     Consumer<Raft> end() {
-        writing.forEach(this::carryOut);
+        writing.forEach(this::execute);
         List<Consumer<Raft>> effects = new ArrayList<>(read);
         if (!writing.isEmpty()) {
             long last = writing.get(writing.size() - 1).id();
@@ -196,7 +196,7 @@ final class ManualDisk {
         return raft -> effects.forEach(effect -> effect.accept(raft));
     }
 
-    private void carryOut(Write w) {
+    private void execute(Write w) {
         if (w.hardState() != null) {
             hardState = w.hardState();
         }
@@ -215,7 +215,7 @@ final class ManualDisk {
 
     /** Simulates a power loss. Only the first {@code done} writes of the current job survive. */
     void losePower(int done) {
-        writing.stream().limit(done).forEach(this::carryOut);
+        writing.stream().limit(done).forEach(this::execute);
         forgetJob();
         writes.clear();
         fetches.clear();

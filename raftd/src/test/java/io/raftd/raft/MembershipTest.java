@@ -82,7 +82,7 @@ class MembershipTest {
                 .toList();
         cluster.turn(
                 "n1",
-                raft -> raft.changeMembership(new Configuration.Half(moved, List.of()), null, 1));
+                raft -> raft.changeMembership(new Configuration.Group(moved, List.of()), null, 1));
         assertThat(cluster.raft("n1").configuration().isJoint()).isFalse();
         cluster.elapse(TestCluster.HEARTBEAT);
         assertThat(cluster.raft("n3").configuration().current().voters()).isEqualTo(moved);

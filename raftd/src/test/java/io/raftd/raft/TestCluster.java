@@ -100,7 +100,7 @@ final class TestCluster {
 
     /** Asks the leader to change the membership to these voters and learners. */
     ChangeOutcome change(String leader, List<String> voters, List<String> learners) {
-        Configuration.Half next = new Configuration.Half(
+        Configuration.Group next = new Configuration.Group(
                 members(voters).current().voters(), members(learners).current().voters());
         ChangeOutcome[] outcome = new ChangeOutcome[1];
         turn(

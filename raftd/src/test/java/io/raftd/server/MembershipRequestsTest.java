@@ -27,7 +27,7 @@ import io.raftd.protocol.wire.MemberMoved;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.protocol.wire.Request;
 import io.raftd.raft.Configuration;
-import io.raftd.raft.Configuration.Half;
+import io.raftd.raft.Configuration.Group;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReplicaId;
 import java.util.List;
@@ -165,7 +165,7 @@ class MembershipRequestsTest {
                 .done(new MembershipOutcome(
                         true,
                         12,
-                        new Configuration(new Half(List.of(voter), List.of(N3)), null),
+                        new Configuration(new Group(List.of(voter), List.of(N3)), null),
                         new Quorum(3, 2),
                         new Quorum(4, 4),
                         List.of("all is well")));

@@ -30,7 +30,7 @@ import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.protocol.wire.WriteTrace;
 import io.raftd.raft.Configuration;
-import io.raftd.raft.Configuration.Half;
+import io.raftd.raft.Configuration.Group;
 import io.raftd.raft.Event.RoleName;
 import io.raftd.raft.Member;
 import io.raftd.raft.ReadLease;
@@ -154,7 +154,7 @@ final class ServerFixture {
         List<Member> voters =
                 List.of(new Member(N1, "127.0.0.1:7001"), new Member(N2, "127.0.0.1:7002"));
         Configuration configuration = new Configuration(
-                new Half(voters, List.of()),
+                new Group(voters, List.of()),
                 null,
                 List.of(new ReplicaId("n9", new UUID(90, 91))),
                 new ReadLease(1000, 10_000));

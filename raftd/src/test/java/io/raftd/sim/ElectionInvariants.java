@@ -4,7 +4,7 @@ import static io.raftd.sim.Violation.unless;
 
 import io.raftd.node.NodeStatus;
 import io.raftd.raft.Configuration;
-import io.raftd.raft.Configuration.Half;
+import io.raftd.raft.Configuration.Group;
 import io.raftd.raft.HardState;
 import io.raftd.raft.Member;
 import io.raftd.raft.Message.PreVoteReply;
@@ -143,11 +143,11 @@ final class ElectionInvariants {
         return isMajority(c.current(), yes) && (c.old() == null || isMajority(c.old(), yes));
     }
 
-    private static boolean isMajority(Half half, Predicate<ReplicaId> yes) {
+    private static boolean isMajority(Group group, Predicate<ReplicaId> yes) {
         int count = 0;
-        for (Member m : half.voters()) {
+        for (Member m : group.voters()) {
             count += yes.test(m.replica()) ? 1 : 0;
         }
-        return count > half.voters().size() / 2;
+        return count > group.voters().size() / 2;
     }
 }

@@ -1,7 +1,7 @@
 package io.raftd.sim;
 
 import io.raftd.raft.Configuration;
-import io.raftd.raft.Configuration.Half;
+import io.raftd.raft.Configuration.Group;
 import io.raftd.raft.ConfigurationCodec;
 import io.raftd.raft.Entry;
 import io.raftd.raft.EntryType;
@@ -136,7 +136,7 @@ final class EntryTree {
      */
     private static void checkOverlap(Configuration before, Configuration after, Entry entry) {
         Set<ReplicaId> from = voters(before.current());
-        Half old = after.old();
+        Group old = after.old();
         boolean step = before.isJoint()
                 ? !after.isJoint() && from.equals(voters(after.current()))
                 : from.equals(voters(old == null ? after.current() : old));
@@ -148,9 +148,9 @@ final class EntryTree {
                 after);
     }
 
-    private static Set<ReplicaId> voters(Half half) {
+    private static Set<ReplicaId> voters(Group group) {
         Set<ReplicaId> voters = new HashSet<>();
-        half.voters().forEach(m -> voters.add(m.replica()));
+        group.voters().forEach(m -> voters.add(m.replica()));
         return voters;
     }
 

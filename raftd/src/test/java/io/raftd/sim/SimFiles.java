@@ -2,7 +2,7 @@ package io.raftd.sim;
 
 import io.raftd.sim.CrashPoints.Kind;
 import io.raftd.sim.CrashPoints.Point;
-import io.raftd.storage.Files;
+import io.raftd.storage.DataFiles;
 import java.io.IOException;
 import java.io.Serial;
 import java.nio.ByteBuffer;
@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory data directory for the simulator. It tracks which changes have been fsynced. A power
- * loss can discard unsynced changes in any way that the contract of {@link Files} allows. This
+ * loss can discard unsynced changes in any way that the contract of {@link DataFiles} allows. This
  * class can also inject crashes, I/O errors and a full disk.
  */
-final class SimFiles implements Files {
+final class SimFiles implements DataFiles {
     /** The free space of a healthy disk in bytes, which is more than any run needs. */
     static final long AMPLE_SPACE = 1L << 40;
 

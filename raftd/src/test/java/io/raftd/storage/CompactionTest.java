@@ -22,6 +22,7 @@ import io.raftd.raft.LogSummary.TermStart;
 import io.raftd.raft.Snapshot;
 import io.raftd.raft.Write;
 import io.raftd.storage.DataDirectory.Opened;
+import io.raftd.storage.directory.DirectoryLayout;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +47,9 @@ class CompactionTest {
     }
 
     private List<Long> segments() {
-        return d.files.list("log").stream().map(SegmentHeader::firstIndex).toList();
+        return d.files.list("log").stream()
+                .map(DirectoryLayout::firstIndexOfSegment)
+                .toList();
     }
 
     private Entry entry(long index) {

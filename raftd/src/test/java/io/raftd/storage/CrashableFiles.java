@@ -13,11 +13,11 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * An in-memory {@link Files} for crash tests. It tracks the changes that have not been fsynced.
+ * An in-memory {@link DataFiles} for crash tests. It tracks the changes that have not been fsynced.
  * {@link #killed} and {@link #powerLost} each simulate a crash. They return a copy that holds what
  * a restarted process would find.
  */
-public final class CrashableFiles implements Files {
+public final class CrashableFiles implements DataFiles {
     static final int SECTOR = 512;
 
     /** Marks a name as deleted. */

@@ -61,7 +61,7 @@ class DiskFilesTest {
         return ByteBuffer.wrap(text.getBytes(UTF_8));
     }
 
-    private static String read(Files files, String name, long position, int size)
+    private static String read(DataFiles files, String name, long position, int size)
             throws IOException {
         ByteBuffer into = ByteBuffer.allocate(size);
         int n = files.read(name, position, into);
@@ -339,7 +339,7 @@ class DiskFilesTest {
     @Test
     void instanceForAnotherThreadSharesLock() throws IOException {
         DiskFiles files = open(temp);
-        Files other = files.forAnotherThread();
+        DataFiles other = files.forAnotherThread();
         files.createDirectory("snapshots");
         other.create("snapshots/x");
         other.write("snapshots/x", 0, bytes("hello"));

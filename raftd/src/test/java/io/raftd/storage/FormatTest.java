@@ -8,6 +8,7 @@ import io.raftd.node.StorageFailure;
 import io.raftd.raft.Entry;
 import io.raftd.raft.HardState;
 import io.raftd.raft.ReplicaId;
+import io.raftd.storage.directory.DirectoryLayout;
 import java.util.HexFormat;
 import java.util.UUID;
 import java.util.zip.CRC32C;
@@ -165,7 +166,8 @@ class FormatTest {
                 new SegmentHeader(CLUSTER, 0x0A0B, 0xCAFEBABE, 0x0304, true, 0x1122334455667788L);
         byte[] bytes = header.encode();
         assertThat(header.file()).isEqualTo("log/00000000000000002571.log");
-        assertThat(SegmentHeader.firstIndex("00000000000000002571.log")).isEqualTo(0x0A0B);
+        assertThat(DirectoryLayout.firstIndexOfSegment("00000000000000002571.log"))
+                .isEqualTo(0x0A0B);
         assertThat(bytes).hasSize(SegmentHeader.BYTES);
         assertThat(hex(bytes, 0, 64))
                 .isEqualTo(
@@ -194,9 +196,10 @@ class FormatTest {
             "09223372036854775808.log",
             ""
         }) {
-            assertThat(SegmentHeader.firstIndex(name)).as(name).isZero();
+            assertThat(DirectoryLayout.firstIndexOfSegment(name)).as(name).isZero();
         }
-        assertThat(SegmentHeader.firstIndex("09223372036854775807.log")).isEqualTo(Long.MAX_VALUE);
+        assertThat(DirectoryLayout.firstIndexOfSegment("09223372036854775807.log"))
+                .isEqualTo(Long.MAX_VALUE);
     }
 
     @Test

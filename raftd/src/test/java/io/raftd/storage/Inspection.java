@@ -2,7 +2,6 @@ package io.raftd.storage;
 
 import io.raftd.raft.Entry;
 import io.raftd.storage.DataDirectory.Inspected;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,7 +15,7 @@ final class Inspection implements LogVisitor {
     final List<Defect> defects = new ArrayList<>();
     final Inspected inspected;
 
-    Inspection(Files files) {
+    Inspection(DataFiles files) {
         inspected = DataDirectory.inspect(files, this);
     }
 

@@ -47,7 +47,7 @@ class RestoredClusterTest {
         return machine;
     }
 
-    private static void restoreInto(Files files) throws IOException {
+    private static void restoreInto(DataFiles files) throws IOException {
         RESTORED.write(files, state().view(), TestRecords.ids(3));
     }
 

@@ -23,8 +23,8 @@ class SlowFilesTest {
     void delayIsAddedToTheTimeOfASlowDisk() throws IOException {
         List<Long> fsynced = new ArrayList<>();
         AtomicLong delay = new AtomicLong(DELAY_MS);
-        Files slowDisk = new SlowFiles(DiskFiles.open(dir, ns -> {}), delay, fsynced::add);
-        try (Files files = new SlowFiles(slowDisk, delay, fsynced::add)) {
+        DataFiles slowDisk = new SlowFiles(DiskFiles.open(dir, ns -> {}), delay, fsynced::add);
+        try (DataFiles files = new SlowFiles(slowDisk, delay, fsynced::add)) {
             files.create("f");
             files.fsync("f");
         }
@@ -36,7 +36,7 @@ class SlowFilesTest {
     void measuredFsyncTimeIncludesDelay() throws IOException {
         List<Long> fsynced = new ArrayList<>();
         AtomicLong delay = new AtomicLong();
-        try (Files files = new SlowFiles(DiskFiles.open(dir, ns -> {}), delay, fsynced::add)) {
+        try (DataFiles files = new SlowFiles(DiskFiles.open(dir, ns -> {}), delay, fsynced::add)) {
             files.create("f");
             files.write("f", 0, ByteBuffer.wrap(new byte[] {1}));
             files.fsync("f");
@@ -44,7 +44,7 @@ class SlowFilesTest {
             files.fsync("f");
             assertThat(fsynced).hasSize(2);
             assertThat(fsynced.get(1)).isGreaterThanOrEqualTo(TimeUnit.MILLISECONDS.toNanos(20));
-            try (Files snapshots = files.forAnotherThread()) {
+            try (DataFiles snapshots = files.forAnotherThread()) {
                 snapshots.create("g");
                 snapshots.fsync("g");
             }

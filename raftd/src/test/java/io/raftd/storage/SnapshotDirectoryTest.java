@@ -17,7 +17,7 @@ import io.raftd.raft.Snapshot;
 import io.raftd.raft.SnapshotPoint;
 import io.raftd.storage.CrashableFiles.Crash;
 import io.raftd.storage.DataDirectory.Opened;
-import io.raftd.storage.Files.NoSpaceException;
+import io.raftd.storage.DataFiles.NoSpaceException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

@@ -34,7 +34,7 @@ class WriteTracerTest {
     private static final ReplicaId N3 = new ReplicaId("n3", new UUID(3, 3));
     private static final ReplicaId LEARNER = new ReplicaId("n4", new UUID(4, 4));
     private static final Configuration MEMBERS = new Configuration(
-            new Configuration.Half(
+            new Configuration.Group(
                     List.of(new Member(N1, "a:1"), new Member(N2, "a:2"), new Member(N3, "a:3")),
                     List.of(new Member(LEARNER, "a:4"))),
             null);

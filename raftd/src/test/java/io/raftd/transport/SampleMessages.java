@@ -77,7 +77,7 @@ final class SampleMessages {
         List<Member> voters =
                 List.of(new Member(N1, "127.0.0.1:7001"), new Member(N2, "127.0.0.1:7002"));
         Configuration configuration = new Configuration(
-                        new Configuration.Half(voters, List.of()), null, removed, null)
+                        new Configuration.Group(voters, List.of()), null, removed, null)
                 .atLevel(featureLevel);
         return status(self, address, cluster, configurationIndex, configuration);
     }

@@ -5,10 +5,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Distinguishes a node's own files from other files in its data directory. */
+/** Names a node's own files, and tells them from other files in its data directory. */
 public final class DirectoryLayout {
+    /** The directory of the log's segments. */
+    public static final String LOG = "log";
+
+    /** The directory of the snapshots. */
+    public static final String SNAPSHOTS = "snapshots";
+
+    private static final Pattern SEGMENT = Pattern.compile("(\\d{20})\\.log");
+
     /** A node creates this file when it first starts. */
     private static final String IDENTITY = "identity";
 
@@ -18,8 +27,8 @@ public final class DirectoryLayout {
             IDENTITY,
             "hardstate",
             "commit",
-            "log",
-            "snapshots",
+            LOG,
+            SNAPSHOTS,
             "events",
             "native");
 
@@ -27,6 +36,13 @@ public final class DirectoryLayout {
     private static final String TEMP_SUFFIX = ".tmp";
 
     private DirectoryLayout() {}
+
+    /** Returns the first index encoded in a segment's file name, or 0 for any other name. */
+    public static long firstIndexOfSegment(String name) {
+        return SEGMENT.matcher(name).matches() && name.compareTo("09223372036854775808") < 0
+                ? Long.parseLong(name, 0, 20, 10)
+                : 0;
+    }
 
     static boolean isOwn(String name) {
         return OWN.contains(name) || name.endsWith(TEMP_SUFFIX);

@@ -2,7 +2,7 @@ package io.raftd.storage.journal;
 
 import io.raftd.node.journal.Journal;
 import io.raftd.node.journal.JournalPage;
-import io.raftd.storage.Files;
+import io.raftd.storage.DataFiles;
 import io.raftd.storage.journal.JournalFormat.Contents;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * events end. After a failed append, it reads the file again before it appends the next event.
  */
 public final class JournalDirectory implements Journal {
-    private final Files files;
+    private final DataFiles files;
     private final JournalReader reader;
     private final Limits limits;
     private final List<String> complaints = new ArrayList<>();
@@ -42,7 +42,7 @@ public final class JournalDirectory implements Journal {
     private record Tail(String file, int end) {}
 
     /** Takes ownership of {@code files}. All I/O runs on the calling thread. */
-    public JournalDirectory(Files files, Limits limits) {
+    public JournalDirectory(DataFiles files, Limits limits) {
         this.files = files;
         this.reader = new JournalReader(files);
         this.limits = limits;

@@ -2,9 +2,8 @@ package io.raftd.storage.journal;
 
 import io.raftd.node.journal.JournalPage;
 import io.raftd.node.journal.JournalPage.Item;
-import io.raftd.storage.Files;
+import io.raftd.storage.DataFiles;
 import io.raftd.storage.journal.JournalFormat.Contents;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -24,9 +23,9 @@ public final class JournalReader {
     /** A limit on the bytes read from one file, far above the size of any real journal file. */
     private static final int MAX_FILE = 64 << 20;
 
-    private final Files files;
+    private final DataFiles files;
 
-    public JournalReader(Files files) {
+    public JournalReader(DataFiles files) {
         this.files = files;
     }
 

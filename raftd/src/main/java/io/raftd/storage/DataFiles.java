@@ -29,7 +29,7 @@ import java.util.List;
  *
  * <p>Never retry a failed fsync. The retry may succeed even though the data is lost.
  */
-public interface Files extends Closeable {
+public interface DataFiles extends Closeable {
     /** Thrown when the disk is full. Part of the data may have been written. */
     final class NoSpaceException extends IOException {
         @Serial
@@ -94,7 +94,7 @@ public interface Files extends Closeable {
      * must use different files. Close the returned instance before this instance. A single-threaded
      * implementation may return itself.
      */
-    default Files forAnotherThread() {
+    default DataFiles forAnotherThread() {
         return this;
     }
 }

@@ -1,0 +1,116 @@
+package io.raftd.storage;
+
+import io.raftd.node.StorageFailure;
+import io.raftd.raft.Configuration;
+import io.raftd.raft.Configuration.Group;
+import io.raftd.raft.ReplicaId;
+import io.raftd.raft.Snapshot;
+import io.raftd.raft.SnapshotPoint;
+import io.raftd.storage.Defect.Kind;
+import io.raftd.storage.directory.DirectoryLayout;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The steps by which a replica gives up a damaged log, to fetch it again from its cluster. A node
+ * takes them as it starts, and {@code raftctl log rebuild} while the node is stopped.
+ */
+final class LogReplacement {
+    /** The advice given when no other node can supply the lost data. */
+    private static final String RECOVER = "raftctl recover survey --data-dir DIR; or,"
+            + " from a backup: raftctl snapshot restore FILE";
+
+    private LogReplacement() {}
+
+    /**
+     * Returns null if the voters other than {@code self} form a quorum, and an error message
+     * otherwise. A replica does not vote while it rebuilds its log, so the other voters must be
+     * able to elect a leader on their own.
+     */
+    static @Nullable String alone(@Nullable Configuration c, ReplicaId self) {
+        if (c == null) {
+            return null;
+        }
+        @Nullable String now = alone(c.current(), self);
+        return now != null || c.old() == null ? now : alone(c.old(), self);
+    }
+
+    private static @Nullable String alone(Group group, ReplicaId self) {
+        int voters = group.voters().size();
+        int needed = voters / 2 + 1;
+        int others = (int)
+                group.voters().stream().filter(m -> !m.replica().equals(self)).count();
+        if (others == voters || others >= needed) {
+            return null;
+        }
+        return others == 0
+                ? "this node is the only voter, so no other node can supply the log;" + " next: "
+                        + RECOVER
+                : "a node cannot vote during a rebuild: " + others + " of " + voters
+                        + " voters would be left, " + needed + " are needed; next: " + RECOVER;
+    }
+
+    /** Returns the files of the log, newest first. */
+    static List<String> segments(FailStopFiles disk) {
+        List<String> files = new ArrayList<>();
+        for (String name : disk.list(DirectoryLayout.LOG)) {
+            files.add(0, DirectoryLayout.LOG + "/" + name);
+        }
+        return files;
+    }
+
+    static void delete(FailStopFiles disk, String file) {
+        disk.delete(file);
+        disk.fsyncDirectory(file.substring(0, file.indexOf('/')));
+    }
+
+    /**
+     * Returns the newest intact snapshot, or null if there is none. Deletes any newer snapshots
+     * that are damaged. Their data is lost, so call this only for a replica that is already marked
+     * as rebuilding.
+     */
+    static @Nullable Snapshot newestIntact(FailStopFiles disk, UUID cluster, List<String> notes) {
+        SnapshotScan scan = new SnapshotScan(disk, cluster);
+        List<String> files = SnapshotScan.files(disk.list(DirectoryLayout.SNAPSHOTS));
+        for (int i = files.size() - 1; i >= 0; i--) {
+            StoredSnapshot stored = scan.read(files.get(i));
+            Defect defect = stored.defect();
+            if (defect == null) {
+                return stored.snapshot();
+            }
+            if (defect.kind() == Kind.FOREIGN) {
+                throw defect.failure();
+            }
+            notes.add(defect + "; removed");
+            delete(disk, stored.file());
+        }
+        return null;
+    }
+
+    /**
+     * Reads the log of a replica that is marked as rebuilding. If the log is damaged or its start
+     * is missing, deletes the log and returns null. Deleting is safe, because a replica that is
+     * marked as rebuilding does not vote until it has fetched the missing entries.
+     */
+    static @Nullable LogRecovery usable(
+            FailStopFiles disk,
+            UUID cluster,
+            @Nullable SnapshotPoint snapshot,
+            CommitHint hint,
+            List<String> notes) {
+        try {
+            return LogRecovery.read(disk, cluster, snapshot, hint);
+        } catch (StorageFailure damage) {
+            if (damage.kind() != StorageFailure.Kind.CORRUPT) {
+                throw damage;
+            }
+        }
+        List<String> files = segments(disk);
+        files.forEach(file -> delete(disk, file));
+        notes.add(DirectoryLayout.LOG + ": started a new log"
+                + (files.isEmpty() ? "" : "; removed " + String.join(", ", files)));
+        return null;
+    }
+}
