@@ -1,6 +1,13 @@
 package io.raftd;
 
-import io.raftd.node.StorageFailure;
+import io.raftd.config.ConfigFile;
+import io.raftd.config.DaemonConfig;
+import io.raftd.config.ExitCode;
+import io.raftd.config.ExitException;
+import io.raftd.config.Flags;
+import io.raftd.config.SettingValues;
+import io.raftd.logging.LogWriter;
+import io.raftd.node.port.StorageFailure;
 import io.raftd.text.Advice;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

@@ -2,9 +2,9 @@ package io.raftd;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
-import io.raftd.node.Inbox;
-import io.raftd.node.Input;
 import io.raftd.node.Node;
+import io.raftd.node.port.Inbox;
+import io.raftd.node.port.Input;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

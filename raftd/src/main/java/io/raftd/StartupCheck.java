@@ -1,21 +1,26 @@
 package io.raftd;
 
+import io.raftd.config.DaemonConfig;
+import io.raftd.config.ExitCode;
+import io.raftd.config.ExitException;
+import io.raftd.config.Setting;
 import io.raftd.files.FileProblem;
-import io.raftd.node.StorageFailure;
+import io.raftd.host.DataPathProblem;
+import io.raftd.host.PortProbe;
+import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.TlsStatus;
-import io.raftd.raft.Entry;
+import io.raftd.raft.model.Entry;
 import io.raftd.storage.DataDirectory;
-import io.raftd.storage.Defect;
-import io.raftd.storage.DiskFiles;
-import io.raftd.storage.FsyncMark;
 import io.raftd.storage.Identity;
-import io.raftd.storage.LogVisitor;
-import io.raftd.storage.SegmentHeader;
+import io.raftd.storage.file.Defect;
+import io.raftd.storage.file.DiskFiles;
+import io.raftd.storage.log.FsyncMark;
+import io.raftd.storage.log.LogVisitor;
+import io.raftd.storage.log.SegmentHeader;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import io.raftd.text.TerminalText;
-
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;

@@ -3,7 +3,7 @@ package io.raftd;
 import io.raftd.files.FileProblem;
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.NodeStatus.StateSize;
-import io.raftd.storage.directory.OwnerOnly;
+import io.raftd.storage.file.OwnerOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,4 @@
-/**
- * Contains the entry point of the raftd daemon. This package reads the configuration, and is the
- * only package that assembles a running node from its parts.
- */
+/** The daemon's entry point, and the only package that assembles a running node from its parts. */
 @NullMarked
 package io.raftd;
 

@@ -3,7 +3,11 @@ package io.raftd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.raftd.storage.Defect;
+import io.raftd.config.DaemonConfig;
+import io.raftd.config.ExitException;
+import io.raftd.config.Setting;
+import io.raftd.config.SettingValues;
+import io.raftd.storage.file.Defect;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,6 @@ package io.raftctl.member;
 import io.raftd.client.view.Quorum;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,7 +13,7 @@ import java.util.List;
  * @param done what is true after the change, such as "n3 is no longer a member"
  * @param notes extra lines for the plan, which describe effects other than the new number of voters
  */
-record ChangeDescription(String done, List<String> notes) {
+public record ChangeDescription(String done, List<String> notes) {
     ChangeDescription(String done) {
         this(done, List.of());
     }
@@ -36,7 +35,7 @@ record ChangeDescription(String done, List<String> notes) {
     }
 
     /** Returns two aligned lines that compare the current state with the planned state. */
-    static List<String> nowAndAfter(String now, String after) {
+    public static List<String> nowAndAfter(String now, String after) {
         return List.of("Now    " + now, "After  " + after);
     }
 

@@ -2,17 +2,16 @@ package io.raftctl.member;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
-
 import org.jspecify.annotations.Nullable;
 
 /** The options shared by all commands that change the cluster's configuration. */
-final class ChangeOptions {
+public final class ChangeOptions {
     private @Nullable Long ifConfig;
     private boolean dryRun;
     private boolean force;
 
     /** Declares the shared options. A command declares its own options first. */
-    void describe(Syntax syntax) {
+    public void describe(Syntax syntax) {
         syntax.option("--if-config")
                 .label("N")
                 .about("act only if the cluster's configuration was last changed at log index"

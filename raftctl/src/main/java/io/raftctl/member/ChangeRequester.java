@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Sends configuration changes to the leader and prints the results. The leader decides whether a
  * change is allowed.
  */
-final class ChangeRequester implements Closeable {
+public final class ChangeRequester implements Closeable {
     private final Globals globals;
     private final ChangeOptions options;
     private final ClusterProbe probe;
@@ -30,7 +30,7 @@ final class ChangeRequester implements Closeable {
     private @Nullable Long ifConfig;
 
     /** Probes the cluster. Fails if no node answers or no cluster has formed. */
-    ChangeRequester(Globals globals, ChangeOptions options) {
+    public ChangeRequester(Globals globals, ChangeOptions options) {
         this.globals = globals;
         this.options = options;
         this.ifConfig = options.ifConfig();
@@ -45,7 +45,7 @@ final class ChangeRequester implements Closeable {
     }
 
     /** Returns the view, or fails if no cluster has formed yet. */
-    static ClusterView requireFormed(ClusterView seen) {
+    public static ClusterView requireFormed(ClusterView seen) {
         if (seen.clusterId() == null) {
             throw new Failure(ErrorCode.NO_QUORUM, seen.reasons().get(0).message())
                     .withNext("raftctl doctor");
@@ -58,11 +58,11 @@ final class ChangeRequester implements Closeable {
     }
 
     /** Returns the cluster as it was when this requester was created. */
-    ClusterView view() {
+    public ClusterView view() {
         return view;
     }
 
-    boolean isDryRun() {
+    public boolean isDryRun() {
         return options.isDryRun();
     }
 
@@ -78,7 +78,7 @@ final class ChangeRequester implements Closeable {
      * Like {@link #execute}, but returns the result instead of printing it. Fails if the leader
      * refuses the change.
      */
-    MembersChanged attempt(ChangeMembers.Builder change) {
+    public MembersChanged attempt(ChangeMembers.Builder change) {
         return options.isDryRun() ? plan(change) : request(change);
     }
 

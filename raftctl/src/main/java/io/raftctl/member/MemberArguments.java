@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Parses and formats the node ids, addresses and disk ids used by the {@code raftctl member}
  * commands. A disk id is the UUID of a node's data directory.
  */
-final class MemberArguments {
+public final class MemberArguments {
     private static final int SHOWN_DISK = 8;
 
     private MemberArguments() {}
@@ -32,7 +32,7 @@ final class MemberArguments {
      * If the name is an address, returns it as plain {@code HOST:PORT}, the form that the cluster's
      * configuration uses. Returns any other name unchanged.
      */
-    static String normalize(String name) {
+    public static String normalize(String name) {
         try {
             return name.contains(":") ? Endpoint.parse(name).toString() : name;
         } catch (IllegalArgumentException notAnAddress) {
@@ -45,7 +45,7 @@ final class MemberArguments {
      * {@code ID/DISK}. The last form is a node id followed by the id of a data directory, and
      * distinguishes two members that have the same node id.
      */
-    static NodeView required(ClusterView view, String name) {
+    public static NodeView required(ClusterView view, String name) {
         NodeView node = view.member(name);
         if (node == null) {
             throw notFound(view, name);

@@ -1,6 +1,5 @@
 /**
- * The commands that manage a cluster's configuration and leadership: {@code raftctl member},
- * {@code leader} and {@code read-lease}.
+ * The verbs of {@code raftctl member}, which manage a cluster's configuration.
  *
  * <p>{@link io.raftctl.member.ChangeRequester} sends each configuration change to the leader, which
  * enforces the membership rules. Adding a voter takes several changes, and

@@ -1,18 +1,17 @@
 package io.raftctl.offline;
 
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.Command;
-import io.raftd.kv.Command.CompareAndSet;
-import io.raftd.kv.Command.Delete;
-import io.raftd.kv.Command.Expect;
-import io.raftd.kv.Command.Increment;
-import io.raftd.kv.Command.Put;
-import io.raftd.kv.CoordinationCommand;
-import io.raftd.kv.RestoreStep;
-import io.raftd.kv.Transaction;
-import io.raftd.kv.TransactionOp;
+import io.raftd.kv.command.Command;
+import io.raftd.kv.command.Command.CompareAndSet;
+import io.raftd.kv.command.Command.Delete;
+import io.raftd.kv.command.Command.Expect;
+import io.raftd.kv.command.Command.Increment;
+import io.raftd.kv.command.Command.Put;
+import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.RestoreStep;
+import io.raftd.kv.command.Transaction;
+import io.raftd.kv.command.TransactionOp;
 import io.raftd.text.Phrases;
-
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.raftctl.offline;
 
-import io.raftd.storage.Defect;
+import io.raftd.storage.file.Defect;
 import io.raftd.text.Advice;
 import io.raftd.text.ShellWord;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.raftctl.offline;
 
-import io.raftd.kv.CommandCodec;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.ConfigurationCodec;
-import io.raftd.raft.ElectionResult;
-import io.raftd.raft.Entry;
-import io.raftd.raft.Member;
-import io.raftd.raft.ReplicaId;
+import io.raftd.kv.command.CommandCodec;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.ConfigurationCodec;
+import io.raftd.raft.model.ElectionResult;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
 import java.util.List;
 import java.util.stream.Collectors;
 

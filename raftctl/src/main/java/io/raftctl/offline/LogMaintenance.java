@@ -1,13 +1,13 @@
 package io.raftctl.offline;
 
-import io.raftd.node.StorageFailure;
+import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.raft.Snapshot;
-import io.raftd.storage.Defect;
-import io.raftd.storage.DiskFiles;
-import io.raftd.storage.LogRebuild;
-import io.raftd.storage.LogRebuild.Verdict;
-import io.raftd.storage.LogRepair;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.storage.file.Defect;
+import io.raftd.storage.file.DiskFiles;
+import io.raftd.storage.offline.LogRebuild;
+import io.raftd.storage.offline.LogRebuild.Verdict;
+import io.raftd.storage.offline.LogRepair;
 import io.raftd.text.Advice;
 import java.io.Closeable;
 import java.io.IOException;

@@ -4,13 +4,12 @@ import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.StateCodec;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.raft.ReplicaId;
-import io.raftd.storage.DiskFiles;
-import io.raftd.storage.RestoredCluster;
-import io.raftd.storage.SnapshotHeader;
-import io.raftd.storage.SnapshotReader;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.storage.file.DiskFiles;
+import io.raftd.storage.offline.RestoredCluster;
+import io.raftd.storage.snapshot.SnapshotHeader;
+import io.raftd.storage.snapshot.SnapshotReader;
 import io.raftd.text.Phrases;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -1,7 +1,6 @@
 package io.raftctl.offline;
 
-import io.raftd.raft.Entry;
-
+import io.raftd.raft.model.Entry;
 import java.util.ArrayList;
 import java.util.List;
 

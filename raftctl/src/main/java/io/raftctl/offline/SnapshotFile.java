@@ -2,12 +2,12 @@ package io.raftctl.offline;
 
 import io.raftd.kv.StateCodec;
 import io.raftd.kv.StateSummary;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.Member;
-import io.raftd.raft.Snapshot;
-import io.raftd.storage.DamagedSnapshotException;
-import io.raftd.storage.SnapshotHeader;
-import io.raftd.storage.SnapshotReader;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.storage.snapshot.DamagedSnapshotException;
+import io.raftd.storage.snapshot.SnapshotHeader;
+import io.raftd.storage.snapshot.SnapshotReader;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,12 +1,11 @@
 package io.raftctl.offline;
 
 import io.raftd.files.FileProblem;
-import io.raftd.node.StorageFailure;
+import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.storage.DamagedSnapshotException;
+import io.raftd.storage.snapshot.DamagedSnapshotException;
 import io.raftd.text.Advice;
 import io.raftd.text.ShellWord;
-
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;

@@ -1,16 +1,16 @@
 package io.raftctl.offline;
 
-import io.raftd.node.StorageFailure;
-import io.raftd.raft.Entry;
-import io.raftd.raft.Snapshot;
+import io.raftd.node.port.StorageFailure;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Snapshot;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DataDirectory.Inspected;
-import io.raftd.storage.Defect;
-import io.raftd.storage.DiskFiles;
-import io.raftd.storage.FsyncMark;
-import io.raftd.storage.LogVisitor;
-import io.raftd.storage.SegmentHeader;
-import io.raftd.storage.StoredSnapshot;
+import io.raftd.storage.file.Defect;
+import io.raftd.storage.file.DiskFiles;
+import io.raftd.storage.log.FsyncMark;
+import io.raftd.storage.log.LogVisitor;
+import io.raftd.storage.log.SegmentHeader;
+import io.raftd.storage.snapshot.StoredSnapshot;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.raftctl.offline;
 
-import io.raftd.node.journal.JournalPage;
+import io.raftd.node.port.JournalPage;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.storage.DataFiles;
-import io.raftd.storage.DiskFiles;
+import io.raftd.storage.file.DataFiles;
+import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.journal.JournalReader;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -12,7 +12,7 @@ import io.raftctl.cli.FakeNode.Answer;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.JournalEvent;
 import io.raftd.protocol.wire.Request;
-import io.raftd.storage.DiskFiles;
+import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.journal.JournalDirectory;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -70,6 +70,10 @@ class LayeringTest {
     private static final String SERVER = "io.raftd.server";
     private static final String METRICS = "io.raftd.metrics";
     private static final String MONITORING = "io.raftd.monitoring";
+    private static final String CONFIG = "io.raftd.config";
+    private static final String LOGGING = "io.raftd.logging";
+    private static final String HOST = "io.raftd.host";
+    private static final String DISK = "io.raftd.disk";
     private static final String TRACE = "io.raftd.trace";
     private static final String TRACE_VERBS = "io.raftctl.trace";
     private static final String DAEMON = "io.raftd";
@@ -100,6 +104,7 @@ class LayeringTest {
     private static final String TIMELINE = "io.raftctl.events.timeline";
     private static final String LOCK = "io.raftctl.lock";
     private static final String LOG = "io.raftctl.log";
+    private static final String MEMBER = "io.raftctl.member";
     private static final String PLAYGROUND = "io.raftctl.playground";
     private static final String PROCESS = "io.raftctl.process";
     private static final String RECOVER = "io.raftctl.recover";
@@ -129,6 +134,10 @@ class LayeringTest {
             Map.entry(
                     DAEMON,
                     Set.of(
+                            CONFIG,
+                            LOGGING,
+                            HOST,
+                            DISK,
                             ETCD,
                             WATCH,
                             WORK,
@@ -147,6 +156,12 @@ class LayeringTest {
                             PROTOCOL,
                             UNITS,
                             SIGNALS)),
+            Map.entry(
+                    CONFIG,
+                    Set.of(LOGGING, SERVER, SECURITY, TLS, RAFT, NODE, FILES, PROTOCOL, UNITS)),
+            Map.entry(LOGGING, Set.of()),
+            Map.entry(HOST, Set.of(CONFIG, STORAGE, TRANSPORT, TLS, FILES, PROTOCOL)),
+            Map.entry(DISK, Set.of(RAFT, NODE, METRICS, LOGGING)),
             Map.entry(TEXT, Set.of()),
             Map.entry(KEYS, Set.of()),
             Map.entry(WORK, Set.of()),
@@ -186,6 +201,8 @@ class LayeringTest {
             Map.entry(EVENTS, Set.of(TIMELINE, OFFLINE)),
             Map.entry(KV_VERBS, Set.of(OFFLINE)),
             Map.entry(IMPORT, Set.of(ETCD)),
+            Map.entry("io.raftctl.leader", Set.of(MEMBER)),
+            Map.entry("io.raftctl.readlease", Set.of(MEMBER)),
             Map.entry(LOG, Set.of(OFFLINE)),
             Map.entry(TRACE_VERBS, Set.of(KV_VERBS, TIMELINE)),
             Map.entry(PLAYGROUND, Set.of(TLS_VERBS)),
@@ -202,20 +219,41 @@ class LayeringTest {
 
     /** Maps each library to the classes that may use it. */
     private static final Map<String, DescribedPredicate<JavaClass>> LIBRARIES = Map.of(
-            "io.netty", in(ETCD, SECURITY, TRANSPORT, SERVER, MONITORING, DAEMON),
+            "io.netty", in(CONFIG, ETCD, SECURITY, TRANSPORT, SERVER, MONITORING, DAEMON),
             "com.google.protobuf",
                     in(ETCD, SECURITY, PROTOCOL, CLIENT, TRANSPORT, TRACE, SERVER, MONITORING)
                             .or(VERBS),
             "picocli",
-                    in(PLAYGROUND, DAEMON, RAFTCTL, CLI, SHELL, BENCH, KV_VERBS, RECOVER, IMPORT),
+                    in(
+                            PLAYGROUND,
+                            DAEMON,
+                            CONFIG,
+                            RAFTCTL,
+                            CLI,
+                            SHELL,
+                            BENCH,
+                            KV_VERBS,
+                            RECOVER,
+                            IMPORT),
             "com.google.gson", in(ETCD, OUTPUT),
             "org.jline", in(SHELL, DASHBOARD_UI).or(belongToAnyOf(SystemTerminal.class)),
             "com.googlecode.lanterna", in(DASHBOARD_UI),
-            "org.tomlj", in(DAEMON),
+            "org.tomlj", in(CONFIG),
             "org.openjdk.jmh", in(),
             // raftctl runs without the logging libraries, so code shared with raftctl must not log.
-            "org.slf4j", in(ETCD, SECURITY, TRANSPORT, SERVER, MONITORING, DAEMON),
-            "ch.qos.logback", in(DAEMON));
+            "org.slf4j",
+                    in(
+                            ETCD,
+                            SECURITY,
+                            TRANSPORT,
+                            SERVER,
+                            MONITORING,
+                            DAEMON,
+                            CONFIG,
+                            LOGGING,
+                            HOST,
+                            DISK),
+            "ch.qos.logback", in(LOGGING));
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .importPaths(Sources.MODULES.stream()

@@ -2,11 +2,11 @@ package io.raftctl.offline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.raft.Configuration;
-import io.raftd.raft.Entry;
-import io.raftd.raft.Member;
-import io.raftd.raft.ReadLease;
-import io.raftd.raft.ReplicaId;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReadLease;
+import io.raftd.raft.model.ReplicaId;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;

@@ -1,17 +1,16 @@
 package io.raftctl.offline;
 
 import io.raftd.kv.KeyValueStore;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.Entry;
-import io.raftd.raft.HardState;
-import io.raftd.raft.Member;
-import io.raftd.raft.ReplicaId;
-import io.raftd.raft.SnapshotPoint;
-import io.raftd.raft.Write;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.SnapshotPoint;
+import io.raftd.raft.model.Write;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DataDirectory.Opened;
-import io.raftd.storage.DiskFiles;
-
+import io.raftd.storage.file.DiskFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;

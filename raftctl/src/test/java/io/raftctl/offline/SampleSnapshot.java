@@ -2,12 +2,11 @@ package io.raftctl.offline;
 
 import io.raftd.kv.KeyValueStore;
 import io.raftd.protocol.wire.SnapshotInfo;
-import io.raftd.raft.ConfigurationCodec;
-import io.raftd.raft.Entry;
-import io.raftd.raft.Snapshot;
-import io.raftd.raft.SnapshotPoint;
-import io.raftd.storage.SnapshotWriter;
-
+import io.raftd.raft.model.ConfigurationCodec;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.SnapshotPoint;
+import io.raftd.storage.snapshot.SnapshotWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

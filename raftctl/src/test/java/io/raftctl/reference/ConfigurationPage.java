@@ -1,6 +1,6 @@
 package io.raftctl.reference;
 
-import io.raftd.DaemonFacts;
+import io.raftd.config.DaemonFacts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.raftctl.house.Sources;
-import io.raftd.DaemonFacts;
+import io.raftd.config.DaemonFacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.raftctl.reference;
 import io.raftctl.cli.CommandSpecs;
 import io.raftctl.events.timeline.EventTypes;
 import io.raftctl.reference.Program.Verb;
-import io.raftd.DaemonFacts;
+import io.raftd.config.DaemonFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,12 @@
 package io.raftd.kv;
 
-import io.raftd.raft.Entry;
+import io.raftd.kv.command.Command;
+import io.raftd.kv.command.CommandCodec;
+import io.raftd.kv.command.Proposal;
+import io.raftd.kv.command.SessionStamp;
 import io.raftd.raft.EntryChain;
 import io.raftd.raft.ThreeVoters;
+import io.raftd.raft.model.Entry;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import java.util.UUID;

@@ -1,6 +1,8 @@
 package io.raftd.kv;
 
-import io.raftd.raft.Entry;
+import io.raftd.kv.command.Query;
+import io.raftd.kv.command.QueryResult;
+import io.raftd.raft.model.Entry;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

@@ -1,6 +1,11 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Message.AppendEntries;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.LogSummary;
+import io.raftd.raft.model.Message.AppendEntries;
+import io.raftd.raft.model.Ready;
+import io.raftd.raft.model.StoredState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -1,12 +1,18 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Message.AppendEntries;
-import io.raftd.raft.Message.AppendReply;
-import io.raftd.raft.Message.PreVote;
-import io.raftd.raft.Message.PreVoteReply;
-import io.raftd.raft.Message.RequestVote;
-import io.raftd.raft.Message.VoteReply;
-
+import io.raftd.raft.model.Fetch;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.LogSummary;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Message.AppendEntries;
+import io.raftd.raft.model.Message.AppendReply;
+import io.raftd.raft.model.Message.PreVote;
+import io.raftd.raft.model.Message.PreVoteReply;
+import io.raftd.raft.model.Message.RequestVote;
+import io.raftd.raft.model.Message.VoteReply;
+import io.raftd.raft.model.Ready;
+import io.raftd.raft.model.StoredState;
+import io.raftd.raft.model.VoteReason;
 import java.util.List;
 import java.util.SplittableRandom;
 

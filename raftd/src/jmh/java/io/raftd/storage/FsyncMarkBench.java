@@ -1,5 +1,6 @@
 package io.raftd.storage;
 
+import io.raftd.storage.log.FsyncMark;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -12,8 +13,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures encoding an {@link FsyncMark}. Every write to the log includes such a mark. The mark
- * records that the previous batch of entries is durable.
+ * Measures encoding an {@link io.raftd.storage.log.FsyncMark}. Every write to the log includes such
+ * a mark. The mark records that the previous batch of entries is durable.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

@@ -1,7 +1,11 @@
 package io.raftd.storage;
 
-import io.raftd.raft.LogSummary;
 import io.raftd.raft.ThreeVoters;
+import io.raftd.raft.model.LogSummary;
+import io.raftd.storage.log.CommitHint;
+import io.raftd.storage.log.LogRecovery;
+import io.raftd.storage.log.Segment;
+import io.raftd.storage.log.SegmentedLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

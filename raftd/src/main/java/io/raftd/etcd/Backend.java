@@ -1,11 +1,10 @@
 package io.raftd.etcd;
 
 import io.netty.channel.EventLoop;
-import io.raftd.etcd.routing.RequestRouter;
 import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.node.Node;
 import io.raftd.node.NodeStatus;
-import io.raftd.server.coordination.StoreServices;
+import io.raftd.server.StoreServices;
 import io.raftd.watch.Watches;
 import java.util.UUID;
 

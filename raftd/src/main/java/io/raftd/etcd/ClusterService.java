@@ -8,10 +8,9 @@ import io.raftd.etcd.wire.MemberListRequest;
 import io.raftd.etcd.wire.MemberListResponse;
 import io.raftd.etcd.wire.StatusResponse;
 import io.raftd.node.NodeStatus;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.Member;
-import io.raftd.raft.ReplicaId;
-
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.Message;
 import io.netty.channel.EventLoop;
-import io.raftd.etcd.routing.RequestRouter;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.rpc.RpcCall;
 import io.raftd.etcd.rpc.RpcListener;
@@ -37,7 +36,7 @@ import io.raftd.etcd.wire.WatchRequest;
 import io.raftd.node.Node;
 import io.raftd.security.Caller;
 import io.raftd.server.LocalRequests;
-import io.raftd.server.coordination.StoreServices;
+import io.raftd.server.StoreServices;
 import io.raftd.transport.PeerLinks;
 import java.util.HashMap;
 import java.util.IdentityHashMap;

@@ -9,7 +9,7 @@ import io.raftd.etcd.wire.KeyValuePair;
 import io.raftd.etcd.wire.PutRequest;
 import io.raftd.etcd.wire.RequestOp;
 import io.raftd.etcd.wire.TxnRequest;
-import io.raftd.kv.Item;
+import io.raftd.kv.command.Item;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.protocol.wire.Request;

@@ -8,12 +8,11 @@ import io.raftd.etcd.wire.LeaseRevokeResponse;
 import io.raftd.etcd.wire.LeaseStatus;
 import io.raftd.etcd.wire.LeaseTimeToLiveRequest;
 import io.raftd.etcd.wire.LeaseTimeToLiveResponse;
-import io.raftd.kv.CoordinationCommand;
+import io.raftd.kv.command.CoordinationCommand;
 import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
-
 import java.util.Comparator;
 import java.util.function.Consumer;
 

@@ -17,7 +17,7 @@ import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.etcd.wire.TxnRequest;
 import io.raftd.etcd.wire.TxnResponse;
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.QueryResult;
+import io.raftd.kv.command.QueryResult;
 import io.raftd.protocol.wire.Request;
 import io.raftd.watch.Watch;
 import io.raftd.watch.Watcher;

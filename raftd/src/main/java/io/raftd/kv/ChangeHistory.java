@@ -3,6 +3,7 @@ package io.raftd.kv;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.kv.Items.Cell;
+import io.raftd.kv.command.Change;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,8 +3,12 @@ package io.raftd.kv;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.ChangeHistory.Kept;
 import io.raftd.kv.LeaseTable.Granted;
-import io.raftd.kv.QueryResult.LeaseInfo;
-
+import io.raftd.kv.command.Change;
+import io.raftd.kv.command.Declined;
+import io.raftd.kv.command.Query;
+import io.raftd.kv.command.QueryResult;
+import io.raftd.kv.command.QueryResult.LeaseInfo;
+import io.raftd.kv.command.TransactionResult;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,17 +2,21 @@ package io.raftd.kv;
 
 import io.raftd.keys.KeyRange;
 import io.raftd.keys.LockKeys;
-import io.raftd.kv.CommandResult.Written;
-import io.raftd.kv.CoordinationCommand.Compact;
-import io.raftd.kv.CoordinationCommand.Fenced;
-import io.raftd.kv.CoordinationCommand.Grant;
-import io.raftd.kv.CoordinationCommand.LimitHistory;
-import io.raftd.kv.CoordinationCommand.Renew;
-import io.raftd.kv.CoordinationCommand.Revoke;
-import io.raftd.kv.Declined.Cause;
 import io.raftd.kv.LeaseTable.Granted;
-import io.raftd.kv.QueryResult.LeaseInfo;
-
+import io.raftd.kv.command.CommandResult;
+import io.raftd.kv.command.CommandResult.Written;
+import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.CoordinationCommand.Compact;
+import io.raftd.kv.command.CoordinationCommand.Fenced;
+import io.raftd.kv.command.CoordinationCommand.Grant;
+import io.raftd.kv.command.CoordinationCommand.LimitHistory;
+import io.raftd.kv.command.CoordinationCommand.Renew;
+import io.raftd.kv.command.CoordinationCommand.Revoke;
+import io.raftd.kv.command.Declined;
+import io.raftd.kv.command.Declined.Cause;
+import io.raftd.kv.command.Item;
+import io.raftd.kv.command.QueryResult.LeaseInfo;
+import io.raftd.kv.command.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,16 +1,24 @@
 package io.raftd.kv;
 
-import io.raftd.kv.CommandResult.Nothing;
-import io.raftd.kv.Query.Changes;
-import io.raftd.kv.Query.Get;
-import io.raftd.kv.Query.Leases;
-import io.raftd.kv.Query.ReadOnly;
-import io.raftd.kv.Query.Scan;
-import io.raftd.kv.Query.Totals;
-import io.raftd.node.StateMachine;
-import io.raftd.raft.ConfigurationCodec;
-import io.raftd.raft.Entry;
-import io.raftd.raft.EntryType;
+import io.raftd.kv.command.Change;
+import io.raftd.kv.command.Command;
+import io.raftd.kv.command.CommandCodec;
+import io.raftd.kv.command.CommandResult;
+import io.raftd.kv.command.CommandResult.Nothing;
+import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.Proposal;
+import io.raftd.kv.command.Query;
+import io.raftd.kv.command.Query.Changes;
+import io.raftd.kv.command.Query.Get;
+import io.raftd.kv.command.Query.Leases;
+import io.raftd.kv.command.Query.ReadOnly;
+import io.raftd.kv.command.Query.Scan;
+import io.raftd.kv.command.Query.Totals;
+import io.raftd.kv.command.SessionStamp;
+import io.raftd.node.port.StateMachine;
+import io.raftd.raft.model.ConfigurationCodec;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.EntryType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.Consumer;
@@ -107,7 +115,7 @@ public final class KeyValueStore implements StateMachine {
      *     store must not be used afterwards.
      */
     @Override
-    public io.raftd.kv.CommandResult apply(Entry entry) {
+    public io.raftd.kv.command.CommandResult apply(Entry entry) {
         if (entry.index() != appliedIndex + 1) {
             throw new IllegalStateException(
                     "index " + entry.index() + " does not follow appliedIndex " + appliedIndex);
@@ -183,10 +191,10 @@ public final class KeyValueStore implements StateMachine {
     /**
      * Answers a query.
      *
-     * @throws IllegalArgumentException if the argument is not an {@link io.raftd.kv.Query}
+     * @throws IllegalArgumentException if the argument is not an {@link io.raftd.kv.command.Query}
      */
     @Override
-    public io.raftd.kv.QueryResult query(Query query) {
+    public io.raftd.kv.command.QueryResult query(Query query) {
         if (query instanceof Get get) {
             return items.get(get);
         }

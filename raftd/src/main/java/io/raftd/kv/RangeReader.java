@@ -3,6 +3,7 @@ package io.raftd.kv;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.ChangeHistory.Kept;
 import io.raftd.kv.Items.Cell;
+import io.raftd.kv.command.Item;
 import java.util.Arrays;
 import java.util.TreeMap;
 import java.util.function.Predicate;

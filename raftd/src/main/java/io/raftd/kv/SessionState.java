@@ -1,8 +1,9 @@
 package io.raftd.kv;
 
-import io.raftd.kv.CommandResult.CompareFailed;
-import io.raftd.kv.CommandResult.Written;
-
+import io.raftd.kv.command.CommandResult;
+import io.raftd.kv.command.CommandResult.CompareFailed;
+import io.raftd.kv.command.CommandResult.Written;
+import io.raftd.kv.command.Declined;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,7 @@ final class SessionState {
 
     /**
      * A ring buffer indexed by the low bits of the sequence number. Its length is a power of two,
-     * at most {@link SessionStamp#WINDOW}.
+     * at most {@link io.raftd.kv.command.SessionStamp#WINDOW}.
      */
     private @Nullable CommandResult[] answers;
 

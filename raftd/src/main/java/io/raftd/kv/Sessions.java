@@ -2,7 +2,9 @@ package io.raftd.kv;
 
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.kv.CommandResult.Rejected;
+import io.raftd.kv.command.CommandResult;
+import io.raftd.kv.command.CommandResult.Rejected;
+import io.raftd.kv.command.SessionStamp;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 import java.util.function.Supplier;

@@ -1,10 +1,10 @@
 package io.raftd.kv;
 
-import io.raftd.kv.CommandResult.NotRestored;
 import io.raftd.kv.Items.Cell;
-import io.raftd.kv.RestoreStep.Batch;
-import io.raftd.kv.RestoreStep.Begin;
-import io.raftd.kv.RestoreStep.Pair;
+import io.raftd.kv.command.CommandResult.NotRestored;
+import io.raftd.kv.command.RestoreStep.Batch;
+import io.raftd.kv.command.RestoreStep.Begin;
+import io.raftd.kv.command.RestoreStep.Pair;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

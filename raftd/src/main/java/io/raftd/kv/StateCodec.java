@@ -1,11 +1,13 @@
 package io.raftd.kv;
 
-import io.raftd.kv.CommandResult.CompareFailed;
-import io.raftd.kv.CommandResult.NotRestored;
-import io.raftd.kv.CommandResult.Rejected;
-import io.raftd.kv.CommandResult.Written;
 import io.raftd.kv.Items.Cell;
 import io.raftd.kv.Items.Restored;
+import io.raftd.kv.command.CommandResult;
+import io.raftd.kv.command.CommandResult.CompareFailed;
+import io.raftd.kv.command.CommandResult.NotRestored;
+import io.raftd.kv.command.CommandResult.Rejected;
+import io.raftd.kv.command.CommandResult.Written;
+import io.raftd.kv.command.Declined;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

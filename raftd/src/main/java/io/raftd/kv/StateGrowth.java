@@ -1,12 +1,16 @@
 package io.raftd.kv;
 
-import io.raftd.kv.Command.CompareAndSet;
-import io.raftd.kv.Command.Delete;
-import io.raftd.kv.Command.Increment;
-import io.raftd.kv.Command.Put;
 import io.raftd.kv.Items.Cell;
-import io.raftd.kv.RestoreStep.Pair;
-
+import io.raftd.kv.command.Command;
+import io.raftd.kv.command.Command.CompareAndSet;
+import io.raftd.kv.command.Command.Delete;
+import io.raftd.kv.command.Command.Increment;
+import io.raftd.kv.command.Command.Put;
+import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.RestoreStep;
+import io.raftd.kv.command.RestoreStep.Pair;
+import io.raftd.kv.command.Transaction;
+import io.raftd.kv.command.TransactionOp;
 import java.util.List;
 import java.util.function.ToLongFunction;
 

@@ -5,9 +5,9 @@ import io.raftd.kv.Items.Cell;
 import io.raftd.kv.Items.Restored;
 import io.raftd.kv.Items.Sums;
 import io.raftd.kv.LeaseTable.Granted;
-import io.raftd.kv.RestoreStep.Begin;
-import io.raftd.kv.RestoreStep.Pair;
 import io.raftd.kv.StagedRestore.Mark;
+import io.raftd.kv.command.RestoreStep.Begin;
+import io.raftd.kv.command.RestoreStep.Pair;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

@@ -1,14 +1,21 @@
 package io.raftd.kv;
 
-import io.raftd.kv.CommandResult.CompareFailed;
-import io.raftd.kv.CommandResult.NotRestored;
-import io.raftd.kv.CommandResult.Rejected;
-import io.raftd.kv.CommandResult.Written;
 import io.raftd.kv.Items.Cell;
 import io.raftd.kv.Items.Restored;
-import io.raftd.kv.RestoreStep.Begin;
-import io.raftd.kv.RestoreStep.Pair;
 import io.raftd.kv.StagedRestore.Mark;
+import io.raftd.kv.command.Command;
+import io.raftd.kv.command.CommandCodec;
+import io.raftd.kv.command.CommandResult;
+import io.raftd.kv.command.CommandResult.CompareFailed;
+import io.raftd.kv.command.CommandResult.NotRestored;
+import io.raftd.kv.command.CommandResult.Rejected;
+import io.raftd.kv.command.CommandResult.Written;
+import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.Declined;
+import io.raftd.kv.command.RestoreStep;
+import io.raftd.kv.command.RestoreStep.Begin;
+import io.raftd.kv.command.RestoreStep.Pair;
+import io.raftd.kv.command.SessionStamp;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;

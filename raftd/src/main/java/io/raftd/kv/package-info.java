@@ -19,8 +19,9 @@
  *
  * <p>A malformed command stops the node. Skipping the command is unsafe, because another replica
  * might execute it. A malformed command in the log would stop every replica, so a server proposes
- * only bytes encoded by {@link io.raftd.kv.CommandCodec}. The constructors of
- * {@link io.raftd.kv.Command} and {@link io.raftd.kv.SessionStamp} reject values out of bounds.
+ * only bytes encoded by {@link io.raftd.kv.command.CommandCodec}. The constructors of
+ * {@link io.raftd.kv.command.Command} and {@link io.raftd.kv.command.SessionStamp} reject values
+ * out of bounds.
  *
  * <p>The digest is the sum, modulo 2^64, of the hashes of the items, the sessions and the store's
  * counters. A sum does not depend on order, so equal states have equal digests. A write updates the
@@ -34,9 +35,9 @@
  *
  * <p>Each write also carries the lowest sequence number whose result the client has not yet
  * received. The store drops the results below that number, and answers STALE to any write with a
- * lower number. A session may have up to {@link io.raftd.kv.SessionStamp#WINDOW} writes in flight,
- * which may be applied in any order. A write outside this window is rejected before it is proposed.
- * It therefore never takes effect, whatever the state of the store.
+ * lower number. A session may have up to {@link io.raftd.kv.command.SessionStamp#WINDOW} writes in
+ * flight, which may be applied in any order. A write outside this window is rejected before it is
+ * proposed. It therefore never takes effect, whatever the state of the store.
  *
  * <p>The first write opens the session, so a single write costs only one entry. After a session has
  * expired, a delayed copy of one of its writes must not open the session again. Let T be the
@@ -69,9 +70,9 @@
  * A restore replaces the store's items with the items of a snapshot. Only the keys that have a
  * lease are kept. All steps of a restore go through the log. The client picks a random id and
  * announces the count, size and digest of the items. It then sends the items in key order, in
- * {@link io.raftd.kv.RestoreStep.Batch}es, and commits. The commit checks the announced totals.
- * Until then the items are staged in a separate map that queries do not see. That map is part of
- * the state, the digest and snapshots.
+ * {@link io.raftd.kv.command.RestoreStep.Batch}es, and commits. The commit checks the announced
+ * totals. Until then the items are staged in a separate map that queries do not see. That map is
+ * part of the state, the digest and snapshots.
  *
  * <p>Restore steps are ordinary session writes, and they are also idempotent. The store remembers
  * the staged restore's id, its next batch number, and the id of the last committed restore. A new
@@ -89,8 +90,9 @@
  * restore. A staged item has revision 1 whatever R turns out to be, so it can be hashed on arrival.
  * Queries add R to the stored revisions.
  *
- * <p>{@link io.raftd.kv.RestoreStep#MAX_BYTES} limits the staged data. Every replica holds both the
- * old and the new items in memory until the last snapshot of the old items has been written.
+ * <p>{@link io.raftd.kv.command.RestoreStep#MAX_BYTES} limits the staged data. Every replica holds
+ * both the old and the new items in memory until the last snapshot of the old items has been
+ * written.
  *
  * <h2>Transactions, leases and the history</h2>
  *

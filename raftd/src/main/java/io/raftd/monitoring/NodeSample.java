@@ -1,9 +1,8 @@
 package io.raftd.monitoring;
 
-import io.raftd.node.condition.NodeCondition;
+import io.raftd.node.NodeCondition;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.TerminalText;
-
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,10 +1,10 @@
 package io.raftd.node;
 
-import io.raftd.node.StateMachine.Answer;
-import io.raftd.node.StateMachine.Query;
-import io.raftd.node.StateMachine.Result;
-import io.raftd.raft.Entry;
-
+import io.raftd.node.port.StateMachine;
+import io.raftd.node.port.StateMachine.Answer;
+import io.raftd.node.port.StateMachine.Query;
+import io.raftd.node.port.StateMachine.Result;
+import io.raftd.raft.model.Entry;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the node's state machine, and tracks the last log entry applied to it. */

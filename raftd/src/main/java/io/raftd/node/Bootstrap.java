@@ -1,14 +1,16 @@
 package io.raftd.node;
 
-import io.raftd.node.BootstrapMessage.Admitted;
-import io.raftd.node.BootstrapMessage.Bootstrapped;
-import io.raftd.node.BootstrapMessage.Greeting;
 import io.raftd.node.NodeOptions.Listed;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.ConfigurationCodec;
-import io.raftd.raft.Entry;
-import io.raftd.raft.Member;
-import io.raftd.raft.ReplicaId;
+import io.raftd.node.port.BootstrapMessage;
+import io.raftd.node.port.BootstrapMessage.Admitted;
+import io.raftd.node.port.BootstrapMessage.Bootstrapped;
+import io.raftd.node.port.BootstrapMessage.Greeting;
+import io.raftd.node.port.Transport;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.ConfigurationCodec;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
 import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,9 @@
 package io.raftd.node;
 
-import io.raftd.raft.Entry;
-import io.raftd.raft.Write;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.Ports;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

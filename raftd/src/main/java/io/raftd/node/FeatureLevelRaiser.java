@@ -1,11 +1,13 @@
 package io.raftd.node;
 
-import io.raftd.node.Refusal.Reason;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.PeerCapabilities;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.Refusal.Reason;
 import io.raftd.raft.ChangeOutcome;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.Member;
 import io.raftd.raft.Raft;
-
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

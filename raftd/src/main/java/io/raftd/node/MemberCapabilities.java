@@ -1,9 +1,9 @@
 package io.raftd.node;
 
-import io.raftd.raft.Configuration;
-import io.raftd.raft.Member;
-import io.raftd.raft.ReplicaId;
-
+import io.raftd.node.port.PeerCapabilities;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,8 +1,9 @@
 package io.raftd.node;
 
 import io.raftd.client.view.Quorum;
-import io.raftd.raft.Configuration.Group;
-import io.raftd.raft.ReadLease;
+import io.raftd.node.port.Refusal;
+import io.raftd.raft.model.Configuration.Group;
+import io.raftd.raft.model.ReadLease;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,11 @@
 package io.raftd.node;
 
+import io.raftd.node.port.PeerCapabilities;
 import io.raftd.raft.Backlog;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.Event.RoleName;
-import io.raftd.raft.ReplicaId;
-import io.raftd.raft.Snapshot;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Event.RoleName;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

@@ -1,15 +1,19 @@
 package io.raftd.node;
 
-import io.raftd.node.Refusal.Reason;
-import io.raftd.node.StateMachine.Result;
-import io.raftd.raft.Entry;
-import io.raftd.raft.Event.RoleName;
-import io.raftd.raft.Member;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.Refusal.Reason;
+import io.raftd.node.port.Reply;
+import io.raftd.node.port.SnapshotSendResult;
+import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.Raft;
-import io.raftd.raft.Ready.ReadGrant;
-import io.raftd.raft.ReplicaId;
-import io.raftd.raft.Snapshot;
 import io.raftd.raft.TransferOutcome;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Event.RoleName;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.Ready.ReadGrant;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,6 @@
 package io.raftd.node;
 
-import io.raftd.raft.Snapshot;
-
+import io.raftd.raft.model.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The share of one node's heap that the replicated state may use. Sizes are measured by
- * {@link StateMachine#heapBytes}.
+ * {@link io.raftd.node.port.StateMachine#heapBytes}.
  *
  * @param maxBytes this node's limit on the size of the state
  * @param chosen true if an operator set the limit, false if the limit is the default

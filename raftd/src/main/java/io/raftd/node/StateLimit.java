@@ -1,8 +1,11 @@
 package io.raftd.node;
 
-import io.raftd.node.Refusal.Reason;
-import io.raftd.raft.Entry;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.Refusal.Reason;
+import io.raftd.node.port.StateMachine;
 import io.raftd.raft.Raft;
+import io.raftd.raft.model.Entry;
 import io.raftd.text.Phrases;
 import java.util.ArrayDeque;
 import java.util.function.LongSupplier;

@@ -1,6 +1,9 @@
 package io.raftd.node;
 
-import io.raftd.node.StateMachine.Result;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.Reply;
+import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.Raft;
 
 /**

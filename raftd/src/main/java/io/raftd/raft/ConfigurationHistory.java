@@ -1,5 +1,10 @@
 package io.raftd.raft;
 
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.ConfigurationCodec;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.SnapshotPoint;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.raftd.raft;
 
+import io.raftd.raft.model.ReplicaId;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,9 +1,13 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Message.AppendEntries;
-import io.raftd.raft.Message.AppendReply;
-import io.raftd.raft.Message.InstallSnapshot;
-
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Message.AppendEntries;
+import io.raftd.raft.model.Message.AppendReply;
+import io.raftd.raft.model.Message.InstallSnapshot;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.SnapshotPoint;
 import org.jspecify.annotations.Nullable;
 
 /**

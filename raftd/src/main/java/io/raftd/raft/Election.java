@@ -1,16 +1,20 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Event.LeaderContact;
-import io.raftd.raft.Event.VoteCast;
-import io.raftd.raft.Event.VoteReceived;
-import io.raftd.raft.Message.PreVote;
-import io.raftd.raft.Message.PreVoteReply;
-import io.raftd.raft.Message.RequestVote;
-import io.raftd.raft.Message.VoteReply;
 import io.raftd.raft.Role.Candidate;
 import io.raftd.raft.Role.Follower;
 import io.raftd.raft.Role.PreCandidate;
 import io.raftd.raft.Role.Tally;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Event.LeaderContact;
+import io.raftd.raft.model.Event.VoteCast;
+import io.raftd.raft.model.Event.VoteReceived;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.Message.PreVote;
+import io.raftd.raft.model.Message.PreVoteReply;
+import io.raftd.raft.model.Message.RequestVote;
+import io.raftd.raft.model.Message.VoteReply;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.VoteReason;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

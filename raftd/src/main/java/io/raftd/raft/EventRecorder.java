@@ -1,7 +1,11 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Event.LeaderContact;
-import io.raftd.raft.Event.StepDownReason;
+import io.raftd.raft.model.ElectionResult;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Event.LeaderContact;
+import io.raftd.raft.model.Event.StepDownReason;
+import io.raftd.raft.model.ReplicaId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,11 +1,21 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Configuration.Group;
-import io.raftd.raft.Event.RoleName;
-import io.raftd.raft.Event.StepDownReason;
 import io.raftd.raft.LeaderReads.Reader;
-import io.raftd.raft.Message.AppendEntries;
 import io.raftd.raft.Progress.Installation;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Configuration.Group;
+import io.raftd.raft.model.ConfigurationCodec;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.EntryType;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Event.RoleName;
+import io.raftd.raft.model.Event.StepDownReason;
+import io.raftd.raft.model.Fetch;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Message.AppendEntries;
+import io.raftd.raft.model.ReadLease;
+import io.raftd.raft.model.ReplicaId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.raftd.raft;
 
+import io.raftd.raft.model.ReadLease;
+import io.raftd.raft.model.ReplicaId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,15 @@
 package io.raftd.raft;
 
 import io.raftd.raft.LeaderReads.Reader;
-import io.raftd.raft.Message.AppendEntries;
-import io.raftd.raft.Message.AppendReply;
-import io.raftd.raft.Message.PreVote;
-import io.raftd.raft.Message.RequestVote;
-import io.raftd.raft.Ready.ReadGrant;
 import io.raftd.raft.Role.Candidate;
 import io.raftd.raft.Role.Follower;
 import io.raftd.raft.Role.PreCandidate;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Message.AppendEntries;
+import io.raftd.raft.model.Message.AppendReply;
+import io.raftd.raft.model.Message.PreVote;
+import io.raftd.raft.model.Message.RequestVote;
+import io.raftd.raft.model.Ready.ReadGrant;
 
 /**
  * Routes each incoming Raft message to the handler for the replica's current role. Each method

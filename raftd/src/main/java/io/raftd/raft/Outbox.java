@@ -1,8 +1,17 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Ready.Chunk;
-import io.raftd.raft.Ready.ChunkRead;
-import io.raftd.raft.Ready.ReadGrant;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Fetch;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Ready;
+import io.raftd.raft.model.Ready.Chunk;
+import io.raftd.raft.model.Ready.ChunkRead;
+import io.raftd.raft.model.Ready.ReadGrant;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.Write;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;

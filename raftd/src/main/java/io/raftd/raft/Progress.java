@@ -1,5 +1,6 @@
 package io.raftd.raft;
 
+import io.raftd.raft.model.Snapshot;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 

@@ -1,17 +1,31 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Configuration.Group;
-import io.raftd.raft.Event.RoleName;
-import io.raftd.raft.Event.StepDownReason;
 import io.raftd.raft.LeaderReads.Reader;
-import io.raftd.raft.Message.AppendEntries;
-import io.raftd.raft.Message.InstallSnapshot;
-import io.raftd.raft.Message.PreVote;
-import io.raftd.raft.Message.RequestVote;
-import io.raftd.raft.Ready.ReadGrant;
 import io.raftd.raft.Role.Candidate;
 import io.raftd.raft.Role.Follower;
 import io.raftd.raft.Role.Tally;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Configuration.Group;
+import io.raftd.raft.model.ElectionResult;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.EntryType;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Event.RoleName;
+import io.raftd.raft.model.Event.StepDownReason;
+import io.raftd.raft.model.Fetch;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Message.AppendEntries;
+import io.raftd.raft.model.Message.InstallSnapshot;
+import io.raftd.raft.model.Message.PreVote;
+import io.raftd.raft.model.Message.RequestVote;
+import io.raftd.raft.model.ReadLease;
+import io.raftd.raft.model.Ready;
+import io.raftd.raft.model.Ready.ReadGrant;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.SnapshotPoint;
+import io.raftd.raft.model.StoredState;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongUnaryOperator;
@@ -203,7 +217,7 @@ public final class Raft {
         return TransferOutcome.STARTED;
     }
 
-    /** Reports that all writes up to the given {@link Write#id} are durable. */
+    /** Reports that all writes up to the given {@link io.raftd.raft.model.Write#id} are durable. */
     public void persisted(long write) {
         log.persisted(write);
         outbox.persisted(write, term, now);

@@ -1,6 +1,9 @@
 package io.raftd.raft;
 
-import io.raftd.raft.LogSummary.TermStart;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.LogSummary;
+import io.raftd.raft.model.LogSummary.TermStart;
+import io.raftd.raft.model.SnapshotPoint;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,10 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Message.LogEnd;
-import io.raftd.raft.Message.LogLost;
 import io.raftd.raft.Role.Follower;
-
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Message.LogEnd;
+import io.raftd.raft.model.Message.LogLost;
+import io.raftd.raft.model.ReplicaId;
 import java.util.function.LongUnaryOperator;
 
 /**

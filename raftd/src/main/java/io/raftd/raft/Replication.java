@@ -1,11 +1,17 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Message.AppendEntries;
-import io.raftd.raft.Message.AppendRejected;
-import io.raftd.raft.Message.AppendReply;
-import io.raftd.raft.Message.InstallSnapshot;
 import io.raftd.raft.Role.Follower;
-
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.EntryType;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Message.AppendEntries;
+import io.raftd.raft.model.Message.AppendRejected;
+import io.raftd.raft.model.Message.AppendReply;
+import io.raftd.raft.model.Message.InstallSnapshot;
+import io.raftd.raft.model.Ready;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
 import java.util.List;
 
 /**

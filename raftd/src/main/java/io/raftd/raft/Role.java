@@ -1,8 +1,11 @@
 package io.raftd.raft;
 
-import io.raftd.raft.ElectionResult.Refusal;
-import io.raftd.raft.Event.LeaderContact;
-import io.raftd.raft.Event.RoleName;
+import io.raftd.raft.model.ElectionResult;
+import io.raftd.raft.model.ElectionResult.Refusal;
+import io.raftd.raft.model.Event.LeaderContact;
+import io.raftd.raft.model.Event.RoleName;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.VoteReason;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,7 +11,8 @@ package io.raftd.raft;
  * @param windowBytes the size limit for unacknowledged entries in flight to one follower
  * @param tailBytes the size limit for entries that stay in memory after they are durable and
  *     applied
- * @param applyBytes the size limit for the committed entries in one {@link Ready}
+ * @param applyBytes the size limit for the committed entries in one
+ *     {@link io.raftd.raft.model.Ready}
  * @param chunkBytes the size of a snapshot chunk in one InstallSnapshot
  * @param keptEntries how many entries stay in the log even though a snapshot covers them. With
  *     these entries, a slightly lagging follower can catch up without the snapshot.

@@ -1,6 +1,11 @@
 package io.raftd.raft;
 
 import io.raftd.raft.Progress.Installation;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Ready;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@
  * reads no clock and logs nothing. Start reading at {@link io.raftd.raft.Raft}.
  *
  * <p>The caller drives the core in turns. In each turn the caller sets the time, passes in any
- * number of inputs, and takes one {@link io.raftd.raft.Ready} that says what to send, store and
- * apply. Time stands still during a turn.
+ * number of inputs, and takes one {@link io.raftd.raft.model.Ready} that says what to send, store
+ * and apply. Time stands still during a turn.
  *
  * <pre>
  *   advance, then step, propose, readIndex, persisted, fetched, ...

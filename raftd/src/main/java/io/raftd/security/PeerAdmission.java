@@ -1,8 +1,8 @@
 package io.raftd.security;
 
 import io.raftd.protocol.Endpoint;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.ReplicaId;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.ReplicaId;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.Certificates;

@@ -16,7 +16,6 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.security.Caller;
 import io.raftd.security.Permissions;
 import io.raftd.server.ClientRequest.Arrival;
-import io.raftd.server.coordination.StoreServices;
 import io.raftd.tls.AccessRole;
 import io.raftd.work.Lane;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.raftd.server;
 
 import io.raftd.metrics.RequestMeter;
 import io.raftd.node.NodeStatus;
-import io.raftd.node.Refusal;
-import io.raftd.node.Reply;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.Reply;
 import io.raftd.protocol.ErrorCode;
 import java.util.function.Function;
 

@@ -1,15 +1,15 @@
 package io.raftd.server;
 
 import com.google.protobuf.UnsafeByteOperations;
-import io.raftd.kv.CommandResult;
-import io.raftd.kv.Declined;
-import io.raftd.kv.Item;
-import io.raftd.kv.QueryResult.Got;
-import io.raftd.kv.QueryResult.Page;
-import io.raftd.kv.RestoreStep;
-import io.raftd.kv.TransactionResult;
-import io.raftd.node.Refusal;
-import io.raftd.node.StateMachine;
+import io.raftd.kv.command.CommandResult;
+import io.raftd.kv.command.Declined;
+import io.raftd.kv.command.Item;
+import io.raftd.kv.command.QueryResult.Got;
+import io.raftd.kv.command.QueryResult.Page;
+import io.raftd.kv.command.RestoreStep;
+import io.raftd.kv.command.TransactionResult;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.StateMachine;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
@@ -17,10 +17,9 @@ import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Written;
-import io.raftd.raft.Entry;
-import io.raftd.raft.Member;
-import io.raftd.raft.ReadLease;
-import io.raftd.server.coordination.ResultEncoder;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReadLease;
 import io.raftd.text.Phrases;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -196,7 +195,7 @@ record ClientResponse(Response.Builder header, byte[] body) {
         };
     }
 
-    /** Returns the response to a {@link io.raftd.kv.Query.Get}. */
+    /** Returns the response to a {@link io.raftd.kv.command.Query.Get}. */
     static ClientResponse got(StateMachine.Answer answer) {
         Got got = (Got) answer;
         Item item = got.item();
@@ -214,7 +213,7 @@ record ClientResponse(Response.Builder header, byte[] body) {
         return new ClientResponse(header, item.value());
     }
 
-    /** Returns the response to a {@link io.raftd.kv.Query.Scan}. */
+    /** Returns the response to a {@link io.raftd.kv.command.Query.Scan}. */
     static ClientResponse page(StateMachine.Answer answer) {
         Page page = (Page) answer;
         Response.Builder header = Response.newBuilder();

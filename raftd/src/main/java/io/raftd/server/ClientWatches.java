@@ -1,17 +1,14 @@
 package io.raftd.server;
 
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.Declined;
 import io.raftd.kv.LocalStore;
-import io.raftd.kv.QueryResult;
+import io.raftd.kv.command.Declined;
+import io.raftd.kv.command.QueryResult;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangePage;
 import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Response;
-import io.raftd.server.coordination.ResultEncoder;
-import io.raftd.server.coordination.StoreServices;
-import io.raftd.server.coordination.TxnDecoder;
 import io.raftd.text.Phrases;
 import io.raftd.watch.Watch;
 import io.raftd.watch.Watcher;

@@ -2,7 +2,7 @@ package io.raftd.server;
 
 import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.protocol.wire.WriteTrace;
-import io.raftd.raft.Member;
+import io.raftd.raft.model.Member;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,17 +1,16 @@
 package io.raftd.server;
 
-import io.raftd.node.Input;
 import io.raftd.node.NodeStatus;
+import io.raftd.node.port.Input;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.LogRead;
 import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.LogVerified;
 import io.raftd.protocol.wire.LogVerify;
 import io.raftd.protocol.wire.Response;
-import io.raftd.raft.Entry;
+import io.raftd.raft.model.Entry;
 import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.server.ClientRequest.Kind;
-
 import java.util.List;
 import java.util.function.BiConsumer;
 

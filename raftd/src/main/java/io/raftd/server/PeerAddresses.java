@@ -1,7 +1,6 @@
 package io.raftd.server;
 
-import io.raftd.raft.ReplicaId;
-
+import io.raftd.raft.model.ReplicaId;
 import org.jspecify.annotations.Nullable;
 
 /** Overrides the addresses at which a node connects to its peers. */

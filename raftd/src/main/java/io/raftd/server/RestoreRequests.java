@@ -1,7 +1,7 @@
 package io.raftd.server;
 
 import com.google.protobuf.ByteString;
-import io.raftd.kv.RestoreStep;
+import io.raftd.kv.command.RestoreStep;
 import io.raftd.node.NodeStatus.StateSize;
 import io.raftd.node.StateBudget;
 import io.raftd.protocol.Uuids;

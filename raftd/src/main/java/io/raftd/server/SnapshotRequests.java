@@ -1,8 +1,8 @@
 package io.raftd.server;
 
-import io.raftd.node.Input;
-import io.raftd.node.SnapshotPart;
-import io.raftd.node.SnapshotSendResult;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.SnapshotPart;
+import io.raftd.node.port.SnapshotSendResult;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.SnapshotInfo;
@@ -10,7 +10,7 @@ import io.raftd.protocol.wire.SnapshotRead;
 import io.raftd.protocol.wire.SnapshotSend;
 import io.raftd.protocol.wire.SnapshotTake;
 import io.raftd.protocol.wire.SnapshotsListed;
-import io.raftd.raft.Snapshot;
+import io.raftd.raft.model.Snapshot;
 import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.server.ClientRequest.Kind;
 import java.util.UUID;

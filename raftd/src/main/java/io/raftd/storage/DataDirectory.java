@@ -1,21 +1,35 @@
 package io.raftd.storage;
 
-import io.raftd.node.RecoveredState;
-import io.raftd.node.SnapshotStore;
-import io.raftd.node.StateMachine;
-import io.raftd.node.Storage;
-import io.raftd.node.StorageFailure;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.ConfigurationCodec;
-import io.raftd.raft.Entry;
-import io.raftd.raft.EntryType;
-import io.raftd.raft.HardState;
-import io.raftd.raft.LogSummary;
-import io.raftd.raft.ReplicaId;
-import io.raftd.raft.Snapshot;
-import io.raftd.raft.SnapshotPoint;
-import io.raftd.raft.Write;
-import io.raftd.storage.directory.DirectoryLayout;
+import io.raftd.node.port.RecoveredState;
+import io.raftd.node.port.SnapshotStore;
+import io.raftd.node.port.StateMachine;
+import io.raftd.node.port.Storage;
+import io.raftd.node.port.StorageFailure;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.ConfigurationCodec;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.EntryType;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.LogSummary;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.SnapshotPoint;
+import io.raftd.raft.model.Write;
+import io.raftd.storage.file.DataFiles;
+import io.raftd.storage.file.Defect;
+import io.raftd.storage.file.DirectoryLayout;
+import io.raftd.storage.file.FailStopFiles;
+import io.raftd.storage.log.CommitHint;
+import io.raftd.storage.log.FsyncMark;
+import io.raftd.storage.log.LogRecovery;
+import io.raftd.storage.log.LogScan;
+import io.raftd.storage.log.LogStart;
+import io.raftd.storage.log.LogUsage;
+import io.raftd.storage.log.LogVisitor;
+import io.raftd.storage.log.SegmentedLog;
+import io.raftd.storage.snapshot.SnapshotDirectory;
+import io.raftd.storage.snapshot.SnapshotScan;
+import io.raftd.storage.snapshot.StoredSnapshot;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -208,7 +222,7 @@ public final class DataDirectory implements Storage {
     }
 
     /** Replaces the identity atomically, so a crash leaves either the old or the new identity. */
-    static void replaceIdentity(FailStopFiles disk, Identity next) {
+    public static void replaceIdentity(FailStopFiles disk, Identity next) {
         disk.create(IDENTITY_TEMP);
         disk.write(IDENTITY_TEMP, 0, ByteBuffer.wrap(next.encode()));
         disk.fsync(IDENTITY_TEMP);

@@ -2,8 +2,10 @@ package io.raftd.storage;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.raftd.raft.HardState;
-import io.raftd.raft.ReplicaId;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.storage.file.Defect;
+import io.raftd.storage.file.FailStopFiles;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -29,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  *       41         that replica's node id, ASCII
  * </pre>
  */
-final class HardStateFile {
-    static final String NAME = "hardstate";
+public final class HardStateFile {
+    public static final String NAME = "hardstate";
     static final int COPY = 4096;
 
     static final String NO_VALID_COPY = "both copies of the term and vote are damaged";
@@ -50,7 +52,7 @@ final class HardStateFile {
     private record Copy(long sequence, HardState state) {}
 
     /** Creates the file for a new cluster member. The caller must fsync the directory. */
-    static HardStateFile create(FailStopFiles disk, Identity identity) {
+    public static HardStateFile create(FailStopFiles disk, Identity identity) {
         HardStateFile file = new HardStateFile(disk, identity, new Copy(0, HardState.NONE));
         disk.create(NAME);
         file.write(HardState.NONE);
@@ -105,7 +107,7 @@ final class HardStateFile {
      * Stores the state durably. The term must not decrease, and a vote must not change within its
      * term.
      */
-    void write(HardState next) {
+    public void write(HardState next) {
         HardState last = current.state;
         if (next.term() < last.term()) {
             throw new IllegalStateException(

@@ -2,8 +2,11 @@ package io.raftd.storage;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.raftd.node.StorageFailure;
-import io.raftd.raft.Configuration;
+import io.raftd.node.port.StorageFailure;
+import io.raftd.raft.model.Configuration;
+import io.raftd.storage.file.DataFiles;
+import io.raftd.storage.file.Defect;
+import io.raftd.storage.file.FailStopFiles;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.UUID;
@@ -33,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param removed whether the cluster has removed this replica, which makes the directory unusable
  * @param rebuilding whether the log may lack entries that this replica acknowledged. Such a replica
  *     does not vote.
- * @param parent the cluster from whose data {@link RestoredCluster} created this directory, or null
- *     if the directory was not created by a restore
+ * @param parent the cluster from whose data {@link io.raftd.storage.offline.RestoredCluster}
+ *     created this directory, or null if the directory was not created by a restore
  */
 public record Identity(
         int format,
@@ -45,7 +48,7 @@ public record Identity(
         boolean rebuilding,
         @Nullable Parent parent) {
     public static final String FILE = "identity";
-    static final int MAX_BYTES = 1024;
+    public static final int MAX_BYTES = 1024;
 
     private static final int FIRST_FORMAT = Configuration.FIRST_LEVEL;
     private static final String TITLE = "raftd data directory, format ";
@@ -132,7 +135,7 @@ public record Identity(
      * @throws IllegalArgumentException unless the bytes are exactly as {@link #encode} writes them
      * @throws StorageFailure if the format requires a newer release
      */
-    static Identity decode(byte[] bytes) {
+    public static Identity decode(byte[] bytes) {
         String text = new String(bytes, US_ASCII);
         Matcher first = FORMAT.matcher(text);
         if (first.lookingAt() && Integer.parseInt(first.group(1)) > Configuration.NEWEST_LEVEL) {
@@ -184,7 +187,7 @@ public record Identity(
     }
 
     /** Returns a copy with the rebuilding flag set. */
-    Identity withoutLog() {
+    public Identity withoutLog() {
         return new Identity(format, node, disk, cluster, removed, true, parent);
     }
 

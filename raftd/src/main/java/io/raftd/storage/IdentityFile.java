@@ -1,5 +1,7 @@
 package io.raftd.storage;
 
+import io.raftd.storage.file.FailStopFiles;
+import io.raftd.storage.snapshot.FormatGuard;
 import java.util.function.UnaryOperator;
 
 /**
@@ -8,10 +10,10 @@ import java.util.function.UnaryOperator;
  * at a time update the file. Both the log thread and the snapshot thread make updates. Each thread
  * passes its own {@link FailStopFiles}.
  */
-final class IdentityFile implements FormatGuard {
+public final class IdentityFile implements FormatGuard {
     private Identity identity;
 
-    IdentityFile(Identity stored) {
+    public IdentityFile(Identity stored) {
         identity = stored;
     }
 

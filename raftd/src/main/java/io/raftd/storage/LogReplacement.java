@@ -1,13 +1,19 @@
 package io.raftd.storage;
 
-import io.raftd.node.StorageFailure;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.Configuration.Group;
-import io.raftd.raft.ReplicaId;
-import io.raftd.raft.Snapshot;
-import io.raftd.raft.SnapshotPoint;
-import io.raftd.storage.Defect.Kind;
-import io.raftd.storage.directory.DirectoryLayout;
+import io.raftd.node.port.StorageFailure;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Configuration.Group;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.SnapshotPoint;
+import io.raftd.storage.file.Defect;
+import io.raftd.storage.file.Defect.Kind;
+import io.raftd.storage.file.DirectoryLayout;
+import io.raftd.storage.file.FailStopFiles;
+import io.raftd.storage.log.CommitHint;
+import io.raftd.storage.log.LogRecovery;
+import io.raftd.storage.snapshot.SnapshotScan;
+import io.raftd.storage.snapshot.StoredSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -17,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The steps by which a replica gives up a damaged log, to fetch it again from its cluster. A node
  * takes them as it starts, and {@code raftctl log rebuild} while the node is stopped.
  */
-final class LogReplacement {
+public final class LogReplacement {
     /** The advice given when no other node can supply the lost data. */
     private static final String RECOVER = "raftctl recover survey --data-dir DIR; or,"
             + " from a backup: raftctl snapshot restore FILE";
@@ -29,7 +35,7 @@ final class LogReplacement {
      * otherwise. A replica does not vote while it rebuilds its log, so the other voters must be
      * able to elect a leader on their own.
      */
-    static @Nullable String alone(@Nullable Configuration c, ReplicaId self) {
+    public static @Nullable String alone(@Nullable Configuration c, ReplicaId self) {
         if (c == null) {
             return null;
         }
@@ -53,7 +59,7 @@ final class LogReplacement {
     }
 
     /** Returns the files of the log, newest first. */
-    static List<String> segments(FailStopFiles disk) {
+    public static List<String> segments(FailStopFiles disk) {
         List<String> files = new ArrayList<>();
         for (String name : disk.list(DirectoryLayout.LOG)) {
             files.add(0, DirectoryLayout.LOG + "/" + name);
@@ -61,7 +67,7 @@ final class LogReplacement {
         return files;
     }
 
-    static void delete(FailStopFiles disk, String file) {
+    public static void delete(FailStopFiles disk, String file) {
         disk.delete(file);
         disk.fsyncDirectory(file.substring(0, file.indexOf('/')));
     }

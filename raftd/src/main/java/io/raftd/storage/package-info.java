@@ -23,7 +23,6 @@
  *
  *   FailStopFiles             makes the first I/O failure permanent, except in SnapshotDirectory
  *     Files                   the interface to the disk, implemented by DiskFiles
- *       directory             the subpackage for the directory's layout, lock and permissions
  * </pre>
  *
  * <h2>The directory</h2>
@@ -57,10 +56,10 @@
  *       forgot its vote or its log could help elect a leader that lacks committed entries. A
  *       directory with missing or damaged files is therefore never treated as new.
  *   <li>If the identity says "rebuilding", a damaged or missing log may be replaced by an empty log
- *       that starts after the newest intact snapshot. {@link io.raftd.storage.LogRebuild} sets this
- *       flag durably before it deletes anything. The flag is cleared when the replica has caught
- *       up. Until then the replica does not vote, so it cannot help elect a leader that lacks the
- *       lost entries.
+ *       that starts after the newest intact snapshot. {@link io.raftd.storage.offline.LogRebuild}
+ *       sets this flag durably before it deletes anything. The flag is cleared when the replica has
+ *       caught up. Until then the replica does not vote, so it cannot help elect a leader that
+ *       lacks the lost entries.
  *   <li>If the identity says "removed", the whole directory is unusable. This is deliberate,
  *       because a replica that the cluster has removed must never come back.
  * </ul>
@@ -72,7 +71,7 @@
  *                   batch           batch         batch                idle   preallocated
  * </pre>
  *
- * A record is an entry in the same encoding as on the wire ({@link io.raftd.raft.Entry}). Its
+ * A record is an entry in the same encoding as on the wire ({@link io.raftd.raft.model.Entry}). Its
  * checksum covers its own bytes and the checksum of the previous record. This chain starts from the
  * cluster id and runs through all segments. Each segment header repeats the checksum that the
  * segment continues from. The chain reveals a record that is in the wrong place, in the wrong file
@@ -104,9 +103,9 @@
  * the node has acknowledged and that the cluster may have committed.
  *
  * <p>The bytes of a record cannot distinguish the two cases, so each batch starts with an
- * {@link FsyncMark}. A mark proves that all earlier bytes had been fsynced before the mark was
- * written. A node also writes a mark when it is idle or stops. Recovery looks at the first place
- * that holds no valid record or mark:
+ * {@link io.raftd.storage.log.FsyncMark}. A mark proves that all earlier bytes had been fsynced
+ * before the mark was written. A node also writes a mark when it is idle or stops. Recovery looks
+ * at the first place that holds no valid record or mark:
  *
  * <ul>
  *   <li>If only zeros follow, the segment ends there. The next segment, if any, must continue from
@@ -124,8 +123,8 @@
  * the checksum chain.
  *
  * <p>A node that finds damage refuses to start. It reports the file, the offset, the reason and how
- * to recover. {@link io.raftd.storage.LogRepair} can truncate a torn write without starting the
- * node.
+ * to recover. {@link io.raftd.storage.offline.LogRepair} can truncate a torn write without starting
+ * the node.
  *
  * <p>Recovery makes the data durable before the node uses it. It rewrites the last mark, the
  * records after that mark and both copies of the hard state, all unchanged. The previous process
@@ -199,8 +198,9 @@
  * <h2>Restored clusters</h2>
  *
  * A new cluster can start from an existing state instead of from index 1. This is how to recover
- * from a permanent loss of quorum, or from a saved snapshot. {@link RestoredCluster} writes the
- * directory of the new cluster's only voter, in this order:
+ * from a permanent loss of quorum, or from a saved snapshot.
+ * {@link io.raftd.storage.offline.RestoredCluster} writes the directory of the new cluster's only
+ * voter, in this order:
  *
  * <ol>
  *   <li>a snapshot of the state
@@ -214,23 +214,24 @@
  * its identity. The new cluster has its own id, from which the checksum chain restarts. It
  * therefore accepts no record, snapshot or member of the old cluster.
  *
- * <p>{@link OfflineReplica} reads an old directory up to its last entry, or up to the first damage
- * in its log, and replays the entries into a state machine. The replay follows the rules of
- * recovery. It ignores a torn write, ignores an obsolete log, and takes no state from damaged data.
- * A directory cannot show which of its last entries are committed. All entries are therefore
- * replayed, including every entry that the node acknowledged.
+ * <p>{@link io.raftd.storage.offline.OfflineReplica} reads an old directory up to its last entry,
+ * or up to the first damage in its log, and replays the entries into a state machine. The replay
+ * follows the rules of recovery. It ignores a torn write, ignores an obsolete log, and takes no
+ * state from damaged data. A directory cannot show which of its last entries are committed. All
+ * entries are therefore replayed, including every entry that the node acknowledged.
  *
  * <h2>I/O failures</h2>
  *
  * A failed write or fsync is permanent, except on snapshot files. Every later call throws the same
- * {@link io.raftd.node.StorageFailure}. A full disk is tolerated only where no data is lost: when
- * preallocating and when creating the next segment. The log then reports that it is full until
+ * {@link io.raftd.node.port.StorageFailure}. A full disk is tolerated only where no data is lost:
+ * when preallocating and when creating the next segment. The log then reports that it is full until
  * space is available again.
  *
- * <p>Snapshots use their own thread and their own {@link io.raftd.storage.DataFiles}. A failure
- * there aborts only that attempt, and the log keeps working. A partly written snapshot is deleted.
- * A partly received snapshot is kept, unless the disk is full. A file gets a snapshot's name only
- * after its fsync has succeeded. Nothing relies on that name until the directory is fsynced.
+ * <p>Snapshots use their own thread and their own {@link io.raftd.storage.file.DataFiles}. A
+ * failure there aborts only that attempt, and the log keeps working. A partly written snapshot is
+ * deleted. A partly received snapshot is kept, unless the disk is full. A file gets a snapshot's
+ * name only after its fsync has succeeded. Nothing relies on that name until the directory is
+ * fsynced.
  */
 @NullMarked
 package io.raftd.storage;

@@ -1,7 +1,6 @@
 package io.raftd.trace;
 
-import io.raftd.raft.Message;
-
+import io.raftd.raft.model.Message;
 import org.jspecify.annotations.Nullable;
 
 /**

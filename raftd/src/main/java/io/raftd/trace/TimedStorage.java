@@ -1,8 +1,8 @@
 package io.raftd.trace;
 
-import io.raftd.node.Storage;
-import io.raftd.raft.Entry;
-import io.raftd.raft.Write;
+import io.raftd.node.port.Storage;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Write;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.LongSupplier;

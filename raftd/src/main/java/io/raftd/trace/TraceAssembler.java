@@ -1,8 +1,8 @@
 package io.raftd.trace;
 
 import io.raftd.protocol.wire.WriteTrace;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.ReplicaId;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.ReplicaId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

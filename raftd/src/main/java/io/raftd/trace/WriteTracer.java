@@ -1,15 +1,15 @@
 package io.raftd.trace;
 
-import io.raftd.node.Input;
 import io.raftd.node.Node.TurnObserver;
-import io.raftd.node.Storage;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.Storage;
 import io.raftd.protocol.wire.WriteTrace;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.Entry;
-import io.raftd.raft.Member;
-import io.raftd.raft.Message;
-import io.raftd.raft.Ready;
-import io.raftd.raft.ReplicaId;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Ready;
+import io.raftd.raft.model.ReplicaId;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

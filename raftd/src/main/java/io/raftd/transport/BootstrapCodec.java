@@ -2,12 +2,12 @@ package io.raftd.transport;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.raftd.node.BootstrapMessage;
+import io.raftd.node.port.BootstrapMessage;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.Uuids;
-import io.raftd.raft.Entry;
-import io.raftd.raft.ReplicaId;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.ReplicaId;
 import io.raftd.transport.wire.Admitted;
 import io.raftd.transport.wire.Birth;
 import io.raftd.transport.wire.Born;

@@ -5,8 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.raftd.protocol.Frame;
-import io.raftd.raft.Message;
-
+import io.raftd.raft.model.Message;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,16 +1,16 @@
 package io.raftd.transport;
 
 import io.raftd.node.NodeStatus;
-import io.raftd.node.PeerCapabilities;
+import io.raftd.node.port.PeerCapabilities;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Welcome;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.Member;
-import io.raftd.raft.ReplicaId;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
 import io.raftd.security.NodeTls;
 import java.util.UUID;
 import java.util.function.Supplier;

@@ -2,12 +2,12 @@ package io.raftd.transport;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.raftd.node.Input;
+import io.raftd.node.port.Input;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
-import io.raftd.raft.ReplicaId;
+import io.raftd.raft.model.ReplicaId;
 
 /**
  * Handles an incoming connection from another node. The handler decodes Raft messages or bootstrap

@@ -7,7 +7,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.unix.Errors;
-import io.raftd.node.Inbox;
+import io.raftd.node.port.Inbox;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.wire.Hello;

@@ -1,18 +1,17 @@
 package io.raftd.transport;
 
 import io.netty.util.concurrent.Future;
-import io.raftd.node.BootstrapMessage;
-import io.raftd.node.PeerCapabilities;
-import io.raftd.node.Transport;
+import io.raftd.node.port.BootstrapMessage;
+import io.raftd.node.port.PeerCapabilities;
+import io.raftd.node.port.Transport;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.wire.Hello.Purpose;
-import io.raftd.raft.Member;
-import io.raftd.raft.Message;
-import io.raftd.raft.ReplicaId;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.ReplicaId;
 import io.raftd.trace.AcknowledgementTimer;
 import io.raftd.trace.FollowerTimes;
-import io.raftd.transport.forward.ForwardingLink;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.raftd.transport;
 
-import io.raftd.raft.Entry;
+import io.raftd.raft.model.Entry;
 
 /** Decodes and verifies the log entries in the body of a frame. */
 final class RecordCodec {

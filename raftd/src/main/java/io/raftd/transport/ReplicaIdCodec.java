@@ -1,10 +1,9 @@
 package io.raftd.transport;
 
 import com.google.protobuf.ByteString;
-
 import io.raftd.protocol.NodeId;
 import io.raftd.protocol.Uuids;
-import io.raftd.raft.ReplicaId;
+import io.raftd.raft.model.ReplicaId;
 
 /**
  * Decodes a replica id from its two wire fields, the node id and the disk id (the random id of the

@@ -1,8 +1,7 @@
 package io.raftd.watch;
 
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.Change;
-
+import io.raftd.kv.command.Change;
 import java.util.ArrayList;
 import java.util.List;
 

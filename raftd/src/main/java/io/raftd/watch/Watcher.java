@@ -1,6 +1,6 @@
 package io.raftd.watch;
 
-import io.raftd.kv.QueryResult;
+import io.raftd.kv.command.QueryResult;
 
 /**
  * Receives the changes of one watch, a page at a time. A watch is a subscription to the changes in

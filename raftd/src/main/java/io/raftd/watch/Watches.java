@@ -1,12 +1,12 @@
 package io.raftd.watch;
 
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.Change;
 import io.raftd.kv.LocalStore;
-import io.raftd.kv.Query;
-import io.raftd.kv.QueryResult;
-import io.raftd.kv.QueryResult.Changes;
-import io.raftd.kv.QueryResult.Totals;
+import io.raftd.kv.command.Change;
+import io.raftd.kv.command.Query;
+import io.raftd.kv.command.QueryResult;
+import io.raftd.kv.command.QueryResult.Changes;
+import io.raftd.kv.command.QueryResult.Totals;
 import io.raftd.watch.Watch.State;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

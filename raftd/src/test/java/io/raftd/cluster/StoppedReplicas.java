@@ -2,13 +2,13 @@ package io.raftd.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.raft.Entry;
+import io.raftd.raft.model.Entry;
 import io.raftd.storage.DataDirectory;
-import io.raftd.storage.Defect;
-import io.raftd.storage.DiskFiles;
-import io.raftd.storage.FsyncMark;
-import io.raftd.storage.LogVisitor;
-import io.raftd.storage.SegmentHeader;
+import io.raftd.storage.file.Defect;
+import io.raftd.storage.file.DiskFiles;
+import io.raftd.storage.log.FsyncMark;
+import io.raftd.storage.log.LogVisitor;
+import io.raftd.storage.log.SegmentHeader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

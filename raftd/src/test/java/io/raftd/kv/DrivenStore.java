@@ -1,7 +1,16 @@
 package io.raftd.kv;
 
-import io.raftd.raft.EntryType;
-
+import io.raftd.kv.command.CommandCodec;
+import io.raftd.kv.command.CommandResult;
+import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.Proposal;
+import io.raftd.kv.command.Query;
+import io.raftd.kv.command.QueryResult;
+import io.raftd.kv.command.SessionStamp;
+import io.raftd.kv.command.Transaction;
+import io.raftd.kv.command.TransactionOp;
+import io.raftd.kv.command.TransactionResult;
+import io.raftd.raft.model.EntryType;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,12 +2,15 @@ package io.raftd.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.kv.Query.Get;
-import io.raftd.kv.Query.Scan;
-import io.raftd.kv.QueryResult.Got;
-import io.raftd.kv.QueryResult.Page;
 import io.raftd.kv.RandomCommands.Sent;
-import io.raftd.raft.Entry;
+import io.raftd.kv.command.CommandResult;
+import io.raftd.kv.command.Item;
+import io.raftd.kv.command.Query.Get;
+import io.raftd.kv.command.Query.Scan;
+import io.raftd.kv.command.QueryResult.Got;
+import io.raftd.kv.command.QueryResult.Page;
+import io.raftd.kv.command.SessionStamp;
+import io.raftd.raft.model.Entry;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;

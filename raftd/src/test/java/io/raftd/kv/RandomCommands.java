@@ -1,11 +1,13 @@
 package io.raftd.kv;
 
-import io.raftd.kv.Command.CompareAndSet;
-import io.raftd.kv.Command.Delete;
-import io.raftd.kv.Command.Expect;
-import io.raftd.kv.Command.Increment;
-import io.raftd.kv.Command.Put;
-
+import io.raftd.kv.command.Command;
+import io.raftd.kv.command.Command.CompareAndSet;
+import io.raftd.kv.command.Command.Delete;
+import io.raftd.kv.command.Command.Expect;
+import io.raftd.kv.command.Command.Increment;
+import io.raftd.kv.command.Command.Put;
+import io.raftd.kv.command.Item;
+import io.raftd.kv.command.SessionStamp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -2,8 +2,9 @@ package io.raftd.kv;
 
 import static io.raftd.kv.KeyValueStoreBenchmark.key;
 
-import io.raftd.kv.Command.Put;
-import io.raftd.node.StateMachine.View;
+import io.raftd.kv.command.Command.Put;
+import io.raftd.kv.command.SessionStamp;
+import io.raftd.node.port.StateMachine.View;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -4,11 +4,15 @@ import static io.raftd.kv.TestLog.bytes;
 import static io.raftd.kv.TestLog.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.kv.Command.CompareAndSet;
-import io.raftd.kv.Command.Delete;
-import io.raftd.kv.Command.Expect;
-import io.raftd.kv.Command.Increment;
-import io.raftd.kv.Command.Put;
+import io.raftd.kv.command.Command;
+import io.raftd.kv.command.Command.CompareAndSet;
+import io.raftd.kv.command.Command.Delete;
+import io.raftd.kv.command.Command.Expect;
+import io.raftd.kv.command.Command.Increment;
+import io.raftd.kv.command.Command.Put;
+import io.raftd.kv.command.CommandCodec;
+import io.raftd.kv.command.Proposal;
+import io.raftd.kv.command.SessionStamp;
 import org.junit.jupiter.api.Test;
 
 /**

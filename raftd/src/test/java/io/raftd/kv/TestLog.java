@@ -1,11 +1,15 @@
 package io.raftd.kv;
 
-import io.raftd.node.StateMachine;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.ConfigurationCodec;
-import io.raftd.raft.Entry;
-import io.raftd.raft.EntryType;
-
+import io.raftd.kv.command.Command;
+import io.raftd.kv.command.CommandCodec;
+import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.Proposal;
+import io.raftd.kv.command.SessionStamp;
+import io.raftd.node.port.StateMachine;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.ConfigurationCodec;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.EntryType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,10 +2,9 @@ package io.raftd.monitoring;
 
 import io.raftd.metrics.DurationBuckets;
 import io.raftd.metrics.RequestMeter;
-import io.raftd.node.condition.NodeCondition;
+import io.raftd.node.NodeCondition;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
-
 import java.util.UUID;
 
 /**

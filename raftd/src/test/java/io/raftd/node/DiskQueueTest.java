@@ -2,12 +2,12 @@ package io.raftd.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.raft.Configuration;
-import io.raftd.raft.Entry;
-import io.raftd.raft.HardState;
-import io.raftd.raft.Member;
-import io.raftd.raft.ReplicaId;
-import io.raftd.raft.Write;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

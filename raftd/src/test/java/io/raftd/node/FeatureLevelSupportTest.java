@@ -3,10 +3,11 @@ package io.raftd.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.node.FeatureLevelSupport.Laggard;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.Configuration.Group;
-import io.raftd.raft.Member;
-import io.raftd.raft.ReplicaId;
+import io.raftd.node.port.PeerCapabilities;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Configuration.Group;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

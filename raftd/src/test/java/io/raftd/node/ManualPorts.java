@@ -1,9 +1,16 @@
 package io.raftd.node;
 
-import io.raftd.raft.Entry;
-import io.raftd.raft.Member;
-import io.raftd.raft.Message;
-import io.raftd.raft.Write;
+import io.raftd.node.port.BootstrapMessage;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.Ports;
+import io.raftd.node.port.SnapshotStore;
+import io.raftd.node.port.StateMachine;
+import io.raftd.node.port.Storage;
+import io.raftd.node.port.Transport;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Write;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,10 @@ package io.raftd.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.raft.Configuration;
-import io.raftd.raft.Member;
-import io.raftd.raft.ReplicaId;
+import io.raftd.node.port.PeerCapabilities;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

@@ -2,11 +2,11 @@ package io.raftd.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.raft.Configuration;
-import io.raftd.raft.Member;
-import io.raftd.raft.ReplicaId;
-import io.raftd.raft.Snapshot;
-import io.raftd.raft.SnapshotPoint;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.SnapshotPoint;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,13 @@ package io.raftd.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.raftd.raft.Configuration.Group;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Configuration.Group;
+import io.raftd.raft.model.ConfigurationCodec;
+import io.raftd.raft.model.EntryType;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReadLease;
+import io.raftd.raft.model.ReplicaId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

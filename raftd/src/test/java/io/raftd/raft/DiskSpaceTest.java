@@ -3,7 +3,8 @@ package io.raftd.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.raft.Message.AppendReply;
+import io.raftd.raft.model.Message.AppendReply;
+import io.raftd.raft.model.ReplicaId;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -3,6 +3,10 @@ package io.raftd.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

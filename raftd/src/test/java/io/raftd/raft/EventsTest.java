@@ -4,8 +4,14 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.raftd.raft.Event.LeaderContact;
-import io.raftd.raft.Event.StepDownReason;
+import io.raftd.raft.model.ElectionResult;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Event.LeaderContact;
+import io.raftd.raft.model.Event.StepDownReason;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.VoteReason;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

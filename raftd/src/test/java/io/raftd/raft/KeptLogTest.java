@@ -3,8 +3,10 @@ package io.raftd.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.raft.Message.AppendEntries;
-import io.raftd.raft.Message.InstallSnapshot;
+import io.raftd.raft.model.Message.AppendEntries;
+import io.raftd.raft.model.Message.InstallSnapshot;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,10 @@ import static io.raftd.raft.Messages.preVote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.raft.Event.RoleName;
-import io.raftd.raft.Message.PreVoteReply;
+import io.raftd.raft.model.Event.RoleName;
+import io.raftd.raft.model.Message.PreVoteReply;
+import io.raftd.raft.model.Ready;
+import io.raftd.raft.model.VoteReason;
 import org.junit.jupiter.api.Test;
 
 /**

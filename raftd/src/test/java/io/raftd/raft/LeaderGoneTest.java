@@ -3,8 +3,13 @@ package io.raftd.raft;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.raft.Event.RoleName;
-import io.raftd.raft.Message.PreVoteReply;
+import io.raftd.raft.model.ElectionResult;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Event.RoleName;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Message.PreVoteReply;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.VoteReason;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

@@ -3,7 +3,10 @@ package io.raftd.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.raft.Configuration.Group;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Configuration.Group;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

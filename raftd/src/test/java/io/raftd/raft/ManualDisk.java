@@ -1,7 +1,14 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Ready.Chunk;
-import io.raftd.raft.Ready.ChunkRead;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Fetch;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.Ready;
+import io.raftd.raft.model.Ready.Chunk;
+import io.raftd.raft.model.Ready.ChunkRead;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.StoredState;
+import io.raftd.raft.model.Write;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,9 +1,9 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Message.AppendEntries;
-import io.raftd.raft.Message.AppendReply;
-import io.raftd.raft.Message.PreVote;
-import io.raftd.raft.Message.RequestVote;
+import io.raftd.raft.model.Message.AppendEntries;
+import io.raftd.raft.model.Message.AppendReply;
+import io.raftd.raft.model.Message.PreVote;
+import io.raftd.raft.model.Message.RequestVote;
 
 /** Builds Raft messages for tests from node names and the sender's log. */
 final class Messages {

@@ -3,8 +3,16 @@ package io.raftd.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.raftd.raft.Message.ReadIndexRequest;
-import io.raftd.raft.Message.TimeoutNow;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Fetch;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Message.ReadIndexRequest;
+import io.raftd.raft.model.Message.TimeoutNow;
+import io.raftd.raft.model.Ready;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Write;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

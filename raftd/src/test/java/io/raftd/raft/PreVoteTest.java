@@ -4,10 +4,12 @@ import static io.raftd.raft.Messages.preVote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.raft.Event.RoleName;
-import io.raftd.raft.Message.PreVote;
-import io.raftd.raft.Message.PreVoteReply;
-import io.raftd.raft.Message.RequestVote;
+import io.raftd.raft.model.Event.RoleName;
+import io.raftd.raft.model.Message.PreVote;
+import io.raftd.raft.model.Message.PreVoteReply;
+import io.raftd.raft.model.Message.RequestVote;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.VoteReason;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,6 +2,9 @@ package io.raftd.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.ReadLease;
+import io.raftd.raft.model.ReplicaId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -7,10 +7,20 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.raftd.acceptance.Case;
-import io.raftd.raft.LogSummary.TermStart;
-import io.raftd.raft.Message.AppendReply;
-import io.raftd.raft.Message.RequestVote;
-import io.raftd.raft.Message.VoteReply;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Fetch;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.LogSummary;
+import io.raftd.raft.model.LogSummary.TermStart;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Message.AppendReply;
+import io.raftd.raft.model.Message.RequestVote;
+import io.raftd.raft.model.Message.VoteReply;
+import io.raftd.raft.model.Ready;
+import io.raftd.raft.model.StoredState;
+import io.raftd.raft.model.VoteReason;
+import io.raftd.raft.model.Write;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

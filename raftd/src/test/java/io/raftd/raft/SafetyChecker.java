@@ -2,6 +2,12 @@ package io.raftd.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Ready;
+import io.raftd.raft.model.ReplicaId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,9 +2,13 @@ package io.raftd.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.raft.Message.AppendEntries;
-import io.raftd.raft.Message.InstallReply;
-import io.raftd.raft.Message.InstallSnapshot;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Message.AppendEntries;
+import io.raftd.raft.model.Message.InstallReply;
+import io.raftd.raft.model.Message.InstallSnapshot;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

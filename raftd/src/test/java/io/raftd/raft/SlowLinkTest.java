@@ -3,6 +3,7 @@ package io.raftd.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
+import io.raftd.raft.model.ReplicaId;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -1,7 +1,13 @@
 package io.raftd.raft;
 
-import io.raftd.raft.LogSummary.TermStart;
-
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.ConfigurationCodec;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.EntryType;
+import io.raftd.raft.model.LogSummary;
+import io.raftd.raft.model.LogSummary.TermStart;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.SnapshotPoint;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

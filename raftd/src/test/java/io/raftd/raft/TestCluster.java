@@ -2,7 +2,15 @@ package io.raftd.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.raft.Ready.ReadGrant;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.ReadLease;
+import io.raftd.raft.model.Ready;
+import io.raftd.raft.model.Ready.ReadGrant;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -1,6 +1,12 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Ready.ReadGrant;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.Ready;
+import io.raftd.raft.model.Ready.ReadGrant;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.StoredState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -4,10 +4,13 @@ import static io.raftd.raft.Messages.append;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.raft.Event.RoleName;
-import io.raftd.raft.Message.AppendEntries;
-import io.raftd.raft.Message.RequestVote;
-import io.raftd.raft.Message.VoteReply;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Event.RoleName;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Message.AppendEntries;
+import io.raftd.raft.model.Message.RequestVote;
+import io.raftd.raft.model.Message.VoteReply;
+import io.raftd.raft.model.VoteReason;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;

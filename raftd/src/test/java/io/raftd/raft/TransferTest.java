@@ -4,9 +4,12 @@ import static io.raftd.raft.Messages.reply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.raft.Event.RoleName;
-import io.raftd.raft.Message.AppendEntries;
-import io.raftd.raft.Message.TimeoutNow;
+import io.raftd.raft.model.Event.RoleName;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Message.AppendEntries;
+import io.raftd.raft.model.Message.TimeoutNow;
+import io.raftd.raft.model.Ready;
+import io.raftd.raft.model.ReplicaId;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

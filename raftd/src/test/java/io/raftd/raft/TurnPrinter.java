@@ -1,6 +1,13 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Ready.ReadGrant;
+import io.raftd.raft.model.ElectionResult;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Ready;
+import io.raftd.raft.model.Ready.ReadGrant;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

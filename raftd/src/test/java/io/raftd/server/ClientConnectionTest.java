@@ -10,12 +10,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.raftd.kv.CommandResult;
+import io.raftd.kv.command.CommandResult;
 import io.raftd.metrics.RequestMeter;
 import io.raftd.metrics.RequestType;
-import io.raftd.node.Input;
-import io.raftd.node.Reply;
-import io.raftd.node.StateMachine;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.Reply;
+import io.raftd.node.port.StateMachine;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;

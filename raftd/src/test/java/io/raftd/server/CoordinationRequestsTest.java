@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.raftd.kv.CoordinationCommand;
 import io.raftd.kv.DrivenStore;
-import io.raftd.kv.Query;
-import io.raftd.node.Input;
+import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.Query;
+import io.raftd.node.port.Input;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.wire.Rejection.Cause;

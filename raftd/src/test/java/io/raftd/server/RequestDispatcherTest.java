@@ -12,13 +12,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.raftd.kv.Command;
-import io.raftd.kv.CommandResult;
-import io.raftd.kv.Item;
-import io.raftd.kv.Query;
-import io.raftd.kv.QueryResult.Page;
-import io.raftd.node.Input;
-import io.raftd.node.Refusal;
+import io.raftd.kv.command.Command;
+import io.raftd.kv.command.CommandResult;
+import io.raftd.kv.command.Item;
+import io.raftd.kv.command.Query;
+import io.raftd.kv.command.QueryResult.Page;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.Refusal;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
@@ -39,9 +39,9 @@ import io.raftd.protocol.wire.Session;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.protocol.wire.Transfer;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.Entry;
-import io.raftd.raft.Member;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Member;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -152,7 +152,7 @@ class RequestDispatcherTest {
                 Frame.EMPTY);
         assertThat(((Input.Read) Objects.requireNonNull(server.inputs.peek())).stale())
                 .isTrue();
-        server.read(new io.raftd.kv.QueryResult.Got(null, 9));
+        server.read(new io.raftd.kv.command.QueryResult.Got(null, 9));
         assertThat(expect(client, 1, ErrorCode.NOT_FOUND).getGot().getRevision())
                 .isEqualTo(9);
     }

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.raftd.kv.CommandResult;
+import io.raftd.kv.command.CommandResult;
 import io.raftd.node.NodeStatus.StateSize;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -47,7 +47,7 @@ class RestoreRequestsTest {
                 .addAllValueBytes(List.of(lengths)));
     }
 
-    private void assertProposed(io.raftd.kv.RestoreStep expected) {
+    private void assertProposed(io.raftd.kv.command.RestoreStep expected) {
         assertThat(server.proposed().command()).usingRecursiveComparison().isEqualTo(expected);
         assertThat(server.proposed().stamp().sequence()).isEqualTo(3);
         server.write(new CommandResult.Written(12, true, 0));
@@ -85,18 +85,20 @@ class RestoreRequestsTest {
                 .setDigest(-9)
                 .build();
         ask(step().setBegin(begin), Frame.EMPTY);
-        assertProposed(new io.raftd.kv.RestoreStep.Begin(ID, 2, 300, -9));
+        assertProposed(new io.raftd.kv.command.RestoreStep.Begin(ID, 2, 300, -9));
         ask(batch(List.of("a", "b"), 2, 1), new byte[] {1, 2, 3});
-        assertProposed(new io.raftd.kv.RestoreStep.Batch(
+        assertProposed(new io.raftd.kv.command.RestoreStep.Batch(
                 ID,
                 4,
                 List.of(
-                        new io.raftd.kv.RestoreStep.Pair(new byte[] {'a'}, new byte[] {1, 2}),
-                        new io.raftd.kv.RestoreStep.Pair(new byte[] {'b'}, new byte[] {3}))));
+                        new io.raftd.kv.command.RestoreStep.Pair(
+                                new byte[] {'a'}, new byte[] {1, 2}),
+                        new io.raftd.kv.command.RestoreStep.Pair(
+                                new byte[] {'b'}, new byte[] {3}))));
         ask(step().setCommit(Restore.Commit.getDefaultInstance()), Frame.EMPTY);
-        assertProposed(new io.raftd.kv.RestoreStep.Commit(ID));
+        assertProposed(new io.raftd.kv.command.RestoreStep.Commit(ID));
         ask(step().setAbort(Restore.Abort.getDefaultInstance()), Frame.EMPTY);
-        assertProposed(new io.raftd.kv.RestoreStep.Abort(ID));
+        assertProposed(new io.raftd.kv.command.RestoreStep.Abort(ID));
     }
 
     @Test

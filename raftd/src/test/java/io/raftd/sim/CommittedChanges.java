@@ -3,13 +3,13 @@ package io.raftd.sim;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.Change;
-import io.raftd.kv.Item;
 import io.raftd.kv.KeyValueStore;
-import io.raftd.kv.Query;
-import io.raftd.kv.QueryResult;
 import io.raftd.kv.RecordContents;
-import io.raftd.raft.Entry;
+import io.raftd.kv.command.Change;
+import io.raftd.kv.command.Item;
+import io.raftd.kv.command.Query;
+import io.raftd.kv.command.QueryResult;
+import io.raftd.raft.model.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

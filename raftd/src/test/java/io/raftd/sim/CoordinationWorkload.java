@@ -3,7 +3,7 @@ package io.raftd.sim;
 import static io.raftd.sim.SimPlan.SECOND;
 
 import io.raftd.history.Call;
-import io.raftd.raft.Entry;
+import io.raftd.raft.model.Entry;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,13 +1,13 @@
 package io.raftd.sim;
 
-import io.raftd.node.RecoveredState;
-import io.raftd.node.Storage;
-import io.raftd.raft.Entry;
-import io.raftd.raft.HardState;
-import io.raftd.raft.ReplicaId;
-import io.raftd.raft.Snapshot;
-import io.raftd.raft.SnapshotPoint;
-import io.raftd.raft.Write;
+import io.raftd.node.port.RecoveredState;
+import io.raftd.node.port.Storage;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.SnapshotPoint;
+import io.raftd.raft.model.Write;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

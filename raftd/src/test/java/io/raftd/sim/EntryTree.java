@@ -1,11 +1,11 @@
 package io.raftd.sim;
 
-import io.raftd.raft.Configuration;
-import io.raftd.raft.Configuration.Group;
-import io.raftd.raft.ConfigurationCodec;
-import io.raftd.raft.Entry;
-import io.raftd.raft.EntryType;
-import io.raftd.raft.ReplicaId;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Configuration.Group;
+import io.raftd.raft.model.ConfigurationCodec;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.EntryType;
+import io.raftd.raft.model.ReplicaId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -7,12 +7,12 @@ import static io.raftd.sim.SimPlan.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.kv.QueryResult.Got;
-import io.raftd.node.Input;
-import io.raftd.node.MembershipChange.SetLease;
-import io.raftd.node.MembershipOutcome;
-import io.raftd.node.StateMachine.Answer;
-import io.raftd.raft.ReadLease;
+import io.raftd.kv.command.QueryResult.Got;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.MembershipChange.SetLease;
+import io.raftd.node.port.MembershipOutcome;
+import io.raftd.node.port.StateMachine.Answer;
+import io.raftd.raft.model.ReadLease;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.keys.LockKeys;
-import io.raftd.kv.Change;
-import io.raftd.kv.Item;
+import io.raftd.kv.command.Change;
+import io.raftd.kv.command.Item;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeSet;

@@ -2,15 +2,15 @@ package io.raftd.sim;
 
 import static io.raftd.sim.Violation.unless;
 
-import io.raftd.kv.CoordinationCommand;
+import io.raftd.kv.command.CoordinationCommand;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.PendingWork;
 import io.raftd.node.StateBudget;
 import io.raftd.raft.Backlog;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.Entry;
-import io.raftd.raft.Message;
 import io.raftd.raft.Settings;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Message;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.raftd.sim;
 
-import io.raftd.raft.Entry;
-import io.raftd.raft.HardState;
-import io.raftd.raft.Message;
-import io.raftd.raft.ReplicaId;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.ReplicaId;
 
 /** Checks each outgoing message of a simulated node against the sender's durable state. */
 final class MessageInvariants implements Message.Handler<Boolean> {

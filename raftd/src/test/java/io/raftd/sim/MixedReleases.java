@@ -1,13 +1,12 @@
 package io.raftd.sim;
 
-import io.raftd.node.PeerCapabilities;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.ConfigurationCodec;
-import io.raftd.raft.Entry;
-import io.raftd.raft.EntryType;
-import io.raftd.raft.Message;
-import io.raftd.raft.SnapshotPoint;
-
+import io.raftd.node.port.PeerCapabilities;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.ConfigurationCodec;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.EntryType;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.SnapshotPoint;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;

@@ -2,15 +2,15 @@ package io.raftd.sim;
 
 import static io.raftd.sim.SimPlan.MILLISECOND;
 
-import io.raftd.node.Input;
 import io.raftd.node.NodeStatus;
-import io.raftd.raft.Message;
-import io.raftd.raft.Message.AppendEntries;
-import io.raftd.raft.Message.AppendRejected;
-import io.raftd.raft.Message.AppendReply;
-import io.raftd.raft.Message.PreVoteReply;
-import io.raftd.raft.Message.ReadIndexReply;
-import io.raftd.raft.Message.VoteReply;
+import io.raftd.node.port.Input;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Message.AppendEntries;
+import io.raftd.raft.model.Message.AppendRejected;
+import io.raftd.raft.model.Message.AppendReply;
+import io.raftd.raft.model.Message.PreVoteReply;
+import io.raftd.raft.model.Message.ReadIndexReply;
+import io.raftd.raft.model.Message.VoteReply;
 import io.raftd.sim.SimNetwork.Obstacle;
 import java.util.ArrayList;
 import java.util.List;

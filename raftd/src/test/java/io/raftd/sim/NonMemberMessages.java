@@ -1,19 +1,19 @@
 package io.raftd.sim;
 
-import io.raftd.node.BootstrapMessage;
-import io.raftd.node.Input;
 import io.raftd.node.NodeStatus;
-import io.raftd.raft.Message;
-import io.raftd.raft.Message.AppendRejected;
-import io.raftd.raft.Message.AppendReply;
-import io.raftd.raft.Message.PreVote;
-import io.raftd.raft.Message.PreVoteReply;
-import io.raftd.raft.Message.ReadIndexReply;
-import io.raftd.raft.Message.ReadIndexRequest;
-import io.raftd.raft.Message.RequestVote;
-import io.raftd.raft.Message.VoteReply;
-import io.raftd.raft.ReplicaId;
-import io.raftd.raft.VoteReason;
+import io.raftd.node.port.BootstrapMessage;
+import io.raftd.node.port.Input;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Message.AppendRejected;
+import io.raftd.raft.model.Message.AppendReply;
+import io.raftd.raft.model.Message.PreVote;
+import io.raftd.raft.model.Message.PreVoteReply;
+import io.raftd.raft.model.Message.ReadIndexReply;
+import io.raftd.raft.model.Message.ReadIndexRequest;
+import io.raftd.raft.model.Message.RequestVote;
+import io.raftd.raft.model.Message.VoteReply;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.VoteReason;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

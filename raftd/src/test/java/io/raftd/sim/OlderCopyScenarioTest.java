@@ -12,9 +12,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
 import io.raftd.node.NodeStatus.State;
-import io.raftd.raft.Entry;
-import io.raftd.raft.Message;
-import io.raftd.raft.Message.AppendEntries;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Message.AppendEntries;
 import java.util.List;
 import java.util.SortedMap;
 import org.junit.jupiter.api.Test;

@@ -2,14 +2,14 @@ package io.raftd.sim;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.raftd.kv.Command;
-import io.raftd.kv.CommandCodec;
-import io.raftd.kv.Proposal;
-import io.raftd.kv.SessionStamp;
-import io.raftd.node.Input;
-import io.raftd.node.MembershipChange;
-import io.raftd.node.MembershipOutcome;
-import io.raftd.raft.ReadLease;
+import io.raftd.kv.command.Command;
+import io.raftd.kv.command.CommandCodec;
+import io.raftd.kv.command.Proposal;
+import io.raftd.kv.command.SessionStamp;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.MembershipChange;
+import io.raftd.node.port.MembershipOutcome;
+import io.raftd.raft.model.ReadLease;
 import io.raftd.sim.CrashPoints.Kind;
 import io.raftd.sim.CrashPoints.Point;
 import io.raftd.sim.SimFiles.Operation;

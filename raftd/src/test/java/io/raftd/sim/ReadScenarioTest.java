@@ -5,10 +5,10 @@ import static io.raftd.sim.SimPlan.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.kv.QueryResult.Got;
+import io.raftd.kv.command.QueryResult.Got;
 import io.raftd.node.NodeStatus;
-import io.raftd.node.StateMachine.Answer;
-import io.raftd.node.StateMachine.Result;
+import io.raftd.node.port.StateMachine.Answer;
+import io.raftd.node.port.StateMachine.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -10,8 +10,8 @@ import static io.raftd.sim.SimPlan.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.node.StateMachine.Result;
-import io.raftd.raft.Message.AppendReply;
+import io.raftd.node.port.StateMachine.Result;
+import io.raftd.raft.model.Message.AppendReply;
 import org.junit.jupiter.api.Test;
 
 /** Simulated scenarios for committing entries despite slow disks, slow links and lost replies. */

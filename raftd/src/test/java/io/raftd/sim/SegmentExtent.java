@@ -1,11 +1,11 @@
 package io.raftd.sim;
 
-import io.raftd.raft.Entry;
+import io.raftd.raft.model.Entry;
 import io.raftd.storage.DataDirectory;
-import io.raftd.storage.Defect;
-import io.raftd.storage.FsyncMark;
-import io.raftd.storage.LogVisitor;
-import io.raftd.storage.SegmentHeader;
+import io.raftd.storage.file.Defect;
+import io.raftd.storage.log.FsyncMark;
+import io.raftd.storage.log.LogVisitor;
+import io.raftd.storage.log.SegmentHeader;
 
 /**
  * The layout of a stopped node's newest log segment. The simulator uses the layout to choose which

@@ -2,7 +2,7 @@ package io.raftd.sim;
 
 import io.raftd.sim.CrashPoints.Kind;
 import io.raftd.sim.CrashPoints.Point;
-import io.raftd.storage.DataFiles;
+import io.raftd.storage.file.DataFiles;
 import java.io.IOException;
 import java.io.Serial;
 import java.nio.ByteBuffer;

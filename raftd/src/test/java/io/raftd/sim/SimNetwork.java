@@ -1,8 +1,8 @@
 package io.raftd.sim;
 
-import io.raftd.raft.Message;
-import io.raftd.raft.Message.AppendReply;
-import io.raftd.raft.Message.ReadIndexReply;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Message.AppendReply;
+import io.raftd.raft.model.Message.ReadIndexReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,16 +1,16 @@
 package io.raftd.sim;
 
-import io.raftd.node.Input;
 import io.raftd.node.NodeOptions;
 import io.raftd.node.NodeStatus;
-import io.raftd.node.Refusal;
-import io.raftd.node.Reply;
-import io.raftd.node.StorageFailure;
-import io.raftd.raft.Message;
-import io.raftd.raft.ReplicaId;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.Reply;
+import io.raftd.node.port.StorageFailure;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.ReplicaId;
 import io.raftd.storage.Identity;
-import io.raftd.storage.LogRebuild;
-import io.raftd.storage.LogRebuild.Verdict;
+import io.raftd.storage.offline.LogRebuild;
+import io.raftd.storage.offline.LogRebuild.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

@@ -5,17 +5,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.raftd.history.Call;
 import io.raftd.history.CallResult;
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.Comparison;
-import io.raftd.kv.Comparison.Relation;
-import io.raftd.kv.Comparison.Target;
-import io.raftd.kv.Query;
-import io.raftd.kv.Transaction;
-import io.raftd.kv.TransactionOp;
-import io.raftd.kv.TransactionOp.Detail;
-import io.raftd.kv.TransactionOp.Expiry;
-import io.raftd.kv.TransactionOp.Range;
-import io.raftd.kv.TransactionResult;
-import io.raftd.kv.TransactionResult.OpResult;
+import io.raftd.kv.command.Comparison;
+import io.raftd.kv.command.Comparison.Relation;
+import io.raftd.kv.command.Comparison.Target;
+import io.raftd.kv.command.Query;
+import io.raftd.kv.command.Transaction;
+import io.raftd.kv.command.TransactionOp;
+import io.raftd.kv.command.TransactionOp.Detail;
+import io.raftd.kv.command.TransactionOp.Expiry;
+import io.raftd.kv.command.TransactionOp.Range;
+import io.raftd.kv.command.TransactionResult;
+import io.raftd.kv.command.TransactionResult.OpResult;
 import java.util.List;
 
 /** Builds the transactions of simulated clients. */

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.Change;
-import io.raftd.kv.QueryResult;
+import io.raftd.kv.command.Change;
+import io.raftd.kv.command.QueryResult;
 import io.raftd.watch.Watch;
 import io.raftd.watch.Watcher;
 import java.util.List;

@@ -1,13 +1,12 @@
 package io.raftd.sim;
 
-import io.raftd.node.BootstrapMessage;
-import io.raftd.node.Input;
-import io.raftd.node.Transport;
-import io.raftd.raft.Member;
-import io.raftd.raft.Message;
-import io.raftd.raft.ReplicaId;
+import io.raftd.node.port.BootstrapMessage;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.Transport;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.ReplicaId;
 import io.raftd.transport.Packet;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.kv.Command;
-import io.raftd.node.Refusal.Reason;
-import io.raftd.node.StateMachine.Result;
+import io.raftd.kv.command.Command;
+import io.raftd.node.port.Refusal.Reason;
+import io.raftd.node.port.StateMachine.Result;
 import org.junit.jupiter.api.Test;
 
 /** A simulated scenario in which the key-value state reaches its size limit. */

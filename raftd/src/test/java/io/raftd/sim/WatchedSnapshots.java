@@ -1,9 +1,9 @@
 package io.raftd.sim;
 
-import io.raftd.node.SnapshotStore;
-import io.raftd.node.StateMachine;
-import io.raftd.raft.Snapshot;
-import io.raftd.raft.SnapshotPoint;
+import io.raftd.node.port.SnapshotStore;
+import io.raftd.node.port.StateMachine;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.SnapshotPoint;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

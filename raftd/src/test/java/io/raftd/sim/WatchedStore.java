@@ -1,8 +1,8 @@
 package io.raftd.sim;
 
 import io.raftd.kv.KeyValueStore;
-import io.raftd.node.StateMachine;
-import io.raftd.raft.Entry;
+import io.raftd.node.port.StateMachine;
+import io.raftd.raft.model.Entry;
 import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
@@ -36,12 +36,12 @@ final class WatchedStore implements StateMachine {
     }
 
     @Override
-    public io.raftd.kv.CommandResult apply(Entry entry) {
+    public io.raftd.kv.command.CommandResult apply(Entry entry) {
         if (fresh) {
             fresh = false;
             watched.restored(entry.index() - 1, store.digest());
         }
-        io.raftd.kv.CommandResult result = store.apply(entry);
+        io.raftd.kv.command.CommandResult result = store.apply(entry);
         watched.applied(entry, result, store.digest());
         coordination.applied(entry);
         return result;

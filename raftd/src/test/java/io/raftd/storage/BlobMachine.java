@@ -1,8 +1,7 @@
 package io.raftd.storage;
 
-import io.raftd.node.StateMachine;
-import io.raftd.raft.Entry;
-
+import io.raftd.node.port.StateMachine;
+import io.raftd.raft.model.Entry;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;

@@ -7,9 +7,10 @@ import static io.raftd.storage.TestRecords.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.raft.Entry;
-import io.raftd.raft.HardState;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.HardState;
 import io.raftd.storage.DataDirectory.Opened;
+import io.raftd.storage.log.CommitHint;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -8,9 +8,9 @@ import static io.raftd.storage.TestRecords.last;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.raft.Entry;
-import io.raftd.raft.HardState;
-import io.raftd.raft.Write;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.Write;
 import io.raftd.storage.CrashableFiles.Crash;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.DataDirectory.Options;

@@ -9,11 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftd.acceptance.Case;
-import io.raftd.node.StorageFailure;
-import io.raftd.node.StorageFailure.Kind;
-import io.raftd.raft.Entry;
-import io.raftd.raft.HardState;
+import io.raftd.node.port.StorageFailure;
+import io.raftd.node.port.StorageFailure.Kind;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.HardState;
 import io.raftd.storage.DataDirectory.Opened;
+import io.raftd.storage.log.FsyncMark;
+import io.raftd.storage.log.SegmentHeader;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;

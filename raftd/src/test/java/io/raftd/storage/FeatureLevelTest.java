@@ -8,12 +8,12 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.node.SnapshotStore;
-import io.raftd.raft.Configuration;
-import io.raftd.raft.ConfigurationCodec;
-import io.raftd.raft.Entry;
-import io.raftd.raft.EntryType;
-import io.raftd.raft.SnapshotPoint;
+import io.raftd.node.port.SnapshotStore;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.ConfigurationCodec;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.EntryType;
+import io.raftd.raft.model.SnapshotPoint;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

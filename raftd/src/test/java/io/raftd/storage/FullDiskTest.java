@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftd.acceptance.Case;
-import io.raftd.node.StorageFailure;
-import io.raftd.node.StorageFailure.Kind;
-import io.raftd.raft.Entry;
-import io.raftd.raft.HardState;
+import io.raftd.node.port.StorageFailure;
+import io.raftd.node.port.StorageFailure.Kind;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.HardState;
 import io.raftd.storage.DataDirectory.Opened;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -188,9 +188,9 @@ class FullDiskTest {
     }
 
     /**
-     * When two batches are written back to back, the second starts with an {@link FsyncMark}. This
-     * marker records that the first batch is durable. Recovery must rewrite the marker as well as
-     * the entries.
+     * When two batches are written back to back, the second starts with an
+     * {@link io.raftd.storage.log.FsyncMark}. This marker records that the first batch is durable.
+     * Recovery must rewrite the marker as well as the entries.
      */
     @Case("S41")
     @Test

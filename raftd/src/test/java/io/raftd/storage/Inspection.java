@@ -1,7 +1,12 @@
 package io.raftd.storage;
 
-import io.raftd.raft.Entry;
+import io.raftd.raft.model.Entry;
 import io.raftd.storage.DataDirectory.Inspected;
+import io.raftd.storage.file.DataFiles;
+import io.raftd.storage.file.Defect;
+import io.raftd.storage.log.FsyncMark;
+import io.raftd.storage.log.LogVisitor;
+import io.raftd.storage.log.SegmentHeader;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,8 +6,10 @@ import static io.raftd.storage.TestDirectory.open;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.raft.Entry;
+import io.raftd.raft.model.Entry;
 import io.raftd.storage.DataDirectory.Opened;
+import io.raftd.storage.file.Defect;
+import io.raftd.storage.offline.LogRepair;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 

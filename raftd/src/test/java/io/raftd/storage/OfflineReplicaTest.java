@@ -7,11 +7,13 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.raftd.node.StateMachine;
-import io.raftd.node.StorageFailure;
-import io.raftd.raft.Entry;
-import io.raftd.raft.HardState;
-import io.raftd.raft.SnapshotPoint;
+import io.raftd.node.port.StateMachine;
+import io.raftd.node.port.StorageFailure;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.SnapshotPoint;
+import io.raftd.storage.offline.OfflineReplica;
+import io.raftd.storage.offline.RestoredCluster;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,11 +3,13 @@ package io.raftd.storage;
 import static io.raftd.storage.TestRecords.CLUSTER;
 import static io.raftd.storage.TestRecords.GENESIS;
 
-import io.raftd.node.StateMachine;
-import io.raftd.raft.ConfigurationCodec;
-import io.raftd.raft.Entry;
-import io.raftd.raft.Snapshot;
-import io.raftd.raft.SnapshotPoint;
+import io.raftd.node.port.StateMachine;
+import io.raftd.raft.model.ConfigurationCodec;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.SnapshotPoint;
+import io.raftd.storage.snapshot.SnapshotHeader;
+import io.raftd.storage.snapshot.SnapshotWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

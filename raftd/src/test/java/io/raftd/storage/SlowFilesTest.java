@@ -2,6 +2,9 @@ package io.raftd.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.storage.file.DataFiles;
+import io.raftd.storage.file.DiskFiles;
+import io.raftd.storage.file.SlowFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

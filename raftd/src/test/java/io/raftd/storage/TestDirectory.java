@@ -6,11 +6,12 @@ import static io.raftd.storage.TestRecords.entries;
 import static io.raftd.storage.TestRecords.last;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.raftd.node.StorageFailure;
-import io.raftd.raft.Entry;
-import io.raftd.raft.HardState;
+import io.raftd.node.port.StorageFailure;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.HardState;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.DataDirectory.Options;
+import io.raftd.storage.log.SegmentHeader;
 import java.util.ArrayList;
 import java.util.List;
 

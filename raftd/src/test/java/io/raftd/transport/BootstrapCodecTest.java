@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.raftd.node.BootstrapMessage;
+import io.raftd.node.port.BootstrapMessage;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.Uuids;
-import io.raftd.raft.Entry;
+import io.raftd.raft.model.Entry;
 import io.raftd.transport.wire.Birth;
 import io.raftd.transport.wire.Replica;
 import java.util.Arrays;

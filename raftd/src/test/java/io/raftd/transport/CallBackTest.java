@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Hello;
-import io.raftd.raft.Member;
+import io.raftd.raft.model.Member;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

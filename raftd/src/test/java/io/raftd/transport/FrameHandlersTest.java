@@ -14,7 +14,7 @@ import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.FramePrefix;
-import io.raftd.raft.Message;
+import io.raftd.raft.model.Message;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;

@@ -1,11 +1,10 @@
 package io.raftd.transport;
 
-import io.raftd.node.BootstrapMessage;
+import io.raftd.node.port.BootstrapMessage;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
-import io.raftd.raft.Entry;
-import io.raftd.raft.Message;
-
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Message;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 

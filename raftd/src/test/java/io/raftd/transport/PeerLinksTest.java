@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.netty.buffer.PooledByteBufAllocator;
 import io.raftd.acceptance.Case;
-import io.raftd.node.BootstrapMessage;
-import io.raftd.node.Input;
-import io.raftd.raft.Entry;
-import io.raftd.raft.Member;
-import io.raftd.raft.Message;
-import io.raftd.raft.ReplicaId;
+import io.raftd.node.port.BootstrapMessage;
+import io.raftd.node.port.Input;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.ReplicaId;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

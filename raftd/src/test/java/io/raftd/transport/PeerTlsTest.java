@@ -3,8 +3,8 @@ package io.raftd.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftd.raft.Message;
-import io.raftd.raft.ReplicaId;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.ReplicaId;
 import io.raftd.security.AccessPolicy;
 import io.raftd.security.AuditTrail;
 import io.raftd.security.NodeCertificate;

@@ -5,10 +5,10 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.CoordinationCommand;
 import io.raftd.kv.DrivenStore;
 import io.raftd.kv.KeyValueStore;
-import io.raftd.kv.QueryResult;
+import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.QueryResult;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

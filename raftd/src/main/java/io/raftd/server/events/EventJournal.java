@@ -1,13 +1,13 @@
 package io.raftd.server.events;
 
 import io.raftd.files.FileProblem;
-import io.raftd.node.Refusal;
-import io.raftd.node.Reply;
-import io.raftd.node.journal.Journal;
-import io.raftd.node.journal.JournalPage;
+import io.raftd.node.port.Journal;
+import io.raftd.node.port.JournalPage;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.Reply;
 import io.raftd.protocol.wire.JournalEvent;
-import io.raftd.raft.Event;
-import io.raftd.raft.ReplicaId;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.ReplicaId;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package io.raftd.server.events;
 
-import io.raftd.raft.Configuration;
-import io.raftd.raft.Event;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Event;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package io.raftd.server.events;
 
-import io.raftd.raft.Event;
+import io.raftd.raft.model.Event;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

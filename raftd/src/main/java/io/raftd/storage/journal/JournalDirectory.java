@@ -1,8 +1,8 @@
 package io.raftd.storage.journal;
 
-import io.raftd.node.journal.Journal;
-import io.raftd.node.journal.JournalPage;
-import io.raftd.storage.DataFiles;
+import io.raftd.node.port.Journal;
+import io.raftd.node.port.JournalPage;
+import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.journal.JournalFormat.Contents;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.raftd.storage.journal;
 
-import io.raftd.node.journal.JournalPage.Item;
+import io.raftd.node.port.JournalPage.Item;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,14 +2,15 @@ package io.raftd.server.coordination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.kv.CommandCodec;
-import io.raftd.kv.CommandResult.Renewed;
-import io.raftd.kv.CoordinationCommand;
-import io.raftd.kv.QueryResult.LeaseInfo;
-import io.raftd.node.Input;
-import io.raftd.node.Refusal;
-import io.raftd.node.Reply;
-import io.raftd.node.StateMachine.Result;
+import io.raftd.kv.command.CommandCodec;
+import io.raftd.kv.command.CommandResult.Renewed;
+import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.QueryResult.LeaseInfo;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.Reply;
+import io.raftd.node.port.StateMachine.Result;
+import io.raftd.server.RenewalBatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;

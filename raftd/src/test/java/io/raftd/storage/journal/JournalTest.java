@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.raftd.node.journal.JournalPage;
-import io.raftd.node.journal.JournalPage.Item;
+import io.raftd.node.port.JournalPage;
+import io.raftd.node.port.JournalPage.Item;
 import io.raftd.storage.CrashableFiles;
 import io.raftd.storage.CrashableFiles.Crash;
 import io.raftd.storage.journal.JournalDirectory.Limits;

@@ -1,0 +1,38 @@
+package io.raftctl.leader;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.cli.VerbGroup;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.Reason;
+import io.raftd.protocol.ErrorCode;
+import org.jspecify.annotations.Nullable;
+
+/** {@code raftctl leader} groups the commands that show the leader or transfer leadership. */
+public final class LeaderCommand extends VerbGroup {
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about("Show the leader or hand leadership over");
+        syntax.examples(
+                "raftctl leader show", "raftctl leader transfer n2", "raftctl leader step-down");
+    }
+
+    @Override
+    protected @Nullable Verb find(NameMatcher name) {
+        if (name.is("show")) return new LeaderShowCommand();
+        if (name.is("transfer")) return new LeaderTransferCommand();
+        if (name.is("step-down")) return new LeaderStepDownCommand();
+        return null;
+    }
+
+    /** Returns the leader's id, or fails if there is no leader. */
+    static String required(ClusterView view) {
+        if (view.leader() == null) {
+            throw new Failure(ErrorCode.NO_LEADER, "no leader")
+                    .withDetails(view.reasons().stream().map(Reason::message).toList())
+                    .withNext("raftctl doctor");
+        }
+        return view.leader();
+    }
+}

@@ -1,0 +1,27 @@
+package io.raftctl.leader;
+
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import java.util.concurrent.Callable;
+
+/** {@code raftctl leader step-down} transfers leadership to the most up-to-date follower. */
+final class LeaderStepDownCommand extends Verb implements Callable<Integer> {
+    private boolean dryRun;
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Hand leadership to the best follower",
+                "The best follower is the one with the most entries. Prints the id of"
+                        + " the new leader.");
+        syntax.option("--dry-run")
+                .about("show the plan and change nothing")
+                .flag(on -> dryRun = on);
+        syntax.examples("raftctl leader step-down", "raftctl leader step-down --dry-run");
+    }
+
+    @Override
+    public Integer call() {
+        return new LeadershipTransfer(globals(), dryRun).to(null);
+    }
+}

@@ -1,0 +1,105 @@
+package io.raftctl.leader;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.member.ChangeDescription;
+import io.raftctl.member.MemberArguments;
+import io.raftctl.output.Document;
+import io.raftctl.output.Json;
+import io.raftctl.output.TextPage;
+import io.raftd.client.Outcome;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Transferred;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the leader to transfer leadership to another voter, and prints the result. */
+final class LeadershipTransfer {
+    private final Globals globals;
+    private final boolean dryRun;
+
+    LeadershipTransfer(Globals globals, boolean dryRun) {
+        this.globals = globals;
+        this.dryRun = dryRun;
+    }
+
+    /**
+     * Transfers leadership and returns the exit code.
+     *
+     * @param name the target's id or address, or null for the most up-to-date follower
+     */
+    int to(@Nullable String name) {
+        Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
+        try (ClusterProbe probe = new ClusterProbe(globals, timeout)) {
+            ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
+            String from = LeaderCommand.required(view);
+            String target = name == null ? "" : voter(view, name);
+            if (target.equals(from)) {
+                print(List.of("unchanged"), false, from, view.term());
+                explain(from + " leads already");
+            } else if (dryRun) {
+                String to = target.isEmpty() ? "the best follower" : target;
+                print(
+                        ChangeDescription.nowAndAfter(from + " leads", to + " leads"),
+                        false,
+                        from,
+                        view.term());
+            } else {
+                Transferred done = check(probe.client().transfer(target), view, target);
+                globals.changed();
+                print(List.of(done.getLeader()), true, done.getLeader(), done.getTerm());
+                explain(done.getLeader() + " leads now, in term " + done.getTerm());
+            }
+            return 0;
+        }
+    }
+
+    private static Transferred check(Outcome outcome, ClusterView view, String target) {
+        if (outcome.ok()) {
+            return outcome.response().getTransferred();
+        }
+        Failure failure = Failure.of(outcome);
+        List<String> causes = view.members().stream()
+                .filter(node -> target.isEmpty() ? node.isVoter() : node.name().equals(target))
+                .filter(node -> !node.isReachable())
+                .map(node -> node.name() + " does not answer: " + node.error())
+                .toList();
+        if (failure.code() == ErrorCode.REFUSED) {
+            failure = failure.withDetails(causes);
+        }
+        throw failure.next().isEmpty() ? failure.withNext("raftctl status") : failure;
+    }
+
+    private static String voter(ClusterView view, String name) {
+        NodeView node = MemberArguments.required(view, name);
+        if (!node.isVoter()) {
+            throw new Failure(ErrorCode.REFUSED, node.name() + " is a learner and cannot lead")
+                    .withNext("raftctl member promote " + node.name());
+        }
+        return node.name();
+    }
+
+    private void explain(String sentence) {
+        if (!globals.format().isJson()) {
+            globals.say(sentence);
+        }
+    }
+
+    private void print(List<String> lines, boolean changed, String leader, @Nullable Long term) {
+        globals.output().print(new Document() {
+            @Override
+            public void text(TextPage page) {
+                lines.forEach(page::line);
+            }
+
+            @Override
+            public void json(Json json) {
+                json.put("leader", leader).put("term", term).put("changed", changed);
+            }
+        });
+    }
+}

@@ -1,0 +1,46 @@
+package io.raftctl.readlease;
+
+import io.raftctl.member.ChangeDescription;
+import io.raftctl.output.Document;
+import io.raftctl.output.Json;
+import io.raftctl.output.TextPage;
+import io.raftd.client.view.Lease;
+import io.raftd.protocol.wire.MembersChanged;
+import org.jspecify.annotations.Nullable;
+
+/** Prints the result of {@code raftctl read-lease on} or {@code off}, including dry runs. */
+record ReadLeaseChangeDocument(boolean dryRun, @Nullable Lease before, MembersChanged changed)
+        implements Document {
+    @Override
+    public void text(TextPage page) {
+
+        if (changed.getUnchanged()) {
+            page.line("unchanged");
+        } else if (dryRun) {
+            ChangeDescription.nowAndAfter(describe(before), describe(lease())).forEach(page::line);
+        } else {
+            page.line("The read lease is " + describe(lease()));
+        }
+    }
+
+    private static String describe(@Nullable Lease lease) {
+        return lease == null
+                ? "off: each linearizable read needs a quorum"
+                : "on: " + ReadLeaseTerms.duration(lease.durationMs()) + "; with "
+                        + ReadLeaseTerms.percentage(lease.maxDriftPpm())
+                        + " clock drift, the leader uses "
+                        + ReadLeaseTerms.duration(lease.trustedMs());
+    }
+
+    private @Nullable Lease lease() {
+        return changed.hasLease() ? Lease.of(changed.getLease()) : null;
+    }
+
+    @Override
+    public void json(Json json) {
+        json.put("changed", !changed.getUnchanged() && !dryRun)
+                .put("dryRun", dryRun)
+                .put("configIndex", changed.getConfigIndex());
+        ReadLeaseTerms.json(json, lease());
+    }
+}

@@ -1,0 +1,90 @@
+package io.raftctl.readlease;
+
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.member.ChangeOptions;
+import io.raftctl.member.ChangeRequester;
+import io.raftd.client.view.Lease;
+import io.raftd.protocol.wire.ChangeMembers;
+import io.raftd.text.Phrases;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+
+/**
+ * {@code raftctl read-lease on} enables the read lease. While a leader holds the lease, it serves
+ * linearizable reads without contacting a quorum.
+ */
+final class ReadLeaseOnCommand extends Verb implements Callable<Integer> {
+    /** The default heartbeat interval of raftd. */
+    private static final Duration HEARTBEAT = Duration.ofMillis(100);
+
+    private static final int FEW_HEARTBEATS = 3;
+
+    private Duration duration = Duration.ofSeconds(1);
+
+    private String maxDrift = "1%";
+
+    private final ChangeOptions options = new ChangeOptions();
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Answer reads without asking a quorum",
+                "After a voter hears from the leader, it refuses to vote for another node"
+                        + " until --duration has passed. No other node can become leader"
+                        + " during that time, so the leader can answer linearizable reads"
+                        + " without asking a quorum. To allow for clock drift, the leader"
+                        + " uses only part of that time. Prints 'unchanged' if these"
+                        + " settings already apply.",
+                "",
+                "Risk: reads are safe only if the speeds of the nodes' monotonic clocks"
+                        + " differ by at most --max-drift. A clock may stop while a machine is"
+                        + " suspended, or while a virtual machine is paused or migrated. A"
+                        + " leader on such a machine can then serve a stale read. Writes never"
+                        + " depend on clocks. Reads depend on clocks only while the read lease"
+                        + " is on.",
+                "",
+                "Cost: if the leader dies, no new leader is elected until the lease"
+                        + " expires, even if the voters see that the old leader's process is"
+                        + " gone. Also, once you have turned the read lease on, you cannot"
+                        + " downgrade to a version of raftd without this feature. The setting is"
+                        + " stored in a log entry that such a version cannot read.");
+        syntax.option("--duration")
+                .label("DURATION")
+                .about("length of the lease, from 10ms to 10m (default 1s)")
+                .takes(Duration.class, value -> duration = value);
+        syntax.option("--max-drift")
+                .label("PERCENT")
+                .about("how much faster one clock may run than another, from 0.0001%% to 100%%"
+                        + " (default 1%%)")
+                .takes(String.class, value -> maxDrift = value);
+        options.describe(syntax);
+        syntax.examples(
+                "raftctl read-lease on",
+                "raftctl read-lease on --duration 500ms --max-drift 0.05%%",
+                "raftctl read-lease on --duration 2s --dry-run");
+    }
+
+    @Override
+    public Integer call() {
+        Lease lease = ReadLeaseTerms.of(duration, maxDrift);
+        ChangeMembers.Builder change = ChangeMembers.newBuilder();
+        change.getSetLeaseBuilder()
+                .getLeaseBuilder()
+                .setDurationMs(lease.durationMs())
+                .setMaxDriftPpm(lease.maxDriftPpm());
+        try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
+            globals()
+                    .output()
+                    .print(new ReadLeaseChangeDocument(
+                            changes.isDryRun(), changes.view().lease(), changes.attempt(change)));
+        }
+        if (duration.compareTo(HEARTBEAT.multipliedBy(FEW_HEARTBEATS)) < 0
+                && !globals().format().isJson()) {
+            globals()
+                    .say("This lease may expire between heartbeats, which are "
+                            + Phrases.duration(HEARTBEAT.toMillis()) + " apart by default");
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,67 @@
+package io.raftctl.readlease;
+
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.member.ChangeRequester;
+import io.raftctl.output.Column;
+import io.raftctl.output.Document;
+import io.raftctl.output.Json;
+import io.raftctl.output.Text;
+import io.raftctl.output.TextPage;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.Lease;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** {@code raftctl read-lease show} prints the cluster's current read lease settings. */
+final class ReadLeaseShowCommand extends Verb implements Callable<Integer> {
+    private static final List<Column<ClusterView>> COLUMNS = List.of(
+            Column.of("LEASE", view -> view.lease() == null ? "off" : "on"),
+            Column.of("DURATION", of(lease -> Text.exactly(lease.durationMs()))),
+            Column.of("MAX-DRIFT", of(lease -> ReadLeaseTerms.percentage(lease.maxDriftPpm()))),
+            Column.of("TRUSTED", of(lease -> Text.exactly(lease.trustedMs()))),
+            Column.of("CONFIG", ClusterView::configIndex));
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Show the read lease",
+                "With the read lease on, the leader may answer reads without asking the"
+                        + " other nodes for a limited time after each confirmation by a quorum."
+                        + " The column TRUSTED shows that time. It equals the duration of the"
+                        + " read lease minus an allowance for clock drift. CONFIG is the log"
+                        + " index at which the cluster's configuration was last changed.");
+        syntax.examples("raftctl read-lease show", "raftctl read-lease show -o json");
+    }
+
+    @Override
+    public Integer call() {
+        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
+        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
+            ClusterView view =
+                    ChangeRequester.requireFormed(probe.view(ClusterProbe.MAX_LAG, timeout));
+            globals().output().print(new Document() {
+                @Override
+                public void text(TextPage page) {
+                    page.table(COLUMNS, List.of(view));
+                }
+
+                @Override
+                public void json(Json json) {
+                    json.put("configIndex", view.configIndex());
+                    ReadLeaseTerms.json(json, view.lease());
+                }
+            });
+            return 0;
+        }
+    }
+
+    private static Function<ClusterView, @Nullable Object> of(Function<Lease, Object> term) {
+        return view -> view.lease() == null ? null : term.apply(view.lease());
+    }
+}

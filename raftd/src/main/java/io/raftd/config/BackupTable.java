@@ -1,0 +1,58 @@
+package io.raftd.config;
+
+import io.raftd.text.InvalidInputException;
+import io.raftd.units.Quantities;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import org.tomlj.TomlTable;
+
+/**
+ * Holds and validates the table {@code [backup]} of the configuration file. The node itself uses
+ * only the key {@code interval}. The other keys are read by {@code raftctl snapshot save --config},
+ * which makes the backups. The node validates those keys too, so that the operator sees a mistake
+ * before the first backup is due.
+ *
+ * @param interval how often backups are expected, or zero if no backups are expected
+ */
+record BackupTable(Map<String, Object> values, Duration interval) {
+    static final BackupTable NONE = new BackupTable(Map.of(), Duration.ZERO);
+
+    static BackupTable of(Object value) {
+        if (!(value instanceof TomlTable table)) {
+            throw new InvalidInputException(
+                    "backup must be a table", "write [backup], and below it dir = \"DIR\"");
+        }
+        Map<String, Object> values = new TreeMap<>(table.toMap());
+        values.forEach(BackupTable::check);
+        Object interval = values.getOrDefault("interval", values.containsKey("dir") ? "1d" : "0s");
+        return new BackupTable(values, Quantities.duration(interval.toString()));
+    }
+
+    private static void check(String key, Object value) {
+        String problem = "[backup] " + key + " is '" + value + "', but must be ";
+        switch (key) {
+            case "dir" -> {
+                if (!(value instanceof String path && path.startsWith("/"))) {
+                    throw new InvalidInputException(
+                            problem + "a full path", "dir = \"/var/backups/raftd\"");
+                }
+            }
+            case "keep" -> {
+                if (!(value instanceof Long count && count >= 1)) {
+                    throw new InvalidInputException(problem + "an integer from 1", "keep = 7");
+                }
+            }
+            case "interval" -> {
+                if (!(value instanceof String time) || Quantities.duration(time).isZero()) {
+                    throw new InvalidInputException(
+                            problem + "a duration above 0", "interval = \"1d\"");
+                }
+            }
+            default ->
+                throw new InvalidInputException(
+                        "[backup] has no setting '" + key + "'",
+                        "use dir, keep or interval, and put all other settings above [backup]");
+        }
+    }
+}

@@ -1,0 +1,280 @@
+package io.raftd.config;
+
+import io.raftd.config.SettingValues.Given;
+import io.raftd.files.FileProblem;
+import io.raftd.files.TextFile;
+import io.raftd.security.AccessPolicy;
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.Phrases;
+import io.raftd.text.TypedText;
+import io.raftd.tls.AccessRole;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.tomlj.Toml;
+import org.tomlj.TomlArray;
+import org.tomlj.TomlParseError;
+import org.tomlj.TomlParseResult;
+import org.tomlj.TomlTable;
+
+/**
+ * Reads raftd's TOML configuration file, and checks the syntax, the keys and the type of each
+ * value. An error message gives the line number and suggests a corrected line. {@link DaemonConfig}
+ * checks the values themselves.
+ */
+public final class ConfigFile {
+    /** The file name that stands for standard input. */
+    public static final Path STDIN = Path.of("-");
+
+    /** Matches {@code key = value # comment}, and also YAML's {@code key: value}. */
+    private static final Pattern ASSIGNMENT =
+            Pattern.compile("[\"']?([\\w. -]+?)[\"']?\\s*([=:])\\s*(.*?)\\s*(#[^\"]*)?");
+
+    private static final String CURLY_QUOTES = "[\u2018-\u201f]";
+
+    private final String name;
+    private final List<String> lines;
+    private final TomlParseResult toml;
+
+    record Content(Map<Setting, Given> settings, AccessPolicy policy, BackupTable backup) {}
+
+    private ConfigFile(String name, String text) {
+        this.name = name;
+        this.lines = List.of(text.split("\n", -1));
+        this.toml = Toml.parse(text);
+    }
+
+    /** Returns the settings in a file. Throws ExitException for the first error. */
+    static Content read(Path file) {
+        try {
+            return file.equals(STDIN)
+                    ? new ConfigFile("stdin", new TextFile(System.in, "stdin").readAll()).content()
+                    : new ConfigFile(file.toString(), TextFile.read(file)).content();
+        } catch (InvalidInputException e) {
+            throw ExitException.usage(e);
+        } catch (IOException e) {
+            if (Files.isDirectory(file)) {
+                throw ExitException.usage(
+                        file + " is a directory, not a configuration file",
+                        "name the file in it, such as --config " + file.resolve("raftd.toml"));
+            }
+            throw ExitException.usage(
+                    "cannot read " + file + ": " + FileProblem.reason(e),
+                    "give --config a TOML file that " + System.getProperty("user.name")
+                            + " can read");
+        }
+    }
+
+    private Content content() {
+        if (toml.hasErrors()) {
+            TomlParseError first = toml.errors().stream()
+                    .min(Comparator.comparingInt(error -> error.position().line()))
+                    .orElseThrow();
+            int number = Math.min(first.position().line(), lines.size());
+            throw syntaxError(lines.get(number - 1).strip(), first).at(name + ":" + number);
+        }
+        Map<Setting, Given> settings = new EnumMap<>(Setting.class);
+        Map<String, AccessRole> roles = Map.of();
+        List<String> denied = List.of();
+        BackupTable backup = BackupTable.NONE;
+        for (String key : toml.keySet()) {
+            int number =
+                    Objects.requireNonNull(toml.inputPositionOf(List.of(key))).line();
+            String line = lines.get(number - 1).strip();
+            String where = name + ":" + number;
+            try {
+                Object value = Objects.requireNonNull(toml.get(List.of(key)));
+                switch (key) {
+                    case "roles" -> roles = roles(value);
+                    case "backup" -> backup = BackupTable.of(value);
+                    case "deny" -> denied = denied(value);
+                    default -> {
+                        Setting setting = setting(key, value, line);
+                        settings.put(
+                                setting, new Given(text(setting, value, line), where + ": " + key));
+                    }
+                }
+            } catch (InvalidInputException e) {
+                throw e.at(where);
+            }
+        }
+        return new Content(settings, new AccessPolicy(roles, denied), backup);
+    }
+
+    private static Map<String, AccessRole> roles(Object value) {
+        String form =
+                "put [roles] last in the file, with lines such as \"app.example\" = \"reader\"";
+        if (!(value instanceof TomlTable table)) {
+            throw new InvalidInputException("roles must be a table", form);
+        }
+        Map<String, AccessRole> roles = new HashMap<>();
+        for (String subject : table.keySet()) {
+            try {
+                roles.put(
+                        AccessPolicy.parseRule(subject),
+                        AccessRole.parse(
+                                table.get(List.of(subject)) instanceof String role ? role : ""));
+            } catch (InvalidInputException e) {
+                throw new InvalidInputException(
+                        "'" + subject + "' in [roles] does not map a name or subject to "
+                                + Phrases.or(List.of(AccessRole.values())),
+                        form);
+            }
+        }
+        return roles;
+    }
+
+    private static List<String> denied(Object value) {
+        if (!(value instanceof TomlArray array)
+                || !array.toList().stream().allMatch(String.class::isInstance)) {
+            throw new InvalidInputException("deny must be a list of strings", "deny = [\"NAME\"]");
+        }
+        return array.toList().stream()
+                .map(rule -> AccessPolicy.parseRule((String) rule))
+                .toList();
+    }
+
+    private static Setting setting(String key, Object value, String line) {
+        if (line.startsWith("[")) {
+            throw new InvalidInputException(
+                    "raftd has no table " + line,
+                    "remove this line, and name each key like its option in raftd --help");
+        }
+        Matcher dotted = ASSIGNMENT.matcher(line);
+        String typed = value instanceof TomlTable && dotted.matches() ? dotted.group(1) : key;
+        return Arrays.stream(Setting.values())
+                .filter(setting -> setting.key().equals(typed))
+                .findFirst()
+                .orElseThrow(() -> unknownKey(typed));
+    }
+
+    private static InvalidInputException unknownKey(String key) {
+        Setting similar = Setting.similarTo(key);
+        return new InvalidInputException(
+                "no setting '" + key + "'", similar == null ? "raftd --help" : similar.key());
+    }
+
+    /** Converts a TOML value to text, in the form that the setting takes on the command line. */
+    private static String text(Setting setting, Object value, String line) {
+        if (value instanceof TomlArray array
+                && setting.isList()
+                && array.toList().stream().allMatch(String.class::isInstance)) {
+            return array.toList().stream().map(String::valueOf).collect(Collectors.joining(","));
+        }
+        if (value instanceof String
+                || (value instanceof Boolean && setting.parameter() == null)
+                || (value instanceof Long number && takesNumber(setting, number, line))) {
+            return value.toString();
+        }
+        String expected = switch (Objects.requireNonNullElse(setting.parameter(), "")) {
+            case "" -> "true or false";
+            case "NUMBER" -> "an integer";
+            default -> setting.isList() ? "a list of strings" : "one string in quotes";
+        };
+        throw new InvalidInputException(
+                setting.key() + " must be " + expected + ", but the line is: " + line,
+                example(setting));
+    }
+
+    /**
+     * Returns whether the setting accepts an unquoted number. A path must always be quoted. A node
+     * id may be unquoted only if it is a plain decimal number, because TOML would turn the id 0x10
+     * into 16.
+     */
+    private static boolean takesNumber(Setting setting, long number, String line) {
+        return setting == Setting.ID
+                ? line.matches("[^=]*=\\s*" + number + "\\s*(#.*)?")
+                : !"DIR".equals(setting.parameter()) && !"FILE".equals(setting.parameter());
+    }
+
+    private static String example(Setting setting) {
+        String parameter = Objects.requireNonNullElse(setting.parameter(), "true");
+        return assignment(
+                setting,
+                Objects.requireNonNullElse(setting.fallback(), parameter).replace(",...", ""));
+    }
+
+    /** Returns the valid TOML line that gives a setting this value. */
+    private static String assignment(Setting setting, String value) {
+        if (setting.isList()) {
+            return setting.key() + " = [\"" + String.join("\", \"", TypedText.items(value)) + "\"]";
+        }
+        if (setting.parameter() == null) {
+            return setting.key() + " = " + value.matches("(?i)true|yes|on|1");
+        }
+        boolean bare = "NUMBER".equals(setting.parameter()) && value.matches("[1-9]\\d{0,17}");
+        return setting.key() + " = " + (bare ? value : '"' + value + '"');
+    }
+
+    /**
+     * Returns the error for a line that is not valid TOML. The parser's own message rarely names
+     * the cause.
+     */
+    private static InvalidInputException syntaxError(String line, TomlParseError error) {
+        String reason = String.valueOf(error.getMessage());
+        if (reason.contains("previously defined")) {
+            return new InvalidInputException(
+                    reason.replace("previously defined", "is already set"),
+                    "remove one of the lines");
+        }
+        if (line.startsWith(";") || line.startsWith("//")) {
+            return new InvalidInputException(
+                    "a comment must start with #", line.replaceFirst("^[;/]+", "#"));
+        }
+        if (line.contains("\u00a0")) {
+            return new InvalidInputException(
+                    "the line contains a no-break space", line.replace('\u00a0', ' '));
+        }
+        Matcher parts = ASSIGNMENT.matcher(line);
+        Setting setting = parts.matches() ? Setting.similarTo(parts.group(1)) : null;
+        if (setting == null || line.endsWith("[")) {
+            return new InvalidInputException(
+                    line.isEmpty() ? "a list or a string is not closed" : "invalid TOML: " + line,
+                    "write each setting as key = \"value\" or key = [\"a\", \"b\"]");
+        }
+        String value = parts.group(3);
+        if (value.matches("0\\d+|\\d{19,}")) {
+            return new InvalidInputException(
+                    "the number " + value
+                            + (value.startsWith("0") ? " starts with 0" : " is too large"),
+                    example(setting));
+        }
+        String unquoted = (setting.isList() ? value.replaceAll("^\\[|]$", "") : value)
+                .replaceAll(CURLY_QUOTES + "|[\"']|[,;]$", "");
+        return new InvalidInputException(
+                parts.group(2).equals(":")
+                        ? "TOML needs = after a key, not a colon"
+                        : syntaxProblem(setting, value, line),
+                unquoted.isEmpty() || value.contains("\\")
+                        ? example(setting)
+                        : assignment(setting, unquoted));
+    }
+
+    private static String syntaxProblem(Setting setting, String value, String line) {
+        if (value.isEmpty()) {
+            return setting.key() + " has no value";
+        }
+        if (setting.parameter() == null) {
+            return "'" + value + "' is not true or false";
+        }
+        if (value.matches(".*" + CURLY_QUOTES + ".*")) {
+            return "the value " + value + " has curly quotes";
+        }
+        if (!value.contains("\"") && !value.contains("'")) {
+            return "the value " + value + " needs quotes";
+        }
+        return value.contains("\\")
+                ? "the value " + value + " has a backslash"
+                : "invalid TOML: " + line;
+    }
+}

@@ -1,0 +1,390 @@
+package io.raftd.config;
+
+import io.raftd.logging.LogFormat;
+import io.raftd.node.NodeOptions.Listed;
+import io.raftd.node.SnapshotPolicy;
+import io.raftd.node.StateBudget;
+import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.NodeId;
+import io.raftd.server.housekeeping.EndpointsFile;
+import io.raftd.server.housekeeping.Housekeeping;
+import io.raftd.text.Advice;
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.TypedText;
+import io.raftd.units.Quantities;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+/**
+ * The daemon's configuration, parsed and validated.
+ *
+ * @param data the data directory
+ * @param faultInjection whether clients may inject faults into the node
+ * @param etcd whether the node serves etcd's API
+ * @param tls the TLS settings, or null if the node does not use TLS
+ */
+public record DaemonConfig(
+        String id,
+        Addresses addresses,
+        Path data,
+        Seeds seeds,
+        Timing timing,
+        Limits limits,
+        Logging logging,
+        Markers markers,
+        Housekeeping.Options housekeeping,
+        boolean faultInjection,
+        boolean etcd,
+        @Nullable TlsConfig tls) {
+
+    private static final int MAX_ADDRESS = 255;
+    private static final int MAX_MEMBERS = 64;
+
+    /**
+     * The node's own addresses.
+     *
+     * @param listen the address to bind
+     * @param advertise the configured address at which other nodes reach this node
+     * @param advertised whether {@code --advertise} was given
+     * @param metrics the address at which to serve metrics over HTTP, or null
+     */
+    public record Addresses(
+            Endpoint listen,
+            Endpoint advertise,
+            boolean advertised,
+            @Nullable Endpoint metrics) {}
+
+    /**
+     * The peers that this node contacts to form or join a cluster. They are needed only while this
+     * node has no data. At least one of the two lists is empty.
+     *
+     * @param bootstrap all nodes of a new cluster
+     * @param join nodes of the existing cluster that this node is to join
+     */
+    public record Seeds(List<Listed> bootstrap, List<Endpoint> join) {
+        List<String> addresses() {
+            return Stream.concat(
+                            bootstrap.stream().map(Listed::address),
+                            join.stream().map(Endpoint::toString))
+                    .toList();
+        }
+    }
+
+    /** The intervals and timeouts of Raft. */
+    public record Timing(Duration electionTimeout, Duration heartbeat, Duration slowWrite) {}
+
+    /**
+     * The size limits of the log, of requests and of the replicated state.
+     *
+     * @param segmentSize the size of a log file, in bytes
+     * @param maxRequest the maximum size of a key plus its value, in bytes
+     */
+    public record Limits(
+            long segmentSize, SnapshotPolicy snapshots, int maxRequest, StateBudget state) {}
+
+    /** Which diagnostic messages the node writes, and in which format. */
+    public record Logging(Level level, LogFormat format) {}
+
+    /** The optional files that exist only while the node runs. */
+    public record Markers(@Nullable Path pidFile, @Nullable Path readyFile) {}
+
+    /** Parses and validates the settings. Throws ExitException for the first invalid setting. */
+    public static DaemonConfig of(SettingValues options) {
+        String id = options.get(Setting.ID, text -> NodeId.parse(TypedText.strip(text)));
+        Endpoint listen = options.get(Setting.LISTEN, Endpoint::parse);
+        List<Listed> bootstrap = orEmpty(options.find(Setting.BOOTSTRAP, DaemonConfig::members));
+        List<Endpoint> join = orEmpty(options.find(Setting.JOIN, Endpoint::parseList));
+        if (!bootstrap.isEmpty() && !join.isEmpty()) {
+            throw ExitException.usage(
+                    "--bootstrap and --join cannot be used together",
+                    "keep --bootstrap for a new cluster, or --join for an existing one");
+        }
+        Endpoint advertise = advertise(options, id, listen, bootstrap);
+        Duration electionTimeout = options.get(
+                Setting.ELECTION_TIMEOUT,
+                text -> Setting.ELECTION_TIMEOUT.within(text, Quantities::duration));
+        return new DaemonConfig(
+                id,
+                new Addresses(
+                        listen,
+                        advertise,
+                        options.has(Setting.ADVERTISE),
+                        metrics(options, listen)),
+                options.get(Setting.DATA, FileNames::data),
+                new Seeds(bootstrap, join),
+                new Timing(
+                        electionTimeout,
+                        heartbeat(options, electionTimeout),
+                        options.get(
+                                Setting.SLOW_WRITE,
+                                text -> Setting.SLOW_WRITE.within(text, Quantities::duration))),
+                new Limits(
+                        size(options, Setting.SEGMENT_SIZE),
+                        new SnapshotPolicy(
+                                size(options, Setting.SNAPSHOT_LOG_SIZE),
+                                options.get(Setting.SNAPSHOT_ENTRIES, DaemonConfig::entries)),
+                        Math.toIntExact(size(options, Setting.MAX_REQUEST)),
+                        StateBudget.of(
+                                options.has(Setting.MAX_STATE)
+                                        ? size(options, Setting.MAX_STATE)
+                                        : 0,
+                                Runtime.getRuntime().maxMemory())),
+                new Logging(
+                        level(options),
+                        options.choice(Setting.LOG_FORMAT, List.of(LogFormat.values()))),
+                new Markers(
+                        options.find(Setting.PID_FILE, DaemonConfig::path),
+                        options.find(Setting.READY_FILE, DaemonConfig::path)),
+                housekeeping(options, new Seeds(bootstrap, join)),
+                faultInjection(options, listen),
+                options.isOn(Setting.ETCD),
+                TlsConfig.of(options, id, advertise));
+    }
+
+    /**
+     * Returns the address at which other nodes reach this node.
+     *
+     * <p>After the cluster has formed, this node's address in {@code --bootstrap} may become out of
+     * date. If {@code --listen} names the same host but a different port, this method assumes that
+     * the node has moved, and returns the {@code --listen} address. An explicit {@code --advertise}
+     * always takes precedence, because the ports may differ on purpose (port forwarding).
+     *
+     * @param member whether this node already belongs to a cluster
+     */
+    public Endpoint address(boolean member) {
+        Endpoint advertise = addresses.advertise;
+        boolean moved = member
+                && !addresses.advertised
+                && listen().host().equals(advertise.host())
+                && listen().port() != advertise.port();
+        return moved ? listen() : advertise;
+    }
+
+    /**
+     * Returns a warning if {@code --bootstrap} lists this node at another port than
+     * {@code --listen}, otherwise null. The warning applies only to a node that does not belong to
+     * a cluster yet.
+     */
+    @Nullable
+    public String bootstrapMismatch() {
+        return address(false).equals(address(true))
+                ? null
+                : Advice.join(
+                        "--bootstrap lists " + id() + " at " + address(false)
+                                + ", but it listens on " + listen(),
+                        "correct one of them, unless the port is forwarded");
+    }
+
+    public Endpoint listen() {
+        return addresses.listen;
+    }
+
+    /** Resolves the address to bind. Throws ExitException if the host is unknown. */
+    public InetSocketAddress bindAddress() {
+        return new InetSocketAddress(host(listen()), listen().port());
+    }
+
+    /**
+     * Returns an error message if neither {@code --bootstrap} nor {@code --join} is set, otherwise
+     * null. The error applies only to a node that does not belong to a cluster yet.
+     */
+    @Nullable
+    public String missingSeeds() {
+        return seeds.bootstrap.isEmpty() && seeds.join.isEmpty()
+                ? Advice.join(
+                        data + " is empty",
+                        "--bootstrap ID=HOST:PORT,... (new cluster) or --join HOST:PORT")
+                : null;
+    }
+
+    /** Parses the value of {@code --log-level}. */
+    public static Level level(SettingValues options) {
+        return options.choice(Setting.LOG_LEVEL, List.of(Level.values()));
+    }
+
+    private static Endpoint advertise(
+            SettingValues options, String id, Endpoint listen, List<Listed> bootstrap) {
+        InetAddress host = host(listen);
+        boolean insecure = options.isOn(Setting.INSECURE);
+        if (!insecure && !TlsConfig.isOn(options) && !host.isLoopbackAddress()) {
+            throw ExitException.usage(
+                    listen + " would be unencrypted",
+                    "create certificates with raftctl tls init, and add --tls DIR",
+                    "on a trusted network, --insecure allows it");
+        }
+        Endpoint given = options.find(Setting.ADVERTISE, DaemonConfig::address);
+        if (given == null && host.isAnyLocalAddress()) {
+            throw ExitException.usage(
+                    "other nodes cannot connect to the wildcard address " + listen,
+                    "add --advertise HOST:" + listen.port());
+        }
+        if (given != null && isWildcard(given.host())) {
+            throw ExitException.usage(
+                    "--advertise " + given + " is a wildcard address",
+                    "use the name or IP address at which other nodes reach this host");
+        }
+        if (bootstrap.isEmpty()) {
+            return given == null ? options.get(Setting.LISTEN, DaemonConfig::address) : given;
+        }
+        String listed = bootstrap.stream()
+                .filter(member -> member.node().equals(id))
+                .map(Listed::address)
+                .findFirst()
+                .orElseThrow(() -> ExitException.usage(
+                        "--bootstrap does not list this node, " + id,
+                        "correct --id, or add " + id + "=" + (given == null ? listen : given)
+                                + " to --bootstrap"));
+        if (given != null && !given.toString().equals(listed)) {
+            throw ExitException.usage(
+                    "--bootstrap lists " + id + " at " + listed + ", but --advertise is " + given,
+                    "use the same address in both");
+        }
+        return Endpoint.parse(listed);
+    }
+
+    /**
+     * Returns whether fault injection is on. The feature is meant for test clusters, which usually
+     * run without TLS. It is therefore allowed only if the node listens on a loopback address.
+     */
+    private static boolean faultInjection(SettingValues options, Endpoint listen) {
+        boolean on = options.isOn(Setting.ENABLE_FAULT_INJECTION);
+        if (on && !host(listen).isLoopbackAddress()) {
+            throw ExitException.usage(
+                    "--enable-fault-injection needs a loopback address, not " + listen,
+                    "--listen 127.0.0.1:" + listen.port());
+        }
+        return on;
+    }
+
+    private static Housekeeping.Options housekeeping(SettingValues options, Seeds seeds) {
+        Path file = options.find(Setting.ENDPOINTS_FILE, DaemonConfig::path);
+        return new Housekeeping.Options(
+                options.get(Setting.DATA, FileNames::data),
+                options.backupInterval(),
+                file == null
+                        ? null
+                        : new EndpointsFile(file, seeds.addresses(), TlsConfig.paths(options)));
+    }
+
+    private static @Nullable Endpoint metrics(SettingValues options, Endpoint listen) {
+        Endpoint metrics = options.find(Setting.METRICS_LISTEN, Endpoint::parse);
+        if (metrics == null) {
+            return null;
+        }
+        InetAddress host = host(Setting.METRICS_LISTEN, metrics);
+        boolean overlaps =
+                host.equals(host(listen)) || host.isAnyLocalAddress() || isWildcard(listen.host());
+        if (overlaps && metrics.port() == listen.port()) {
+            throw ExitException.usage(
+                    "--metrics-listen " + metrics + " has the same port as --listen",
+                    "give --metrics-listen a port of its own");
+        }
+        return metrics;
+    }
+
+    private static boolean isWildcard(String host) {
+        return host.equals("0.0.0.0") || host.equals("::") || host.equals("0:0:0:0:0:0:0:0");
+    }
+
+    private static InetAddress host(Endpoint listen) {
+        return host(Setting.LISTEN, listen);
+    }
+
+    private static InetAddress host(Setting setting, Endpoint endpoint) {
+        try {
+            return InetAddress.getByName(endpoint.host());
+        } catch (UnknownHostException e) {
+            throw ExitException.usage(
+                    setting.flag() + " " + endpoint + ": unknown host " + endpoint.host(),
+                    "use a name or an IP address of this machine");
+        }
+    }
+
+    private static Endpoint address(String text) {
+        if (text.length() > MAX_ADDRESS) {
+            throw new InvalidInputException(
+                    "the address has " + text.length() + " characters",
+                    "use at most " + MAX_ADDRESS);
+        }
+        return Endpoint.parseStored(Endpoint.parse(text).toString());
+    }
+
+    private static List<Listed> members(String text) {
+        List<Listed> members = new ArrayList<>();
+        Set<String> taken = new HashSet<>();
+        for (String part : TypedText.items(text)) {
+            int equals = part.indexOf('=');
+            if (equals < 0) {
+                throw new InvalidInputException(
+                        part.isEmpty() && !text.isBlank()
+                                ? "'" + text + "' has an empty item"
+                                : "'" + part + "' is not ID=HOST:PORT",
+                        "a list such as n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001");
+            }
+            String node = NodeId.parse(part.substring(0, equals));
+            String address = address(part.substring(equals + 1)).toString();
+            if (!taken.add(node)) {
+                throw new InvalidInputException(
+                        node + " is listed twice", "give each node its own id");
+            }
+            if (!taken.add(address)) {
+                throw new InvalidInputException(
+                        address + " is listed twice", "give each node its own address");
+            }
+            members.add(new Listed(node, address));
+        }
+        if (members.size() > MAX_MEMBERS) {
+            throw new InvalidInputException(
+                    members.size() + " nodes are too many", "list at most " + MAX_MEMBERS);
+        }
+        return List.copyOf(members);
+    }
+
+    private static Duration heartbeat(SettingValues options, Duration electionTimeout) {
+        // Duration.dividedBy would initialize BigDecimal, which creates 2 MiB of garbage.
+        Duration most = Duration.ofNanos(electionTimeout.toNanos() / 3);
+        if (!options.has(Setting.HEARTBEAT)) {
+            Duration usual = options.get(Setting.HEARTBEAT, Quantities::duration);
+            return usual.compareTo(most) < 0 ? usual : most;
+        }
+        return options.get(Setting.HEARTBEAT, text -> {
+            Duration heartbeat = Quantities.duration(text);
+            if (heartbeat.isZero() || heartbeat.compareTo(most) > 0) {
+                throw new InvalidInputException(
+                        "'" + text + "' is out of range",
+                        "use 1ms to " + most.toMillis() + "ms, a third of the election timeout");
+            }
+            return heartbeat;
+        });
+    }
+
+    private static Long entries(String text) {
+        long entries = Quantities.integer(text);
+        if (entries < 1) {
+            throw new InvalidInputException("'" + text + "' is out of range", "use 1 or more");
+        }
+        return entries;
+    }
+
+    private static long size(SettingValues options, Setting setting) {
+        return options.get(setting, text -> setting.within(text, Quantities::bytes));
+    }
+
+    private static Path path(String text) {
+        return FileNames.parse(text).toAbsolutePath();
+    }
+
+    private static <T> List<T> orEmpty(@Nullable List<T> list) {
+        return list == null ? List.of() : list;
+    }
+}

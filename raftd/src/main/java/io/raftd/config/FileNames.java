@@ -1,0 +1,103 @@
+package io.raftd.config;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.raftd.files.TypedPath;
+import io.raftd.storage.Identity;
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.TerminalText;
+import io.raftd.text.TypedText;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+
+/**
+ * Parses the file paths in the configuration. Non-ASCII paths must be UTF-8. A path that the JVM
+ * cannot encode is rejected, because the JVM would silently use a different file.
+ */
+final class FileNames {
+    private static final String BEYOND_ASCII = "[^\\x00-\\x7f]";
+
+    /**
+     * The character that the JVM substitutes for bytes that are invalid in the locale's encoding.
+     */
+    private static final char UNKNOWN = '\ufffd';
+
+    private FileNames() {}
+
+    /** Parses a path. Throws InvalidInputException if it is invalid or cannot be encoded. */
+    static Path parse(String text) {
+        if (text.isEmpty() || text.equals("-")) {
+            throw new InvalidInputException(
+                    text.isEmpty() ? "the path is empty" : "'-' is a stream, not a path",
+                    TypedPath.FULL_PATH);
+        }
+        String whole = text.startsWith("/") ? text : System.getProperty("user.dir") + "/" + text;
+        boolean isUtf8 = "UTF-8".equals(System.getProperty("sun.jnu.encoding"));
+        if (!isUtf8 && !ascii(whole).equals(whole)) {
+            throw new InvalidInputException(
+                    "'" + ascii(whole) + "' has non-ASCII characters, which need a UTF-8 locale",
+                    "install the locale C.UTF-8, or use an ASCII path");
+        }
+        if (whole.indexOf(UNKNOWN) >= 0) {
+            throw new InvalidInputException(
+                    "'" + whole + "' is not UTF-8",
+                    "rename it, or use a symbolic link with a UTF-8 name");
+        }
+        try {
+            Path path = TypedPath.parse(text, "raftd");
+            // Check only the parts of the path that do not exist yet, so that a node can still use
+            // an existing directory with an odd name.
+            for (Path part = path; part != null && !Files.exists(part); part = part.getParent()) {
+                checkNewName(text, String.valueOf(part.getFileName()));
+            }
+            return path;
+        } catch (InvalidPathException e) {
+            throw new InvalidInputException(
+                    "'" + text + "' is not a path: " + e.getReason(), TypedPath.FULL_PATH);
+        }
+    }
+
+    /** Rejects a part of a path that is legal, but almost certainly not what the user meant. */
+    private static void checkNewName(String path, String name) {
+        String quoted = "'" + path + "'";
+        boolean first = path.startsWith(name);
+        if (!TypedText.strip(name).equals(name) || !TerminalText.escape(name).equals(name)) {
+            throw new InvalidInputException(
+                    quoted + " has a stray blank or an invisible character", "remove it");
+        }
+        if (first && path.matches("[A-Za-z]+:[/\\\\].*")) {
+            throw new InvalidInputException(
+                    quoted + " is a URL or a Windows path", TypedPath.FULL_PATH);
+        }
+    }
+
+    /**
+     * Parses the path of the data directory. When run without a UTF-8 locale, raftd 0.1.0 garbled
+     * non-ASCII paths: given {@code /größe/d}, it stored the data in {@code /gr????e/d}. This
+     * method throws an exception if the node's data is at the garbled path instead of the correct
+     * path. Without this check, the node would start without its data.
+     */
+    static Path data(String text) {
+        Path data = parse(text).toAbsolutePath();
+        Path mistaken = Path.of(ascii(data.toString()));
+        if (!holdsData(data) && holdsData(mistaken)) {
+            throw new InvalidInputException(
+                    data + " has no data, but " + mistaken
+                            + " has: raftd 0.1.0 used that name without a UTF-8 locale",
+                    "move that directory to " + data + ", or rename it if it is another node's");
+        }
+        return data;
+    }
+
+    private static boolean holdsData(Path directory) {
+        return Files.exists(directory.resolve(Identity.FILE));
+    }
+
+    /** Replaces each non-ASCII byte with a question mark. */
+    private static String ascii(String text) {
+        byte[] bytes = text.replace(UNKNOWN, '?').getBytes(UTF_8);
+        return new String(bytes, ISO_8859_1).replaceAll(BEYOND_ASCII, "?");
+    }
+}

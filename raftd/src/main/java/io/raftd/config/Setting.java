@@ -1,0 +1,248 @@
+package io.raftd.config;
+
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.Spelling;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The daemon's settings. Each setting can be given as a command-line flag, or under the same name
+ * in the configuration file.
+ */
+public enum Setting {
+    ID("NAME", null, "The name of this node in the cluster."),
+    LISTEN(
+            "HOST:PORT",
+            null,
+            "The address at which this node accepts connections from other"
+                    + " nodes and clients."),
+    ADVERTISE(
+            "HOST:PORT",
+            null,
+            "The address that other nodes and clients use to reach this"
+                    + " node. Set it if that address differs from the --listen address."),
+    DATA("DIR", null, "The data directory of this node. It is created if it is missing."),
+    BOOTSTRAP(
+            "ID=HOST:PORT,...",
+            null,
+            "All nodes of a new cluster, including this one. This setting is ignored once"
+                    + " the node has data."),
+    JOIN(
+            "HOST:PORT,...",
+            null,
+            "Nodes of an existing cluster. This node waits until you add it with `raftctl"
+                    + " member add`. This setting is ignored once the node has data."),
+    TLS(
+            "DIR",
+            null,
+            "Require TLS, with the files ca.crt, tls.crt and tls.key in DIR. The node"
+                    + " rereads these files every 10s and on SIGHUP."),
+    CACERT(
+            "FILE",
+            null,
+            "Read the trusted certificate authorities from FILE instead of from"
+                    + " ca.crt in the --tls directory."),
+    CERT(
+            "FILE",
+            null,
+            "Read the node's certificate from FILE instead of from tls.crt in the"
+                    + " --tls directory."),
+    KEY(
+            "FILE",
+            null,
+            "Read the node's private key from FILE instead of from tls.key in the"
+                    + " --tls directory."),
+    ACCEPT_PLAIN(
+            null,
+            null,
+            "Also accept connections without TLS. Such connections have full"
+                    + " access, so use this setting only while you move a running cluster to"
+                    + " TLS."),
+    INSECURE(
+            null,
+            null,
+            "Allow the node to listen on a non-loopback address without TLS. Its"
+                    + " connections are then not encrypted."),
+    ELECTION_TIMEOUT(
+            "DURATION",
+            "1s",
+            "20ms",
+            "10m",
+            "How long a node waits to hear from a leader before it starts an"
+                    + " election. Each wait is random, between this value and twice this"
+                    + " value."),
+    HEARTBEAT(
+            "DURATION",
+            "100ms",
+            "The time between heartbeats of a leader. It must be at most a third of the"
+                    + " election timeout."),
+    SLOW_WRITE(
+            "DURATION",
+            "100ms",
+            "1ms",
+            "1h",
+            "If a write takes longer than this, the leader records an event of the type"
+                    + " slow_write. The event names the slowest step."),
+    SEGMENT_SIZE("SIZE", "64MiB", "64KiB", "1GiB", "The size of each file of the Raft log."),
+    SNAPSHOT_LOG_SIZE(
+            "SIZE",
+            "256MiB",
+            "64KiB",
+            "1024GiB",
+            "Take a snapshot after the log has grown by this size."),
+    SNAPSHOT_ENTRIES(
+            "NUMBER",
+            "1000000",
+            "Take a snapshot after the log has grown by this many" + " entries."),
+    MAX_REQUEST("SIZE", "1536KiB", "1KiB", "7MiB", "The size limit for a key plus its value."),
+    MAX_STATE(
+            "SIZE",
+            null,
+            "1MiB",
+            "1024GiB",
+            "The memory limit for keys, values and sessions. A session is the cluster's"
+                    + " record of one client's writes. If the members have different"
+                    + " limits, the smallest applies. By default, the limit is (Java heap -"
+                    + " 24MiB) * 3/8. The default leaves room in the heap for a second copy"
+                    + " of the data, which a node may need while it takes or restores a"
+                    + " snapshot."),
+    ETCD(null, "true", "Serve etcd's v3 API on the node's port. The value false turns it off."),
+    METRICS_LISTEN(
+            "HOST:PORT",
+            null,
+            "Serve /metrics, /livez and /readyz at this address, over plain HTTP. This"
+                    + " address may be reachable from other machines even without --insecure,"
+                    + " because the responses contain no keys or values."),
+    LOG_LEVEL(
+            "LEVEL",
+            "info",
+            "One of error, warn, info, debug or trace. The node reloads this"
+                    + " setting on SIGHUP."),
+    LOG_FORMAT("FORMAT", "text", "The format of the messages on stderr: text or json."),
+    ENDPOINTS_FILE(
+            "FILE",
+            null,
+            "Write the cluster's addresses and the paths of the TLS files to this file, so"
+                    + " that raftctl on this machine can find the cluster. Every user can read"
+                    + " the file. By default, raftctl looks for it at /run/raftd/raftctl.toml."),
+    PID_FILE("FILE", null, "Write the process id to this file. The file is removed on exit."),
+    READY_FILE(
+            "FILE",
+            null,
+            "Write the line 'raftd ready ...' to this file when the node has"
+                    + " started. The file is removed on exit."),
+    ENABLE_FAULT_INJECTION(
+            null,
+            null,
+            "Let clients inject faults such as network partitions. The test clusters of"
+                    + " 'raftctl playground' and 'raftctl drill' use this setting. The node"
+                    + " must listen on a loopback address.");
+
+    /** The names that etcd and Consul use for the same settings. */
+    private static final Map<String, Setting> FOREIGN_NAMES = Map.of(
+            "name",
+            ID,
+            "node",
+            ID,
+            "node-id",
+            ID,
+            "bind",
+            LISTEN,
+            "port",
+            LISTEN,
+            "initial-cluster",
+            BOOTSTRAP,
+            "retry-join",
+            JOIN,
+            "listen-metrics-urls",
+            METRICS_LISTEN,
+            "snapshot-count",
+            SNAPSHOT_ENTRIES,
+            "quota-backend-bytes",
+            MAX_STATE);
+
+    private final @Nullable String parameter;
+    private final @Nullable String fallback;
+    private final @Nullable String min;
+    private final @Nullable String max;
+    private final String description;
+
+    /** Defines a setting without bounds. A null {@code parameter} makes it an on/off switch. */
+    Setting(@Nullable String parameter, @Nullable String fallback, String description) {
+        this(parameter, fallback, null, null, description);
+    }
+
+    /** Defines a duration or size that must be between {@code min} and {@code max}, inclusive. */
+    Setting(
+            @Nullable String parameter,
+            @Nullable String fallback,
+            @Nullable String min,
+            @Nullable String max,
+            String description) {
+        this.parameter = parameter;
+        this.fallback = fallback;
+        this.min = min;
+        this.max = max;
+        this.description = description;
+    }
+
+    /** Returns the key in the configuration file. */
+    String key() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns the setting that a mistyped key or flag probably means, or null. */
+    static @Nullable Setting similarTo(String word) {
+        Map<String, Setting> known = new TreeMap<>(FOREIGN_NAMES);
+        for (Setting setting : values()) {
+            known.put(setting.key(), setting);
+        }
+        String closest = Spelling.closest(word, known.keySet());
+        return closest == null ? null : known.get(closest);
+    }
+
+    boolean isList() {
+        return parameter != null && parameter.endsWith(",...");
+    }
+
+    public String flag() {
+        return "--" + key();
+    }
+
+    @Nullable
+    String parameter() {
+        return parameter;
+    }
+
+    /** Returns the default value, or null if there is none. */
+    @Nullable
+    String fallback() {
+        return fallback;
+    }
+
+    /**
+     * Returns the allowed range, such as {@code 64KiB to 1GiB}, or null if there is no fixed range.
+     */
+    @Nullable
+    String bounds() {
+        return min == null ? null : min + " to " + max;
+    }
+
+    /** Parses a value. Throws InvalidInputException if it is out of range. */
+    <T extends Comparable<T>> T within(String text, Function<String, T> parser) {
+        T value = parser.apply(text);
+        if (min != null && value.compareTo(parser.apply(min)) < 0
+                || max != null && value.compareTo(parser.apply(max)) > 0) {
+            throw new InvalidInputException(
+                    "'" + text + "' is out of range", "use a value from " + bounds());
+        }
+        return value;
+    }
+
+    String description() {
+        return description;
+    }
+}

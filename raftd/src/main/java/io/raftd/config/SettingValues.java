@@ -1,0 +1,173 @@
+package io.raftd.config;
+
+import io.raftd.security.AccessPolicy;
+import io.raftd.text.Advice;
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.Phrases;
+import io.raftd.text.Spelling;
+import io.raftd.text.TypedText;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the unparsed value of each daemon setting. Remembers where each value came from, so that
+ * error messages can name the source. From highest to lowest precedence, the sources are flags, the
+ * environment, the configuration file and the defaults.
+ */
+public final class SettingValues {
+    static final String LOG_LEVEL_VARIABLE = "RAFTD_LOG_LEVEL";
+
+    private final Map<Setting, Given> given = new EnumMap<>(Setting.class);
+
+    private final List<String> warnings = new ArrayList<>();
+    private AccessPolicy policy = new AccessPolicy(Map.of(), List.of());
+    private BackupTable backup = BackupTable.NONE;
+
+    /** A value, and the flag, variable or line that it came from. */
+    record Given(String value, String origin) {}
+
+    /** Merges the sources. Throws ExitException if the file is unreadable or invalid. */
+    public static SettingValues of(
+            Map<Setting, String> flags, Map<String, String> environment, @Nullable Path file) {
+        SettingValues options = new SettingValues();
+        if (file != null) {
+            ConfigFile.Content content = ConfigFile.read(file);
+            options.given.putAll(content.settings());
+            options.policy = content.policy();
+            options.backup = content.backup();
+        }
+        String level = environment.get(LOG_LEVEL_VARIABLE);
+        if (level != null && !level.isEmpty()) {
+            options.given.put(Setting.LOG_LEVEL, new Given(level, LOG_LEVEL_VARIABLE));
+        }
+        flags.forEach(
+                (setting, value) -> options.given.put(setting, new Given(value, setting.flag())));
+        for (Setting setting : Setting.values()) {
+            if (setting != Setting.LOG_LEVEL && !flags.containsKey(setting)) {
+                options.warnIfIgnored(environment, "RAFTD_" + setting.name(), setting.flag());
+            }
+        }
+        if (file == null) {
+            options.warnIfIgnored(environment, "RAFTD_CONFIG", "--config");
+        }
+        return options;
+    }
+
+    private void warnIfIgnored(Map<String, String> environment, String variable, String flag) {
+        if (!environment.getOrDefault(variable, "").isEmpty()) {
+            warnings.add(Advice.join("the variable " + variable + " is ignored", "use " + flag));
+        }
+    }
+
+    /**
+     * Returns a warning for each environment variable that is named after a setting but that raftd
+     * ignores, such as {@code RAFTD_LISTEN}.
+     */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    /**
+     * Returns the keys of the changed settings that take effect only after a restart.
+     * {@code running} holds the settings with which the node was started.
+     */
+    public List<String> needRestart(SettingValues running) {
+        Stream<String> changed = Arrays.stream(Setting.values())
+                .filter(setting -> setting != Setting.LOG_LEVEL)
+                .filter(setting -> !Objects.equals(text(setting), running.text(setting)))
+                .map(Setting::key);
+        boolean sameInterval = backupInterval().equals(running.backupInterval());
+        return Stream.concat(changed, Stream.ofNullable(sameInterval ? null : "[backup]"))
+                .toList();
+    }
+
+    private @Nullable String text(Setting setting) {
+        Given value = given.get(setting);
+        return value == null ? setting.fallback() : value.value;
+    }
+
+    /** Returns the access rules, which only the configuration file can set. */
+    public AccessPolicy policy() {
+        return policy;
+    }
+
+    Duration backupInterval() {
+        return backup.interval();
+    }
+
+    /**
+     * Lists the settings for a support bundle, which is an archive of diagnostic data. The list
+     * reveals no secrets, because the setting for the private key holds only a file path.
+     */
+    public List<String> describe() {
+        List<String> lines = new ArrayList<>();
+        for (Setting setting : Setting.values()) {
+            if (text(setting) != null) {
+                lines.add(
+                        setting.key() + " = " + text(setting) + (has(setting) ? "" : " (default)"));
+            }
+        }
+        backup.values().forEach((key, value) -> lines.add("backup." + key + " = " + value));
+        lines.add("roles = " + Phrases.count(policy.roles().size(), "rule"));
+        lines.add("deny = " + Phrases.count(policy.denied().size(), "rule"));
+        return lines;
+    }
+
+    boolean has(Setting setting) {
+        return given.containsKey(setting);
+    }
+
+    boolean isOn(Setting setting) {
+        return text(setting) != null && choice(setting, List.of(true, false));
+    }
+
+    /**
+     * Returns the element of {@code choices} whose name equals the setting's value, ignoring case.
+     */
+    <T> T choice(Setting setting, List<T> choices) {
+        List<String> names = choices.stream()
+                .map(choice -> choice.toString().toLowerCase(Locale.ROOT))
+                .toList();
+        return get(setting, text -> {
+            int index = names.indexOf(TypedText.strip(text).toLowerCase(Locale.ROOT));
+            if (index < 0) {
+                throw new InvalidInputException(
+                        "'" + text + "' is not a valid value",
+                        Objects.requireNonNullElse(
+                                Spelling.closest(text, names), Phrases.or(names)));
+            }
+            return choices.get(index);
+        });
+    }
+
+    /** Returns the parsed value. Throws ExitException if the value is missing or invalid. */
+    <T> T get(Setting setting, Function<String, T> parser) {
+        Given value = given.get(setting);
+        String text = text(setting);
+        if (text == null) {
+            throw ExitException.usage(
+                    setting.flag() + " is missing",
+                    "add " + setting.flag() + " " + setting.parameter() + ", or see raftd --help");
+        }
+        String origin = value == null ? setting.flag() : value.origin;
+        try {
+            return parser.apply(text);
+        } catch (InvalidInputException e) {
+            throw ExitException.usage(e.at(origin));
+        }
+    }
+
+    <T> @Nullable T find(Setting setting, Function<String, T> parser) {
+        return has(setting) ? get(setting, parser) : null;
+    }
+}

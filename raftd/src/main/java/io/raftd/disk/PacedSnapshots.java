@@ -1,0 +1,128 @@
+package io.raftd.disk;
+
+import io.raftd.node.port.SnapshotStore;
+import io.raftd.node.port.StateMachine;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.SnapshotPoint;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Throttles snapshot I/O so that it does not slow down writes to the Raft log.
+ *
+ * <p>The thread that writes a snapshot pauses after each MiB. The pause depends on how long the
+ * log's disk thread was busy while that MiB was written: it lasts {@value #WRITE_FACTOR} times as
+ * long. The thread pauses in the same way between the chunks that it reads from a snapshot. For
+ * reads the factor is only {@value #READ_FACTOR}, because a peer or client is waiting for the data.
+ * If the log is idle, snapshots are written and sent at full speed.
+ */
+public final class PacedSnapshots implements SnapshotStore {
+    private static final int STEP = 1 << 20;
+    private static final int WRITE_FACTOR = 19;
+    private static final int READ_FACTOR = 9;
+
+    /** The longest pause, in ns. This limit keeps a pause from delaying a shutdown for long. */
+    private static final long MAX_PAUSE = 500_000_000;
+
+    private final SnapshotStore snapshots;
+    private final LongConsumer pause;
+    private final LongSupplier busy;
+    /** The total busy time of the log's disk thread, in ns, as of the previous {@link #read}. */
+    private long lastRead;
+
+    /**
+     * Wraps a snapshot store.
+     *
+     * @param pause pauses the calling thread for at most the given number of ns
+     * @param busy supplies the total busy time of the log's disk thread, in ns
+     */
+    public PacedSnapshots(SnapshotStore snapshots, LongConsumer pause, LongSupplier busy) {
+        this.snapshots = snapshots;
+        this.pause = pause;
+        this.busy = busy;
+    }
+
+    @Override
+    public Snapshot write(SnapshotPoint point, StateMachine.View state) throws IOException {
+        return snapshots.write(point, out -> state.writeTo(new PacedOutput(out)));
+    }
+
+    /** An output stream that pauses after each MiB. */
+    private final class PacedOutput extends FilterOutputStream {
+        private long since = busy.getAsLong();
+        private int written;
+
+        PacedOutput(OutputStream out) {
+            super(out);
+        }
+
+        @Override
+        public void write(int b) throws IOException {
+            out.write(b);
+            advance(1);
+        }
+
+        @Override
+        public void write(byte[] b, int offset, int length) throws IOException {
+            out.write(b, offset, length);
+            advance(length);
+        }
+
+        private void advance(int bytes) {
+            written += bytes;
+            if (written >= STEP) {
+                yieldToLog(WRITE_FACTOR, since);
+                written = 0;
+                since = busy.getAsLong();
+            }
+        }
+    }
+
+    private void yieldToLog(int times, long since) {
+        pause.accept(Math.min(MAX_PAUSE, times * (busy.getAsLong() - since)));
+    }
+
+    /**
+     * Pauses, then reads a chunk. There is no pause before the first chunk, because earlier log
+     * writes did not compete with this transfer.
+     */
+    @Override
+    public byte[] read(Snapshot snapshot, long offset, int maxBytes) throws IOException {
+        if (offset > 0) {
+            yieldToLog(READ_FACTOR, lastRead);
+        }
+        lastRead = busy.getAsLong();
+        return snapshots.read(snapshot, offset, maxBytes);
+    }
+
+    @Override
+    public void verify(Snapshot snapshot) throws IOException {
+        snapshots.verify(snapshot);
+    }
+
+    @Override
+    public long staged(Snapshot snapshot) throws IOException {
+        return snapshots.staged(snapshot);
+    }
+
+    @Override
+    public long stage(Snapshot snapshot, long offset, byte[] bytes) throws IOException {
+        return snapshots.stage(snapshot, offset, bytes);
+    }
+
+    @Override
+    public @Nullable StateMachine install(Snapshot snapshot, StateMachine reader)
+            throws IOException {
+        return snapshots.install(snapshot, reader);
+    }
+
+    @Override
+    public void retain(List<Snapshot> some) throws IOException {
+        snapshots.retain(some);
+    }
+}

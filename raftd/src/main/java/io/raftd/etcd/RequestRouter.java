@@ -1,0 +1,163 @@
+package io.raftd.etcd;
+
+import io.netty.channel.EventLoop;
+import io.raftd.node.Node;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Frame;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.security.Caller;
+import io.raftd.security.Permissions;
+import io.raftd.server.LocalRequests;
+import io.raftd.tls.AccessRole;
+import io.raftd.transport.PeerLinks;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Routes the requests of etcd clients. This node serves the reads itself, and sends the writes to
+ * the leader. A request that was refused without any effect is retried, so clients do not notice a
+ * short election. A write with an unknown outcome is repeated only if repeating it is harmless.
+ */
+public final class RequestRouter {
+    /** How long a request is retried. This is etcd's default timeout for requests. */
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(7);
+
+    private static final long MAX_BACKOFF_MS = 50;
+
+    /** How long a former leader may take to answer the requests that it still has. */
+    private static final long HANDOVER_MS = 300;
+
+    private final Node node;
+    private final ReplicaId self;
+    private final LocalRequests local;
+    private final PeerLinks links;
+    private final EventLoop loop;
+    private @Nullable LeaderConnection connection;
+
+    public RequestRouter(Node node, LocalRequests local, PeerLinks links, EventLoop loop) {
+        this.node = node;
+        this.self = node.status().self();
+        this.local = local;
+        this.links = links;
+        this.loop = loop;
+    }
+
+    /** Returns whether the caller may send a request. A denial is audited. */
+    public boolean authorize(Caller caller, Request request) {
+        return local.authorize(caller, request);
+    }
+
+    /**
+     * Sends a request that {@link #authorize} has allowed. Retries end when {@code wanted} returns
+     * false. The receiver gets exactly one response.
+     */
+    public void send(
+            Caller caller,
+            Request request,
+            BooleanSupplier wanted,
+            LocalRequests.Receiver receiver) {
+        new Delivery(caller, request, wanted, receiver).attempt();
+    }
+
+    /**
+     * Gives up the connection to a leader that was replaced or does not answer. Call this
+     * periodically.
+     */
+    public void checkConnection() {
+        LeaderConnection old = connection;
+        if (old != null
+                && (!old.leader().equals(node.leader()) || old.isStalled(System.nanoTime()))) {
+            connection = null;
+            loop.schedule(old::close, HANDOVER_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void forward(ReplicaId leader, Request request, LocalRequests.Receiver receiver) {
+        checkConnection();
+        if (connection == null) {
+            Configuration members = node.status().membership().configuration();
+            Member member = members == null ? null : members.member(leader);
+            if (member == null) {
+                LeaderConnection.fail(receiver, ErrorCode.NO_LEADER);
+                return;
+            }
+            connection =
+                    new LeaderConnection(leader, owner -> links.forwardTo(member, owner), loop);
+        }
+        connection.send(request, receiver);
+    }
+
+    private static boolean needsLeader(Request request) {
+        return request.getHistory().hasEnable()
+                || Permissions.neededFor(request) == AccessRole.WRITER;
+    }
+
+    /** Sends one request, and retries it until there is a final answer. */
+    private final class Delivery implements LocalRequests.Receiver {
+        private final Caller caller;
+        private final Request request;
+        private final BooleanSupplier wanted;
+        private final LocalRequests.Receiver receiver;
+        private final long start = System.nanoTime();
+        private long backoffMs = 1;
+
+        Delivery(
+                Caller caller,
+                Request request,
+                BooleanSupplier wanted,
+                LocalRequests.Receiver receiver) {
+            this.caller = caller;
+            this.request = request;
+            this.wanted = wanted;
+            this.receiver = receiver;
+        }
+
+        void attempt() {
+            ReplicaId leader = node.leader();
+            if (leader == null
+                    && !request.getTxn().getStale()
+                    && !request.hasSnapshotTake()
+                    && !request.hasSnapshotRead()) {
+                // Fail without passing the request to the node. Otherwise the node's metrics would
+                // count each retry as a failed request.
+                LeaderConnection.fail(this, ErrorCode.NO_LEADER);
+            } else if (leader == null || leader.equals(self) || !needsLeader(request)) {
+                local.send(caller, request, this);
+            } else {
+                forward(leader, request, this);
+            }
+        }
+
+        @Override
+        public void receive(Response response, byte[] body) {
+            if (!mayRetry(ErrorCode.of(response.getCode()))
+                    || System.nanoTime() - start > RETRY_NS) {
+                receiver.receive(response, body);
+                return;
+            }
+            backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS);
+            loop.schedule(() -> retry(response), backoffMs, TimeUnit.MILLISECONDS);
+        }
+
+        private void retry(Response last) {
+            if (wanted.getAsBoolean()) {
+                attempt();
+            } else {
+                receiver.receive(last, Frame.EMPTY);
+            }
+        }
+
+        private boolean mayRetry(@Nullable ErrorCode code) {
+            return code == ErrorCode.UNKNOWN_OUTCOME
+                    ? request.getLease().hasRenew() || request.getHistory().hasEnable()
+                    : code == ErrorCode.NOT_LEADER
+                            || code == ErrorCode.NO_LEADER
+                            || code == ErrorCode.BUSY;
+        }
+    }
+}

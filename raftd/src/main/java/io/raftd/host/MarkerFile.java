@@ -1,0 +1,53 @@
+package io.raftd.host;
+
+import io.raftd.config.ExitException;
+import io.raftd.files.FileProblem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import org.jspecify.annotations.Nullable;
+
+/** A file that exists only while the node runs, such as a pid file. It is written atomically. */
+public final class MarkerFile {
+    private static final String NEXT =
+            "put --pid-file and --ready-file in an existing directory that raftd can write to";
+
+    private final @Nullable Path path;
+
+    /**
+     * Removes any file left by an earlier process. If {@code path} is null, all methods do nothing.
+     */
+    public MarkerFile(@Nullable Path path) {
+        this.path = path;
+        remove();
+    }
+
+    public void write(String text) {
+        if (path == null) {
+            return;
+        }
+        Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
+        try {
+            Files.writeString(temporary, text + "\n");
+            Files.move(
+                    temporary,
+                    path,
+                    StandardCopyOption.ATOMIC_MOVE,
+                    StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException e) {
+            throw ExitException.usage("cannot write " + path + ": " + FileProblem.reason(e), NEXT);
+        }
+    }
+
+    public void remove() {
+        if (path == null) {
+            return;
+        }
+        try {
+            Files.deleteIfExists(path);
+        } catch (IOException e) {
+            throw ExitException.usage("cannot remove " + path + ": " + FileProblem.reason(e), NEXT);
+        }
+    }
+}

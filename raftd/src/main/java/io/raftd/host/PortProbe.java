@@ -1,0 +1,87 @@
+package io.raftd.host;
+
+import io.raftd.config.Setting;
+import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.Frame;
+import io.raftd.protocol.FrameKind;
+import io.raftd.protocol.FrameLimits;
+import io.raftd.protocol.FramePrefix;
+import io.raftd.protocol.wire.Hello;
+import io.raftd.protocol.wire.Welcome;
+import io.raftd.text.Advice;
+import io.raftd.tls.CertificateClaims;
+import io.raftd.tls.CertificateProbe;
+import io.raftd.tls.Certificates;
+import io.raftd.transport.Listener;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.cert.X509Certificate;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out which raftd node listens at an address. The probe blocks the calling thread, so a node
+ * must not use it while serving requests.
+ */
+public final class PortProbe {
+    private static final int TIMEOUT_MS = 2000;
+
+    private PortProbe() {}
+
+    /** Returns the id of the node, or null if no raftd answers in time. */
+    public static @Nullable String node(InetSocketAddress address) {
+        try {
+            return greet(address);
+        } catch (IOException notRaftd) {
+            return null;
+        }
+    }
+
+    /**
+     * Returns the error message for an address that could not be bound. The parameter {@code node}
+     * is the id of the raftd node that listens there, or null if none was found.
+     */
+    public static String explain(
+            Setting setting, Endpoint listen, Throwable cause, @Nullable String node) {
+        if (node != null) {
+            return Advice.join(
+                    listen + " is in use by raftd " + node, "stop it, or change " + setting.flag());
+        }
+        return Listener.isAddressInUse(cause)
+                ? Advice.join(
+                        listen + " is in use by another process",
+                        "stop it, or change " + setting.flag(),
+                        "to find it: ss -ltnp sport = :" + listen.port())
+                : Advice.join(
+                        "cannot listen on " + listen + ": "
+                                + String.valueOf(cause.getMessage()).replaceFirst("^bind.*?: ", ""),
+                        "give " + setting.flag()
+                                + " an address of this machine and a port above 1023");
+    }
+
+    private static String greet(InetSocketAddress address) throws IOException {
+        Hello hello = Hello.newBuilder().setPurpose(Hello.Purpose.CLIENT).build();
+        try (Socket socket = new Socket()) {
+            socket.connect(address, TIMEOUT_MS);
+            socket.setSoTimeout(TIMEOUT_MS);
+            socket.getOutputStream().write(Frame.encode(FrameKind.HELLO, 0, hello, Frame.EMPTY));
+            DataInputStream in = new DataInputStream(socket.getInputStream());
+            FramePrefix prefix = FramePrefix.of(
+                    in.readInt(), in.readInt(), in.readInt(), in.readLong(), FrameLimits.PEER);
+            if (prefix.kind() == FrameKind.REFUSED) {
+                X509Certificate presented =
+                        CertificateProbe.fetch(address, TIMEOUT_MS).get(0);
+                return Objects.requireNonNullElse(
+                        CertificateClaims.of(presented).node(), Certificates.name(presented));
+            }
+            if (prefix.kind() != FrameKind.WELCOME) {
+                throw new IOException("answered with " + prefix.kind());
+            }
+            byte[] header = new byte[prefix.headerLength()];
+            in.readFully(header);
+            return Welcome.parseFrom(header).getNode();
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.raftd.kv.command;
+
+import java.util.List;
+
+/**
+ * A command to the key-value store that runs a transaction, manages leases, or manages the history
+ * of changes. A lease is a timer that deletes its keys when it expires.
+ *
+ * <p>These commands require the cluster to be at feature level {@value #LEVEL}. The feature level
+ * is a version number that determines which commands the log may contain. The constructors throw
+ * IllegalArgumentException for arguments that are out of bounds.
+ */
+public sealed interface CoordinationCommand extends Command
+        permits Transaction,
+                CoordinationCommand.Fenced,
+                CoordinationCommand.Grant,
+                CoordinationCommand.Renew,
+                CoordinationCommand.Revoke,
+                CoordinationCommand.Expire,
+                CoordinationCommand.Compact,
+                CoordinationCommand.LimitHistory {
+    int LEVEL = 2;
+
+    /** The maximum time to live (TTL) of a lease. etcd has the same limit. */
+    long MAX_TTL_MS = 9_000_000_000_000L;
+
+    <R> R visit(Visitor<R> visitor);
+
+    @Override
+    default <R> R accept(Command.Handler<R> handler) {
+        return handler.coordinate(this);
+    }
+
+    /** A visitor with one method per command type. */
+    interface Visitor<R> {
+        R transaction(Transaction transaction);
+
+        R fenced(Fenced fenced);
+
+        R grant(Grant grant);
+
+        R renew(Renew renew);
+
+        R revoke(Revoke revoke);
+
+        R expire();
+
+        R compact(Compact compact);
+
+        R limitHistory(LimitHistory limit);
+    }
+
+    /**
+     * Runs a command only if the client still holds a lock. The client holds the lock if the lock's
+     * key exists and was created at revision {@code token}.
+     */
+    record Fenced(byte[] key, long token, Command command) implements CoordinationCommand {
+        public Fenced {
+            Command.checkKey(key);
+        }
+
+        @Override
+        public <R> R visit(Visitor<R> visitor) {
+            return visitor.fenced(this);
+        }
+    }
+
+    /** Creates a lease. If the id is 0, the store chooses an id. */
+    record Grant(long id, long ttlMs) implements CoordinationCommand {
+        public Grant {
+            checkTtl(ttlMs);
+        }
+
+        @Override
+        public <R> R visit(Visitor<R> visitor) {
+            return visitor.grant(this);
+        }
+    }
+
+    /** Restarts the timers of the given leases, each with its full TTL. Unknown ids are ignored. */
+    record Renew(List<Long> ids) implements CoordinationCommand {
+        @Override
+        public <R> R visit(Visitor<R> visitor) {
+            return visitor.renew(this);
+        }
+    }
+
+    /**
+     * Deletes a lease and its keys. The command is declined unless every key of the lease matches
+     * {@code prefix}. A key matches if it starts with the prefix, or if it belongs to a lock whose
+     * name starts with the prefix.
+     */
+    record Revoke(long id, byte[] prefix) implements CoordinationCommand {
+        @Override
+        public <R> R visit(Visitor<R> visitor) {
+            return visitor.revoke(this);
+        }
+    }
+
+    /**
+     * Revokes the leases whose deadline has passed when this command is applied. The command does
+     * not name the leases, because a client may renew a lease after the leader has proposed the
+     * command.
+     */
+    record Expire() implements CoordinationCommand {
+        @Override
+        public <R> R visit(Visitor<R> visitor) {
+            return visitor.expire();
+        }
+    }
+
+    /** Removes all changes that are older than the given revision from the history. */
+    record Compact(long revision) implements CoordinationCommand {
+        @Override
+        public <R> R visit(Visitor<R> visitor) {
+            return visitor.compact(this);
+        }
+    }
+
+    /** Sets the maximum size of the history. */
+    record LimitHistory(long bytes) implements CoordinationCommand {
+        public LimitHistory {
+            if (bytes < 1) {
+                throw new IllegalArgumentException(
+                        "the history limit " + bytes + " is not positive");
+            }
+        }
+
+        @Override
+        public <R> R visit(Visitor<R> visitor) {
+            return visitor.limitHistory(this);
+        }
+    }
+
+    static void checkTtl(long ttlMs) {
+        if (ttlMs < 1 || ttlMs > MAX_TTL_MS) {
+            throw new IllegalArgumentException(
+                    "the ttl is " + ttlMs + " ms; it must be 1 to " + MAX_TTL_MS);
+        }
+    }
+}

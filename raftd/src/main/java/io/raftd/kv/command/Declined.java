@@ -1,0 +1,34 @@
+package io.raftd.kv.command;
+
+/**
+ * The result of a {@link CoordinationCommand} or a query that the key-value store refused to
+ * execute. The store is unchanged, and {@code cause} gives the reason.
+ *
+ * @param revision normally the store's current revision (its counter of writes). If the cause is
+ *     COMPACTED, this is the oldest revision that can still be read.
+ */
+public record Declined(Cause cause, long revision) implements CommandResult, QueryResult {
+    /** The possible causes. Their order is part of the snapshot format. */
+    public enum Cause {
+        /** The requested revision is too old for the store's history of changes. */
+        COMPACTED,
+
+        /** The store has not reached the requested revision yet. */
+        FUTURE_REVISION,
+
+        /** No lease has the given id. */
+        LEASE_NOT_FOUND,
+
+        /** A lease with the given id already exists. */
+        LEASE_EXISTS,
+
+        /** A put was meant to keep a key's value or lease, but the key does not exist. */
+        KEY_NOT_FOUND,
+
+        /** The command requires a lock that the client no longer holds. */
+        LOCK_LOST,
+
+        /** The lease cannot be revoked, because one of its keys is outside the permitted prefix. */
+        OUTSIDE_PREFIX
+    }
+}

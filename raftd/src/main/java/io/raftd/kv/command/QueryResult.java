@@ -1,0 +1,84 @@
+package io.raftd.kv.command;
+
+import io.raftd.node.port.StateMachine;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of a {@link Query} to the key-value store. The byte arrays in a result are shared with
+ * the store and must not be modified. Later writes to the store do not change these arrays.
+ */
+public sealed interface QueryResult extends StateMachine.Answer
+        permits QueryResult.Got,
+                QueryResult.Page,
+                QueryResult.Changes,
+                QueryResult.Leases,
+                QueryResult.Totals,
+                TransactionResult,
+                Declined {
+    /** Returns the store's revision (its counter of writes) at the time of the query. */
+    long revision();
+
+    /**
+     * The result of a {@link Query.Get}.
+     *
+     * @param item the item, or null if the key does not exist
+     */
+    record Got(@Nullable Item item, long revision) implements QueryResult {}
+
+    /**
+     * The result of a {@link Query.Scan}.
+     *
+     * @param more whether more matching keys follow this page
+     * @param keys the number of keys in the whole store
+     */
+    record Page(List<Item> items, boolean more, long revision, long keys) implements QueryResult {}
+
+    /**
+     * The result of a {@link Query.Changes}: one page of changes to keys, oldest first. The changes
+     * of one revision are never split across pages.
+     *
+     * @param through the last revision that the page covers
+     * @param oldest the oldest revision in the store's history of changes
+     */
+    record Changes(List<Change> changes, long through, long revision, long oldest)
+            implements QueryResult {}
+
+    /**
+     * The result of a {@link Query.Leases}.
+     *
+     * @param more whether the result reached its size limit, so that leases or keys may be missing
+     */
+    record Leases(List<LeaseInfo> leases, boolean more, long revision) implements QueryResult {}
+
+    /**
+     * Describes one lease, which is a timer that deletes its keys when it expires.
+     *
+     * @param keys the lease's keys that the query asked for
+     */
+    record LeaseInfo(long id, long ttlMs, long remainingMs, List<byte[]> keys) {}
+
+    /**
+     * The result of a {@link Query.Totals}: the store's counters.
+     *
+     * @param oldest the oldest revision in the store's history of changes
+     * @param expiredLeases the number of leases that have expired since the store was loaded
+     */
+    record Totals(
+            long revision,
+            long keys,
+            long oldest,
+            long historyBytes,
+            long historyLimit,
+            long leases,
+            long expiredLeases)
+            implements QueryResult {
+        /**
+         * Returns whether the store keeps a history of changes. It keeps a history once the cluster
+         * has reached the feature level {@link CoordinationCommand#LEVEL}.
+         */
+        public boolean keepsHistory() {
+            return historyLimit > 0;
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package io.raftd.logging;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.LoggingEvent;
+import ch.qos.logback.core.UnsynchronizedAppenderBase;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Writes the daemon's diagnostic log on a separate thread, so that callers never wait for a
+ * terminal or a pipe. Lines wait in a bounded queue. If the queue is full, new lines are dropped
+ * and counted. I/O errors are ignored, because a closed stderr must not stop the node.
+ */
+public final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
+    private static final int QUEUED = 4096;
+    private static final String OWN = "io.raftd";
+
+    private final LogFormat format;
+    private final OutputStream out;
+    private final BlockingQueue<Runnable> queue = new ArrayBlockingQueue<>(QUEUED);
+    private final AtomicLong dropped = new AtomicLong();
+
+    private LogWriter(LogFormat format, OutputStream out) {
+        this.format = format;
+        this.out = out;
+    }
+
+    /**
+     * Directs all loggers of the process to {@code out}. Libraries log only warnings and errors.
+     */
+    public static LogWriter install(LogFormat format, Level level, OutputStream out) {
+        LogWriter writer = new LogWriter(format, out);
+        LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+        context.reset();
+        writer.setContext(context);
+        writer.start();
+        context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(writer);
+        context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(ch.qos.logback.classic.Level.WARN);
+        setLevel(level);
+        DaemonThreads.named("raftd-log").newThread(writer::run).start();
+        return writer;
+    }
+
+    /** Sets the level of the daemon's own loggers. */
+    public static void setLevel(Level level) {
+        LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+        context.getLogger(OWN).setLevel(ch.qos.logback.classic.Level.convertAnSLF4JLevel(level));
+    }
+
+    @Override
+    protected void append(ILoggingEvent event) {
+        event.prepareForDeferredProcessing();
+        if (!queue.offer(() -> write(format.line(event)))) {
+            dropped.incrementAndGet();
+        }
+    }
+
+    /** Waits until all queued lines are written or the timeout expires. */
+    public void flush(long timeoutMs) throws InterruptedException {
+        long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        CountDownLatch written = new CountDownLatch(1);
+        if (queue.offer(written::countDown, timeoutMs, TimeUnit.MILLISECONDS)) {
+            written.await(until - System.nanoTime(), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                queue.take().run();
+                long lost = dropped.getAndSet(0);
+                if (lost > 0) {
+                    write(format.line(dropped(lost)));
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static ILoggingEvent dropped(long lines) {
+        LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+        String message = "... " + lines + " lines dropped here, because stderr was too slow";
+        return new LoggingEvent(
+                LogWriter.class.getName(),
+                context.getLogger(LogWriter.class),
+                ch.qos.logback.classic.Level.WARN,
+                message,
+                null,
+                null);
+    }
+
+    private void write(String line) {
+        try {
+            out.write(line.getBytes(UTF_8));
+            out.flush();
+        } catch (IOException e) {
+            dropped.set(0);
+        }
+    }
+}

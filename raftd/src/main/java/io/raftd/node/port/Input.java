@@ -1,0 +1,137 @@
+package io.raftd.node.port;
+
+import io.raftd.node.port.StateMachine.Answer;
+import io.raftd.node.port.StateMachine.Query;
+import io.raftd.node.port.StateMachine.Result;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** An event for a node to process: a peer's message, a client's request or a finished disk job. */
+public sealed interface Input {
+    /** An input from a client. Every request gets exactly one reply. */
+    sealed interface Request extends Input {
+        Reply<?> reply();
+    }
+
+    /** A message from another replica. Its entries have already been verified. */
+    record Received(Message message) implements Input {}
+
+    /** Part of a message from another replica has arrived, and the rest is still in transit. */
+    record Receiving(ReplicaId from) implements Input {}
+
+    /** A message about forming or joining the cluster. */
+    record ReceivedBootstrap(BootstrapMessage message) implements Input {}
+
+    /**
+     * A command for the replicated state machine.
+     *
+     * @param featureLevel the feature level (the version of the log format) that all members must
+     *     support to apply the command
+     */
+    record Propose(byte[] command, int featureLevel, Reply<Result> reply) implements Request {
+        /** Creates a proposal for a command that every version of raftd supports. */
+        public Propose(byte[] command, Reply<Result> reply) {
+            this(command, Configuration.FIRST_LEVEL, reply);
+        }
+
+        /** Returns the size of the log entry that will hold the command. */
+        public int bytes() {
+            return Entry.HEADER + command.length;
+        }
+    }
+
+    /**
+     * A query of the state machine. It is linearizable unless {@code stale} is set. A stale read
+     * uses this node's current state.
+     *
+     * @param executor runs the query on the event loop, at any time after the state is recent
+     *     enough for it
+     */
+    record Read(Query query, boolean stale, Reply<Answer> reply, Executor executor)
+            implements Request {
+        /** Creates a read that is answered as soon as the state is recent enough. */
+        public Read(Query query, boolean stale, Reply<Answer> reply) {
+            this(query, stale, reply, Runnable::run);
+        }
+    }
+
+    /**
+     * Transfers leadership to {@code target}, or to the best follower if the target is null. The
+     * reply is the new leader's term. The request is refused if a different node ends up as leader.
+     */
+    record TransferLeadership(@Nullable String target, Reply<Long> reply) implements Request {}
+
+    /**
+     * Changes the membership. The reply is sent when the change is committed.
+     *
+     * @param ifConfig the log index that the current configuration must have for the change to be
+     *     made, or null to skip this check
+     * @param dryRun whether to plan and check the change without making it
+     * @param force whether to skip the check that a quorum is reachable
+     */
+    record ChangeMembers(
+            MembershipChange change,
+            @Nullable Long ifConfig,
+            boolean dryRun,
+            boolean force,
+            Reply<MembershipOutcome> reply)
+            implements Request {}
+
+    /**
+     * Takes a snapshot of the applied state, and replies with the newest snapshot. The parameter
+     * {@code enough} is the lowest snapshot index that satisfies the client. An existing snapshot
+     * with at least that index is reused, so a retry does not take a second snapshot.
+     */
+    record TakeSnapshot(long enough, Reply<Snapshot> reply) implements Request {
+        /** Requests a snapshot that includes everything applied so far. */
+        public TakeSnapshot(Reply<Snapshot> reply) {
+            this(Long.MAX_VALUE, reply);
+        }
+    }
+
+    /**
+     * Reads {@code maxBytes} bytes of a stored snapshot, starting at {@code offset}. The reply has
+     * fewer bytes if the end of the snapshot is reached. Each request protects the snapshot from
+     * deletion for a while, unless too many snapshots are protected already. The request is refused
+     * with NOT_FOUND if the snapshot is gone.
+     */
+    record ReadSnapshot(long index, long term, long offset, int maxBytes, Reply<SnapshotPart> reply)
+            implements Request {}
+
+    /**
+     * Asks the leader to send its newest snapshot to a peer. Nothing is sent if the peer has
+     * already acknowledged all entries that the snapshot covers. The reply does not wait for the
+     * transfer. Clients repeat the request to learn whether the peer has caught up.
+     *
+     * @param disk the id of the peer's data directory, or null to match the peer by node id alone
+     */
+    record SendSnapshot(String node, @Nullable UUID disk, Reply<SnapshotSendResult> reply)
+            implements Request {}
+
+    /** A member reports that a committed configuration has removed this replica. */
+    record Removed(String byWhom) implements Input {}
+
+    /** A replica of this cluster has reported its capabilities in a handshake. */
+    record Met(ReplicaId replica, PeerCapabilities capabilities) implements Input {}
+
+    /**
+     * A replica's process seems to have exited. The connection to the replica was reset, and
+     * reconnecting failed with "connection refused".
+     */
+    record Gone(ReplicaId replica) implements Input {}
+
+    /** Reads stored log entries, starting at index {@code from}. See {@link Storage#read}. */
+    record ReadLog(long from, int maxBytes, Reply<List<Entry>> reply) implements Request {}
+
+    /**
+     * A disk job has finished. {@code effect} delivers the job's result or throws its exception.
+     */
+    record Completed(Runnable effect) implements Input {}
+}

@@ -1,0 +1,143 @@
+package io.raftd.node.port;
+
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReadLease;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A change to the cluster's configuration, requested by an operator. Each change describes the
+ * desired end state, so repeating it is harmless.
+ */
+public sealed interface MembershipChange {
+    <R> R accept(Handler<R> handler);
+
+    /**
+     * Identifies a member.
+     *
+     * @param disk the id of the member's data directory, which distinguishes two members with the
+     *     same node id. Two such members exist while a learner waits to replace a voter that has
+     *     lost its disk. If {@code disk} is null, the kind of change determines which of the two is
+     *     meant.
+     */
+    record Name(String node, @Nullable UUID disk) {
+        @Override
+        public String toString() {
+            return disk == null ? node : node + "/" + disk.toString().substring(0, 8);
+        }
+    }
+
+    /** A voter and its address. */
+    record Seat(Name name, String address) {}
+
+    /**
+     * Adds a learner, which receives the log but does not count towards a quorum.
+     *
+     * @param inPlace whether the learner will replace a voter that has the same node id and has
+     *     lost its disk
+     * @param featureLevel the highest feature level that the learner supports, or 0 if unknown. The
+     *     level determines which kinds of entry a node understands.
+     */
+    record AddLearner(Member member, boolean inPlace, int featureLevel)
+            implements MembershipChange {
+        /** Adds a learner whose feature level is unknown. */
+        public AddLearner(Member member, boolean inPlace) {
+            this(member, inPlace, 0);
+        }
+
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.addLearner(this);
+        }
+    }
+
+    /** Promotes a learner to voter. */
+    record Promote(Name name) implements MembershipChange {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.promote(this);
+        }
+    }
+
+    /** Demotes a voter to learner. */
+    record Demote(Name name) implements MembershipChange {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.demote(this);
+        }
+    }
+
+    /** Removes a member permanently. */
+    record Remove(Name name) implements MembershipChange {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.remove(this);
+        }
+    }
+
+    /** Removes a voter permanently and promotes a learner, in one step. */
+    record Replace(Name old, Name successor) implements MembershipChange {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.replace(this);
+        }
+    }
+
+    /**
+     * Changes a member's address.
+     *
+     * @param answers whether the caller has verified that the member answers at the new address
+     */
+    record Update(Name name, String address, boolean answers) implements MembershipChange {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.update(this);
+        }
+    }
+
+    /**
+     * Replaces the whole membership. The listed members become voters at the given addresses, and
+     * all other members are removed.
+     */
+    record Reconfigure(List<Seat> voters) implements MembershipChange {
+        public Reconfigure {
+            voters = List.copyOf(voters);
+        }
+
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.reconfigure(this);
+        }
+    }
+
+    /**
+     * Sets the read lease, which lets the leader answer reads without asking a quorum. Null turns
+     * the read lease off, so that a quorum must confirm each read.
+     */
+    record SetLease(@Nullable ReadLease lease) implements MembershipChange {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.setLease(this);
+        }
+    }
+
+    /** A visitor with one method for each kind of change. */
+    interface Handler<R> {
+        R addLearner(AddLearner change);
+
+        R promote(Promote change);
+
+        R demote(Demote change);
+
+        R remove(Remove change);
+
+        R replace(Replace change);
+
+        R update(Update change);
+
+        R reconfigure(Reconfigure change);
+
+        R setLease(SetLease change);
+    }
+}

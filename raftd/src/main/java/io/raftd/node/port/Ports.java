@@ -1,0 +1,31 @@
+package io.raftd.node.port;
+
+import io.raftd.raft.model.Event;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The interfaces through which a node uses its disk, the network, its state machine and other
+ * threads. These are not network ports.
+ *
+ * @param machine the state machine, already loaded from the newest snapshot
+ * @param disk the executor for calls to {@code storage}. It runs them one at a time, in order and
+ *     outside the event loop.
+ * @param background a similar executor for calls to {@code snapshots}, which may be slow
+ * @param completions delivers an input from any thread to the event loop. No input is ever
+ *     rejected.
+ * @param ids supplies the random id of a new cluster
+ * @param events receives the Raft core's events, on the event loop
+ */
+public record Ports(
+        Storage storage,
+        SnapshotStore snapshots,
+        Transport transport,
+        StateMachine machine,
+        Executor disk,
+        Executor background,
+        Consumer<Input> completions,
+        Supplier<UUID> ids,
+        Consumer<Event> events) {}

@@ -1,0 +1,97 @@
+package io.raftd.node.port;
+
+import io.raftd.raft.model.Entry;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replicated state machine, to which a node applies committed entries. The machine is
+ * deterministic, single-threaded and held in memory. An exception from {@link #apply} stops the
+ * node.
+ */
+public interface StateMachine {
+    /** The result of a command. It is opaque to the node, which only passes it to the proposer. */
+    interface Result {}
+
+    /** A request to read the current state. It is opaque to the node. */
+    interface Query {}
+
+    /** The result of a {@link Query}. */
+    interface Answer {}
+
+    /**
+     * Applies the next committed entry. Entries of every type arrive here, in order and without
+     * gaps.
+     */
+    Result apply(Entry entry);
+
+    Answer query(Query query);
+
+    /**
+     * Returns a hash of the whole state, including client sessions. Nodes that have applied the
+     * same entries return the same hash. The hash is maintained incrementally, so the call is
+     * cheap.
+     */
+    long digest();
+
+    /**
+     * Estimates the heap usage of the state, including client sessions. Like {@link #digest}, the
+     * estimate is cheap to get and depends only on the applied entries.
+     */
+    long heapBytes();
+
+    /** Returns the part of {@link #heapBytes} that client sessions use. */
+    default long sessionBytes() {
+        return 0;
+    }
+
+    /**
+     * Returns how many bytes the command would add if it were applied now, not counting sessions.
+     * The result may be zero or negative.
+     */
+    long growth(byte[] command);
+
+    /**
+     * Returns an upper bound on the extra bytes that a command can add to the state, whatever the
+     * state contains. The bound leaves out the command's own length and the fixed cost of one plain
+     * write, because the caller already counts both. The leader calls this for every command.
+     */
+    default long overhead(byte[] command) {
+        return 0;
+    }
+
+    /**
+     * Returns a maintenance command that the leader should propose now, such as one that expires
+     * leases. Returns null if no such command is due. The leader calls this often, once it has
+     * applied an entry of its own term.
+     *
+     * @param nowMs the current cluster time
+     * @param maxStateBytes the lowest size limit of any member
+     */
+    default byte @Nullable [] upkeep(long nowMs, long maxStateBytes) {
+        return null;
+    }
+
+    /**
+     * Captures the current state. This is cheap, but not O(1), because the view copies the
+     * references to the changes in the history. Another thread may serialize the view while this
+     * machine applies more entries.
+     */
+    View view();
+
+    /** An immutable view of the state. */
+    interface View {
+        /** Serializes the whole state. Equal states produce equal bytes. */
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    /**
+     * Creates a new state machine from the bytes that a {@link View} wrote. Any thread may call
+     * this.
+     *
+     * @throws IOException if the stream does not hold exactly one valid state
+     */
+    StateMachine read(InputStream in) throws IOException;
+}

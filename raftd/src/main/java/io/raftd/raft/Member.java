@@ -1,4 +1,0 @@
-package io.raftd.raft;
-
-/** A cluster member: a replica and the {@code host:port} at which its peers reach it. */
-public record Member(ReplicaId replica, String address) {}

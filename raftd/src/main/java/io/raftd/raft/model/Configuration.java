@@ -1,0 +1,170 @@
+package io.raftd.raft.model;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The members of a cluster, and the settings that are replicated with them.
+ *
+ * <p>While the set of voters changes, the configuration is joint (Raft dissertation 4.3). It then
+ * has an old and a new half, and every decision needs a majority in each half.
+ *
+ * @param current the members, or the new members if the configuration is joint
+ * @param old the previous members if the configuration is joint, otherwise null
+ * @param removed the replicas that were removed, oldest first. They can never rejoin.
+ * @param lease the read lease, which lets the leader serve reads without asking a quorum. It is
+ *     null if a quorum must confirm every read
+ * @param featureLevel a version number that determines which kinds of entry the log may contain. A
+ *     node must support this level to read the log. The level never decreases.
+ */
+public record Configuration(
+        Group current,
+        @Nullable Group old,
+        List<ReplicaId> removed,
+        @Nullable ReadLease lease,
+        int featureLevel) {
+    /**
+     * The feature level at which every cluster starts. The first version of raftd supports only
+     * this level.
+     */
+    public static final int FIRST_LEVEL = 1;
+
+    /** The highest feature level that this version of raftd supports. */
+    public static final int NEWEST_LEVEL = 2;
+
+    /** The maximum length of {@link #removed}. The length must fit into one byte when encoded. */
+    public static final int MAX_REMOVED = 255;
+
+    public Configuration {
+        removed = List.copyOf(removed);
+        if (featureLevel < FIRST_LEVEL) {
+            throw new IllegalArgumentException(
+                    "feature level " + featureLevel + " is below the minimum of " + FIRST_LEVEL);
+        }
+    }
+
+    /** Creates a configuration at the first feature level. */
+    public Configuration(
+            Group current,
+            @Nullable Group old,
+            List<ReplicaId> removed,
+            @Nullable ReadLease lease) {
+        this(current, old, removed, lease, FIRST_LEVEL);
+    }
+
+    /** Creates a configuration with no removed replicas and no read lease. */
+    public Configuration(Group current, @Nullable Group old) {
+        this(current, old, List.of(), null);
+    }
+
+    /** A set of voters and learners, in their given order. A joint configuration has two. */
+    public record Group(List<Member> voters, List<Member> learners) {
+        public Group {
+            voters = List.copyOf(voters);
+            learners = List.copyOf(learners);
+        }
+    }
+
+    /** Returns a configuration of only these voters. */
+    public static Configuration of(List<Member> voters) {
+        return new Configuration(new Group(voters, List.of()), null);
+    }
+
+    /**
+     * Returns the configuration that starts a membership change, with {@code next} as the new
+     * members. If the set of voters changes, the result is joint. Otherwise the result is already
+     * the final configuration, and it lists the departing members as removed.
+     */
+    public Configuration towards(Group next, @Nullable ReadLease nextLease) {
+        return replicas(next.voters).equals(replicas(current.voters))
+                ? new Configuration(next, null, removedBy(current, next), nextLease, featureLevel)
+                : new Configuration(next, current, removed, nextLease, featureLevel);
+    }
+
+    /**
+     * Returns the configuration that ends the joint phase. The result lists the departing members
+     * as removed.
+     */
+    public Configuration left() {
+        return old == null
+                ? this
+                : new Configuration(current, null, removedBy(old, current), lease, featureLevel);
+    }
+
+    /** Returns a copy with the given feature level. */
+    public Configuration atLevel(int level) {
+        return new Configuration(current, old, removed, lease, level);
+    }
+
+    private List<ReplicaId> removedBy(Group before, Group after) {
+        List<ReplicaId> all = new ArrayList<>(removed);
+        List<Member> left = new ArrayList<>(before.voters);
+        left.addAll(before.learners);
+        for (Member m : left) {
+            if (find(after.voters, m.replica()) == null
+                    && find(after.learners, m.replica()) == null) {
+                all.add(m.replica());
+            }
+        }
+        return all.subList(Math.max(0, all.size() - MAX_REMOVED), all.size());
+    }
+
+    private static Set<ReplicaId> replicas(List<Member> members) {
+        Set<ReplicaId> all = new TreeSet<>();
+        members.forEach(m -> all.add(m.replica()));
+        return all;
+    }
+
+    public boolean isJoint() {
+        return old != null;
+    }
+
+    /** Returns the members of both halves without duplicates, voters first. */
+    public List<Member> members() {
+        List<Member> all = new ArrayList<>();
+        addAbsent(all, current.voters);
+        if (old != null) {
+            addAbsent(all, old.voters);
+            addAbsent(all, old.learners);
+        }
+        addAbsent(all, current.learners);
+        return all;
+    }
+
+    private static void addAbsent(List<Member> all, List<Member> some) {
+        for (Member m : some) {
+            if (find(all, m.replica()) == null) {
+                all.add(m);
+            }
+        }
+    }
+
+    public @Nullable Member member(ReplicaId replica) {
+        return find(members(), replica);
+    }
+
+    public boolean isVoter(ReplicaId replica) {
+        return find(current.voters, replica) != null
+                || (old != null && find(old.voters, replica) != null);
+    }
+
+    /**
+     * Returns whether the replica is a voter in {@link #current}, and thus keeps its vote when a
+     * joint phase ends.
+     */
+    public boolean isLastingVoter(ReplicaId replica) {
+        return find(current.voters, replica) != null;
+    }
+
+    private static @Nullable Member find(List<Member> members, ReplicaId replica) {
+        for (Member m : members) {
+            if (m.replica().equals(replica)) {
+                return m;
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,347 @@
+package io.raftd.raft.model;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A Raft protocol message between two replicas. The protocol stays safe if messages are lost,
+ * duplicated, delayed or reordered. Section numbers refer to the Raft dissertation.
+ */
+public sealed interface Message {
+    ReplicaId from();
+
+    ReplicaId to();
+
+    /**
+     * Returns the sender's term. For a {@link PreVote}, returns the term of the planned campaign.
+     */
+    long term();
+
+    <R> R accept(Handler<R> handler);
+
+    /**
+     * Asks whether the receiver would vote for the sender in {@code term}. The request does not
+     * change any node's term (9.6).
+     */
+    record PreVote(ReplicaId from, ReplicaId to, long term, long lastIndex, long lastTerm)
+            implements Message {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.preVote(this);
+        }
+    }
+
+    /**
+     * Answers a {@link PreVote}.
+     *
+     * @param term the voter's current term
+     * @param campaign the term that the request asked about
+     */
+    record PreVoteReply(ReplicaId from, ReplicaId to, long term, long campaign, VoteReason reason)
+            implements Message {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.preVoteReply(this);
+        }
+    }
+
+    /**
+     * Asks for the receiver's vote (3.4).
+     *
+     * @param transfer whether the leader requested this campaign. If so, the receiver may vote
+     *     although it has recently heard from the leader (3.10).
+     */
+    record RequestVote(
+            ReplicaId from,
+            ReplicaId to,
+            long term,
+            long lastIndex,
+            long lastTerm,
+            boolean transfer)
+            implements Message {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.requestVote(this);
+        }
+    }
+
+    /**
+     * Answers a {@link RequestVote}. {@code term} is the voter's term, which may differ from the
+     * request's.
+     */
+    record VoteReply(ReplicaId from, ReplicaId to, long term, VoteReason reason)
+            implements Message {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.voteReply(this);
+        }
+    }
+
+    /**
+     * Replicates log entries (3.5). Without entries, the message serves as a heartbeat.
+     *
+     * @param round the number of the leader's latest heartbeat round in this term. A round is a
+     *     numbered heartbeat to all followers. Followers echo the number to confirm that the sender
+     *     was still the leader when the round began (6.4).
+     * @param clusterTimeMs the leader's reading of the cluster's monotonic clock
+     * @param acknowledged the highest index that the receiver is known to have acknowledged. If the
+     *     receiver's log does not reach this index, the receiver has lost data.
+     * @param previousCrc the CRC of the entry at prevIndex, or null if the leader does not have
+     *     that CRC in memory
+     * @param entries consecutive entries after prevIndex. Their terms never decrease and never
+     *     exceed {@code term}. The decoder must check these conditions.
+     */
+    record AppendEntries(
+            ReplicaId from,
+            ReplicaId to,
+            long term,
+            long prevIndex,
+            long prevTerm,
+            long commit,
+            long round,
+            long clusterTimeMs,
+            long acknowledged,
+            @Nullable Integer previousCrc,
+            List<Entry> entries)
+            implements Message {
+        public AppendEntries {
+            if (!entries.isEmpty()) {
+                previousCrc = entries.get(0).previousCrc();
+            }
+        }
+
+        /** Creates a message for a receiver that is not known to have acknowledged anything. */
+        public AppendEntries(
+                ReplicaId from,
+                ReplicaId to,
+                long term,
+                long prevIndex,
+                long prevTerm,
+                long commit,
+                long round,
+                long clusterTimeMs,
+                List<Entry> entries) {
+            this(
+                    from,
+                    to,
+                    term,
+                    prevIndex,
+                    prevTerm,
+                    commit,
+                    round,
+                    clusterTimeMs,
+                    0,
+                    null,
+                    entries);
+        }
+
+        public AppendEntries withoutEntries() {
+            return new AppendEntries(
+                    from,
+                    to,
+                    term,
+                    prevIndex,
+                    prevTerm,
+                    commit,
+                    round,
+                    clusterTimeMs,
+                    acknowledged,
+                    previousCrc,
+                    List.of());
+        }
+
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.appendEntries(this);
+        }
+    }
+
+    /**
+     * Acknowledges entries, a heartbeat or an installed snapshot.
+     *
+     * @param match the index up to which the sender's log is durable and matches the leader's
+     * @param round the highest round that the sender has received
+     * @param full whether the sender's disk is full. Null if the sender runs an older raftd
+     *     version.
+     */
+    record AppendReply(
+            ReplicaId from,
+            ReplicaId to,
+            long term,
+            long match,
+            long round,
+            @Nullable Boolean full) implements Message {
+        /** Creates a reply from a replica whose disk is not full. */
+        public AppendReply(ReplicaId from, ReplicaId to, long term, long match, long round) {
+            this(from, to, term, match, round, false);
+        }
+
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.appendReply(this);
+        }
+    }
+
+    /**
+     * Rejects an {@link AppendEntries} whose prevIndex and prevTerm do not match the follower's
+     * log. This message is also the reply to a leader with a stale term. In that case only
+     * {@code term} matters.
+     *
+     * @param hintIndex the highest index at which the logs can still match (3.5, fast
+     *     backtracking). To find this index, the follower searches back from prevIndex for an entry
+     *     whose term is at most prevTerm.
+     * @param hintTerm the term of the entry at {@code hintIndex}
+     * @param rebuilding whether the follower has lost its log. If so, it may reject entries that it
+     *     acknowledged earlier.
+     */
+    record AppendRejected(
+            ReplicaId from,
+            ReplicaId to,
+            long term,
+            long prevIndex,
+            long hintIndex,
+            long hintTerm,
+            long round,
+            boolean rebuilding)
+            implements Message {
+        /** Creates a rejection from a replica that has not lost its log. */
+        public AppendRejected(
+                ReplicaId from,
+                ReplicaId to,
+                long term,
+                long prevIndex,
+                long hintIndex,
+                long hintTerm,
+                long round) {
+            this(from, to, term, prevIndex, hintIndex, hintTerm, round, false);
+        }
+
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.appendRejected(this);
+        }
+    }
+
+    /**
+     * Carries one chunk of a snapshot (5.3). The chunk starts at {@code offset}. The snapshot
+     * replaces entries that the leader has compacted away. The leader sends an empty chunk to ask
+     * how many bytes the receiver already has.
+     */
+    record InstallSnapshot(
+            ReplicaId from, ReplicaId to, long term, Snapshot snapshot, long offset, byte[] bytes)
+            implements Message {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.installSnapshot(this);
+        }
+
+        @Override
+        public String toString() {
+            return "InstallSnapshot[from=%s, to=%s, term=%d, %s, offset=%d, bytes=%d]"
+                    .formatted(from, to, term, snapshot, offset, bytes.length);
+        }
+    }
+
+    /**
+     * Reports that the sender has the first {@code offset} bytes of a snapshot. A completed
+     * installation is reported with an {@link AppendReply} instead.
+     */
+    record InstallReply(
+            ReplicaId from, ReplicaId to, long term, long index, long snapshotTerm, long offset)
+            implements Message {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.installReply(this);
+        }
+    }
+
+    /** Asks the target of a leadership transfer to start an election immediately (3.10). */
+    record TimeoutNow(ReplicaId from, ReplicaId to, long term) implements Message {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.timeoutNow(this);
+        }
+    }
+
+    /**
+     * Asks the leader for a read index, so that a follower can serve reads itself (6.4).
+     * {@code context} is a request number, which the reply echoes.
+     */
+    record ReadIndexRequest(ReplicaId from, ReplicaId to, long term, long context)
+            implements Message {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.readIndexRequest(this);
+        }
+    }
+
+    /**
+     * Answers the follower's read requests up to and including {@code context}.
+     *
+     * @param index the index that the follower must apply before it serves the reads, or null if
+     *     the sender cannot confirm that it is the leader
+     */
+    record ReadIndexReply(
+            ReplicaId from,
+            ReplicaId to,
+            long term,
+            long context,
+            @Nullable Long index) implements Message {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.readIndexReply(this);
+        }
+    }
+
+    /**
+     * Reports that a follower has lost its log, and asks for the leader's last index. The reply
+     * echoes the random {@code nonce}, so the follower can recognize and ignore a late reply to a
+     * report of an earlier loss.
+     */
+    record LogLost(ReplicaId from, ReplicaId to, long term, long nonce) implements Message {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.logLost(this);
+        }
+    }
+
+    /** Answers a {@link LogLost} with the leader's last index at the time the request arrived. */
+    record LogEnd(ReplicaId from, ReplicaId to, long term, long nonce, long lastIndex)
+            implements Message {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.logEnd(this);
+        }
+    }
+
+    /** A visitor with one method per message type. */
+    interface Handler<R> {
+        R preVote(PreVote m);
+
+        R preVoteReply(PreVoteReply m);
+
+        R requestVote(RequestVote m);
+
+        R voteReply(VoteReply m);
+
+        R appendEntries(AppendEntries m);
+
+        R appendReply(AppendReply m);
+
+        R appendRejected(AppendRejected m);
+
+        R installSnapshot(InstallSnapshot m);
+
+        R installReply(InstallReply m);
+
+        R timeoutNow(TimeoutNow m);
+
+        R readIndexRequest(ReadIndexRequest m);
+
+        R readIndexReply(ReadIndexReply m);
+
+        R logLost(LogLost m);
+
+        R logEnd(LogEnd m);
+    }
+}

@@ -1,0 +1,100 @@
+package io.raftd.storage.file;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.Serial;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * The file operations that the storage needs on one data directory. Only one thread at a time may
+ * use an instance.
+ *
+ * <p>Names are relative to the directory and use {@code /} as the separator, as in
+ * {@code log/00000000000000000001.log}. The empty name means the directory itself. A method that
+ * needs an existing file throws NoSuchFileException if the file is missing.
+ *
+ * <p>Every change is immediately visible to later calls, and survives if the process is killed. A
+ * power loss gives weaker guarantees:
+ *
+ * <ul>
+ *   <li>A file keeps all writes and truncations made before its last {@link #fsync}. Later writes
+ *       reach the disk in 512-byte sectors and in any order, and one sector may be torn. A lost
+ *       sector shows its old bytes, or zeros if it had none. Each later size change may or may not
+ *       survive.
+ *   <li>A directory keeps the names that it had at its last {@link #fsyncDirectory}. Each later
+ *       creation, rename or deletion survives completely or not at all. An fsync of a file does not
+ *       make the file's name durable.
+ * </ul>
+ *
+ * <p>Never retry a failed fsync. The retry may succeed even though the data is lost.
+ */
+public interface DataFiles extends Closeable {
+    /** Thrown when the disk is full. Part of the data may have been written. */
+    final class NoSpaceException extends IOException {
+        @Serial
+        private static final long serialVersionUID = 1L;
+
+        public NoSpaceException(String file, Throwable cause) {
+            super(file + ": no space left", cause);
+        }
+    }
+
+    /**
+     * Returns the names of a directory's entries, sorted and without paths. The list is empty if
+     * the directory does not exist.
+     */
+    List<String> list(String directory) throws IOException;
+
+    /** Returns the size of a file in bytes. */
+    long size(String file) throws IOException;
+
+    /**
+     * Reads until {@code into} is full or the file ends. Returns the number of bytes read, which is
+     * 0 at or after the end of the file.
+     */
+    int read(String file, long position, ByteBuffer into) throws IOException;
+
+    /** Creates an empty file, or empties the file if it exists. */
+    void create(String file) throws IOException;
+
+    /**
+     * Writes all of {@code from}. A gap between the old end of the file and {@code position} is
+     * filled with zeros. Direct buffers are fastest.
+     */
+    void write(String file, long position, ByteBuffer from) throws IOException;
+
+    /** Makes the content and the size of a file durable. */
+    void fsync(String file) throws IOException;
+
+    /** Truncates a file to {@code size} bytes, which must not exceed its current size. */
+    void truncate(String file, long size) throws IOException;
+
+    /** Renames a file within its directory, atomically replacing any file named {@code to}. */
+    void rename(String from, String to) throws IOException;
+
+    void delete(String file) throws IOException;
+
+    /** Creates a directory unless it exists. Its parent must exist. */
+    void createDirectory(String directory) throws IOException;
+
+    /** Makes the names in a directory durable. */
+    void fsyncDirectory(String directory) throws IOException;
+
+    /** Returns the usable free space of the disk in bytes. */
+    long freeBytes() throws IOException;
+
+    /** Returns whether existing bytes of a file can still be overwritten when the disk is full. */
+    default boolean reservesRoom() {
+        return true;
+    }
+
+    /**
+     * Returns an instance that gives another thread access to the same directory. The two threads
+     * must use different files. Close the returned instance before this instance. A single-threaded
+     * implementation may return itself.
+     */
+    default DataFiles forAnotherThread() {
+        return this;
+    }
+}

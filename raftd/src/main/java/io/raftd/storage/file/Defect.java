@@ -1,0 +1,109 @@
+package io.raftd.storage.file;
+
+import io.raftd.node.port.StorageFailure;
+import io.raftd.text.Advice;
+
+/**
+ * A problem found in a file of a data directory, such as a torn write or a checksum mismatch. This
+ * record also builds the error message that tells the operator how to recover.
+ *
+ * @param file the file's name within the directory
+ * @param offset the byte offset in the file
+ * @param sealed whether the file is complete and never changes again. Only a sealed file may be
+ *     restored from a backup. Any other file may have gained acknowledged data after the backup was
+ *     taken.
+ */
+public record Defect(Kind kind, String file, long offset, String reason, boolean sealed) {
+    /** The advice for a node whose data cannot be fetched from the other nodes. */
+    public static final String WITHOUT_QUORUM =
+            "if the other voters have no quorum, keep this data and run:"
+                    + " raftctl recover survey --data-dir DIR";
+
+    /** The advice for a node that the cluster has removed. */
+    public static final String REJOIN =
+            "to add it again, empty the data directory and start it with --join;"
+                    + " raftctl member add ID HOST:PORT";
+
+    private static final String GOOD_COPY = "or restore the file from a good copy";
+    private static final String NO_COPY =
+            "never restore an older copy: it lacks acknowledged writes";
+
+    /**
+     * The advice for a node that must be replaced. The operator should move the directory rather
+     * than delete it, because the directory may hold the last copy of the data.
+     */
+    public static final String REPLACE =
+            "move the data directory away, start the node," + " then: raftctl member replace ID ID";
+
+    private static final String REBUILD = "raftctl log rebuild --data-dir DIR";
+
+    /** The kind of problem, which decides whether the node can start. */
+    public enum Kind {
+        /**
+         * A write interrupted by a crash. It was never acknowledged, and the next start removes it.
+         */
+        TORN,
+        /** A file left by an operation that a crash interrupted. The next start removes it. */
+        LEFTOVER,
+        /** Durable bytes have changed or are missing. The directory must not be used. */
+        DAMAGE,
+        /** The file belongs to another node or cluster. */
+        FOREIGN
+    }
+
+    /** Creates a defect. {@code sealed} is true only if the file is a snapshot. */
+    public Defect(Kind kind, String file, long offset, String reason) {
+        this(kind, file, offset, reason, file.startsWith(DirectoryLayout.SNAPSHOTS + "/"));
+    }
+
+    public static Defect damage(String file, long offset, String reason) {
+        return new Defect(Kind.DAMAGE, file, offset, reason);
+    }
+
+    /** Returns a defect for damage in a log segment other than the newest. */
+    public static Defect damageOfSealed(String file, long offset, String reason) {
+        return new Defect(Kind.DAMAGE, file, offset, reason, true);
+    }
+
+    /** Returns the failure that stops the node, including advice on how to recover. */
+    public StorageFailure failure() {
+        if (kind == Kind.FOREIGN) {
+            return new StorageFailure(
+                    StorageFailure.Kind.FOREIGN,
+                    this + "; next: start the node on its own data directory, or on an empty one");
+        }
+        return new StorageFailure(StorageFailure.Kind.CORRUPT, withAdvice());
+    }
+
+    private String withAdvice() {
+        if (isMisnamed()) {
+            return this + "; next: move the file out of the data directory;"
+                    + " if it is a renamed log segment, restore its name instead";
+        }
+        return Advice.join(
+                toString(),
+                canBeRebuilt() ? REBUILD : REPLACE,
+                sealed ? GOOD_COPY : NO_COPY,
+                WITHOUT_QUORUM);
+    }
+
+    /** Returns whether the file is in the log directory but is not named like a segment. */
+    private boolean isMisnamed() {
+        String log = DirectoryLayout.LOG + "/";
+        return file.startsWith(log)
+                && DirectoryLayout.firstIndexOfSegment(file.substring(log.length())) == 0;
+    }
+
+    /**
+     * Returns whether other nodes can supply the lost data. They can supply only the log and
+     * snapshots.
+     */
+    public boolean canBeRebuilt() {
+        return file.startsWith(DirectoryLayout.LOG) || file.startsWith(DirectoryLayout.SNAPSHOTS);
+    }
+
+    @Override
+    public String toString() {
+        return file + ": offset " + offset + ": " + reason;
+    }
+}

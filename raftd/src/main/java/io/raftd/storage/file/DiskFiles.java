@@ -1,0 +1,396 @@
+package io.raftd.storage.file;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileStore;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileAttribute;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements {@link DataFiles} on a real directory, which stays locked until this object is closed.
+ * Files are not memory-mapped. Never interrupt a thread that uses this class, because an interrupt
+ * closes the file channel.
+ */
+public final class DiskFiles implements DataFiles {
+    public static final String LOCK = DirectoryLock.FILE;
+
+    /**
+     * The maximum number of files kept open. A log can have any number of files, and client
+     * connections need file descriptors too.
+     */
+    private static final int MAX_OPEN = 16;
+
+    private static final Set<String> UNRESERVED =
+            Set.of("btrfs", "zfs", "bcachefs", "cifs", "smb3", "ceph", "9p");
+
+    /**
+     * The directories that this process has opened. A file lock belongs to the whole process, so
+     * the lock cannot stop this process from opening a directory twice. Worse, closing a second
+     * channel to the lock file would release the lock.
+     */
+    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+
+    private final Path root;
+    private final FileStore store;
+    private final boolean readOnly;
+
+    /** True if this instance uses the directory without holding its lock. */
+    private final boolean unlocked;
+
+    private final @Nullable DirectoryLock lock;
+    private final LongConsumer fsynced;
+    private final AtomicLong bytesRead = new AtomicLong();
+
+    /** The open files by name, least recently used first. */
+    private final Map<String, OpenFile> open = new LinkedHashMap<>(16, 0.75f, true);
+
+    /**
+     * An open file. It stays open until its writes are fsynced, so that no write-back error is
+     * missed.
+     */
+    private static final class OpenFile {
+        final FileChannel channel;
+        boolean written;
+        boolean resized;
+
+        /**
+         * A lower bound of the file's size, cached to avoid stat calls. After each stat call, Linux
+         * makes the next write update the file's modification time, which slows down the next
+         * fsync.
+         */
+        long knownSize;
+
+        OpenFile(FileChannel channel) {
+            this.channel = channel;
+        }
+    }
+
+    private DiskFiles(
+            Path root,
+            FileStore store,
+            boolean readOnly,
+            boolean unlocked,
+            @Nullable DirectoryLock lock,
+            LongConsumer fsynced) {
+        this.root = root;
+        this.store = store;
+        this.readOnly = readOnly;
+        this.unlocked = unlocked;
+        this.lock = lock;
+        this.fsynced = fsynced;
+    }
+
+    /**
+     * Opens and locks a directory, creating it durably if it is missing.
+     *
+     * @param fsynced receives the duration of each file fsync in nanoseconds
+     * @throws io.raftd.node.port.StorageFailure if the directory is in use
+     * @throws IOException if the directory cannot be created or written
+     */
+    public static DiskFiles open(Path directory, LongConsumer fsynced) throws IOException {
+        createDirectories(directory.toAbsolutePath(), OwnerOnly.DIRECTORY);
+        return open(directory, false, fsynced);
+    }
+
+    /** Opens the existing directory of a stopped node read-only. Creates and changes nothing. */
+    public static DiskFiles openToRead(Path directory) throws IOException {
+        return open(directory, true, nanos -> {});
+    }
+
+    /**
+     * Opens an existing directory read-only and without a lock, so a running node may change it
+     * meanwhile. Creates and changes nothing.
+     */
+    public static DiskFiles openUnlocked(Path directory) throws IOException {
+        Path root = directory.toRealPath();
+        FileStore store = java.nio.file.Files.getFileStore(root);
+        return new DiskFiles(root, store, true, true, null, nanos -> {});
+    }
+
+    private static DiskFiles open(Path directory, boolean readOnly, LongConsumer fsynced)
+            throws IOException {
+        Path root = directory.toRealPath();
+        if (!HELD.add(root)) {
+            throw DirectoryLock.inUse(root, "this process");
+        }
+        try {
+            FileStore store = java.nio.file.Files.getFileStore(root);
+            DirectoryLock lock =
+                    readOnly ? DirectoryLock.shared(root) : DirectoryLock.exclusive(root);
+            return new DiskFiles(root, store, readOnly, false, lock, fsynced);
+        } catch (IOException | RuntimeException e) {
+            HELD.remove(root);
+            throw e;
+        }
+    }
+
+    /** Creates a directory and its missing parents durably. */
+    private static void createDirectories(Path directory, FileAttribute<?>... permissions)
+            throws IOException {
+        Path parent = directory.getParent();
+        if (!java.nio.file.Files.isDirectory(directory) && parent != null) {
+            createDirectories(parent);
+            java.nio.file.Files.createDirectory(directory, permissions);
+            try (FileChannel channel = FileChannel.open(parent, READ)) {
+                channel.force(true);
+            }
+        }
+    }
+
+    @Override
+    public List<String> list(String directory) throws IOException {
+        Path path = path(directory);
+        try {
+            return opening(() -> DirectoryLayout.names(path));
+        } catch (NoSuchFileException none) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public long size(String file) throws IOException {
+        return opened(file).channel.size();
+    }
+
+    @Override
+    public int read(String file, long position, ByteBuffer into) throws IOException {
+        FileChannel channel = opened(file).channel;
+        int done = 0;
+        while (into.hasRemaining()) {
+            int n = channel.read(into, position + done);
+            if (n < 0) {
+                break;
+            }
+            done += n;
+        }
+        bytesRead.addAndGet(done);
+        return done;
+    }
+
+    /** Returns the number of bytes that this instance has read. Any thread may call this. */
+    public long bytesRead() {
+        return bytesRead.get();
+    }
+
+    @Override
+    public void create(String file) throws IOException {
+        forget(file);
+        taking(1, file, () -> {
+            keep(file, CREATE, READ, WRITE, TRUNCATE_EXISTING).resized = true;
+        });
+    }
+
+    @Override
+    public void write(String file, long position, ByteBuffer from) throws IOException {
+        OpenFile f = opened(file);
+        f.written = true;
+        long end = position + from.remaining();
+        if (end > f.knownSize) {
+            f.knownSize = f.channel.size();
+            f.resized |= end > f.knownSize;
+        }
+        taking(from.remaining(), file, () -> {
+            long at = position;
+            while (from.hasRemaining()) {
+                at += f.channel.write(from, at);
+            }
+        });
+    }
+
+    private interface Action {
+        void run() throws IOException;
+    }
+
+    /**
+     * Runs an action that may allocate {@code bytes} on disk. Throws NoSpaceException if the disk
+     * is full. Writes are not the only actions that need space: a new directory entry may need
+     * some, and some file systems delay allocation until the fsync.
+     */
+    private void taking(int bytes, String file, Action action) throws IOException {
+        try {
+            action.run();
+        } catch (IOException e) {
+            String message = String.valueOf(e.getMessage());
+            boolean full = message.contains("No space left")
+                    || message.contains("quota exceeded")
+                    || freeBytes() < bytes;
+            throw full ? new NoSpaceException(file, e) : e;
+        }
+    }
+
+    @Override
+    public void fsync(String file) throws IOException {
+        OpenFile f = opened(file);
+        long start = System.nanoTime();
+        taking(0, file, () -> f.channel.force(f.resized));
+        fsynced.accept(System.nanoTime() - start);
+        f.written = false;
+        f.resized = false;
+    }
+
+    @Override
+    public void truncate(String file, long size) throws IOException {
+        OpenFile f = opened(file);
+        f.resized = true;
+        f.knownSize = 0;
+        f.channel.truncate(size);
+    }
+
+    @Override
+    public void rename(String from, String to) throws IOException {
+        taking(0, to, () -> {
+            java.nio.file.Files.move(path(from), path(to), StandardCopyOption.ATOMIC_MOVE);
+        });
+        forget(to);
+        OpenFile moved = open.remove(from);
+        if (moved != null) {
+            open.put(to, moved);
+        }
+    }
+
+    @Override
+    public void delete(String file) throws IOException {
+        forget(file);
+        java.nio.file.Files.delete(path(file));
+    }
+
+    @Override
+    public void createDirectory(String directory) throws IOException {
+        if (!java.nio.file.Files.isDirectory(path(directory))) {
+            taking(0, directory, () -> {
+                java.nio.file.Files.createDirectory(path(directory), OwnerOnly.DIRECTORY);
+            });
+        }
+    }
+
+    @Override
+    public void fsyncDirectory(String directory) throws IOException {
+        Path path = path(directory);
+        try (FileChannel channel = opening(() -> FileChannel.open(path, READ))) {
+            taking(0, directory, () -> channel.force(true));
+        }
+    }
+
+    @Override
+    public long freeBytes() throws IOException {
+        return store.getUsableSpace();
+    }
+
+    /**
+     * {@inheritDoc} The result is false on copy-on-write and network file systems, because they
+     * allocate space on every write.
+     */
+    @Override
+    public boolean reservesRoom() {
+        String type = store.type();
+        return !UNRESERVED.contains(type) && !type.startsWith("nfs") && !type.startsWith("fuse");
+    }
+
+    /** The returned instance does not report the duration of its fsyncs. */
+    @Override
+    public DataFiles forAnotherThread() {
+        return new DiskFiles(root, store, readOnly, true, null, nanos -> {});
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (String file : List.copyOf(open.keySet())) {
+            forget(file);
+        }
+        if (lock != null) {
+            lock.close();
+        }
+        if (!unlocked) {
+            HELD.remove(root);
+        }
+    }
+
+    private Path path(String name) {
+        return root.resolve(name);
+    }
+
+    private OpenFile opened(String file) throws IOException {
+        OpenFile f = open.get(file);
+        if (f != null) {
+            return f;
+        }
+        return readOnly ? keep(file, READ) : keep(file, READ, WRITE);
+    }
+
+    private OpenFile keep(String file, OpenOption... options) throws IOException {
+        if (open.size() >= MAX_OPEN) {
+            closeOne();
+        }
+        Path path = path(file);
+        OpenFile f = new OpenFile(
+                opening(() -> FileChannel.open(path, Set.of(options), OwnerOnly.FILE)));
+        open.put(file, f);
+        return f;
+    }
+
+    private interface Opening<T> {
+        T open() throws IOException;
+    }
+
+    /**
+     * Runs an operation that needs a file descriptor. A failure may mean that the process has no
+     * descriptors left. After each failure, this method therefore closes one of this instance's
+     * open files and retries.
+     */
+    private <T> T opening(Opening<T> opening) throws IOException {
+        while (true) {
+            try {
+                return opening.open();
+            } catch (NoSuchFileException | AccessDeniedException e) {
+                throw e;
+            } catch (FileSystemException e) {
+                if (!closeOne()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /**
+     * Closes the least recently used file whose writes are all fsynced. Returns false if there is
+     * no such file.
+     */
+    private boolean closeOne() throws IOException {
+        for (Iterator<OpenFile> i = open.values().iterator(); i.hasNext(); ) {
+            OpenFile f = i.next();
+            if (!f.written) {
+                i.remove();
+                f.channel.close();
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void forget(String file) throws IOException {
+        OpenFile f = open.remove(file);
+        if (f != null) {
+            f.channel.close();
+        }
+    }
+}

@@ -1,0 +1,189 @@
+package io.raftd.storage.file;
+
+import io.raftd.files.FileProblem;
+import io.raftd.node.port.StorageFailure;
+import io.raftd.node.port.StorageFailure.Kind;
+import io.raftd.storage.file.DataFiles.NoSpaceException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Wraps {@link DataFiles} so that the first I/O failure is permanent: every later call throws the
+ * same exception. Continuing would be unsafe, because the contents of the disk are unknown after a
+ * failed write or fsync. The next fsync can succeed even though the kernel has discarded the
+ * unwritten data.
+ *
+ * <p>Methods whose names start with {@code try} are for optional writes. They return false on a
+ * full disk instead of failing.
+ */
+public final class FailStopFiles implements AutoCloseable {
+    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(1 << 18).asReadOnlyBuffer();
+
+    private final DataFiles files;
+    private @Nullable StorageFailure failure;
+
+    public FailStopFiles(DataFiles files) {
+        this.files = files;
+    }
+
+    private interface Call<T> {
+        T run() throws IOException;
+    }
+
+    private interface Action {
+        void run() throws IOException;
+    }
+
+    public boolean hasFailed() {
+        return failure != null;
+    }
+
+    /** Rethrows the earlier failure, if there was one. */
+    public void check() {
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    public List<String> list(String directory) {
+        return call("list", directory, () -> files.list(directory));
+    }
+
+    public long size(String file) {
+        return call("read", file, () -> files.size(file));
+    }
+
+    public int read(String file, long position, ByteBuffer into) {
+        return call("read", file, () -> files.read(file, position, into));
+    }
+
+    /** Reads a whole file, or only its first {@code limit} bytes if it is longer. */
+    public byte[] readAll(String file, int limit) {
+        ByteBuffer b = ByteBuffer.allocate((int) Math.min(size(file), limit));
+        read(file, 0, b);
+        return b.array();
+    }
+
+    public void create(String file) {
+        act("create", file, () -> files.create(file));
+    }
+
+    /** Works like {@link #create}, but returns false if the disk is full. */
+    public boolean tryCreate(String file) {
+        return attempt("create", file, () -> files.create(file));
+    }
+
+    public void write(String file, long position, ByteBuffer from) {
+        act("write", file, () -> files.write(file, position, from));
+    }
+
+    /** Works like {@link #write}, but returns false if the disk is full. */
+    public boolean tryWrite(String file, long position, ByteBuffer from) {
+        return attempt("write", file, () -> files.write(file, position, from));
+    }
+
+    /** Fills a range of the file with zeros. Returns false if the disk is full. */
+    public boolean tryZero(String file, long from, long to) {
+        for (long at = from; at < to; at += ZEROS.capacity()) {
+            if (!tryWrite(
+                    file, at, ZEROS.duplicate().limit((int) Math.min(ZEROS.capacity(), to - at)))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    public void fsync(String file) {
+        act("fsync", file, () -> files.fsync(file));
+    }
+
+    public void truncate(String file, long size) {
+        act("truncate", file, () -> files.truncate(file, size));
+    }
+
+    public void rename(String from, String to) {
+        act("rename", from, () -> files.rename(from, to));
+    }
+
+    public void delete(String file) {
+        act("delete", file, () -> files.delete(file));
+    }
+
+    public void createDirectory(String directory) {
+        act("create", directory, () -> files.createDirectory(directory));
+    }
+
+    public void fsyncDirectory(String directory) {
+        act("fsync", directory, () -> files.fsyncDirectory(directory));
+    }
+
+    public long freeBytes() {
+        return call("check the free space of", "", files::freeBytes);
+    }
+
+    public boolean reservesRoom() {
+        return files.reservesRoom();
+    }
+
+    /** Closes the files, even after a failure. */
+    @Override
+    public void close() {
+        try {
+            files.close();
+        } catch (IOException e) {
+            throw failed("close", "", e);
+        }
+    }
+
+    private void act(String what, String file, Action action) {
+        call(what, file, () -> {
+            action.run();
+            return true;
+        });
+    }
+
+    private boolean attempt(String what, String file, Action action) {
+        return call(what, file, () -> {
+            try {
+                action.run();
+                return true;
+            } catch (NoSpaceException full) {
+                return false;
+            }
+        });
+    }
+
+    private <T> T call(String what, String file, Call<T> call) {
+        check();
+        try {
+            return call.run();
+        } catch (IOException e) {
+            failure = failed(what, file, e);
+            throw failure;
+        }
+    }
+
+    private static StorageFailure failed(String what, String file, IOException e) {
+        String name = file.isEmpty() ? "the data directory" : file;
+        return new StorageFailure(
+                Kind.FAILED,
+                "cannot %s %s: %s; next: %s, then start again"
+                        .formatted(what, name, FileProblem.reason(e), advice(e)),
+                e);
+    }
+
+    private static String advice(IOException e) {
+        if (e instanceof NoSpaceException) {
+            return "free some space";
+        }
+        if (e instanceof AccessDeniedException) {
+            return "chown the file to the user that raftd runs as";
+        }
+        return FileProblem.reason(e).contains("Too many open files")
+                ? "allow the process more open files (ulimit -n, or LimitNOFILE= of systemd)"
+                : "check the disk";
+    }
+}

@@ -1,0 +1,253 @@
+package io.raftd.storage.log;
+
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.SnapshotPoint;
+import io.raftd.storage.file.Defect;
+import io.raftd.storage.file.Defect.Kind;
+import io.raftd.storage.file.DirectoryLayout;
+import io.raftd.storage.file.FailStopFiles;
+import io.raftd.storage.log.Segment.Slot;
+import io.raftd.storage.log.SegmentScanner.Found;
+import io.raftd.storage.log.SegmentScanner.Rest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and verifies a whole log without changing it, and reports the contents to a
+ * {@link LogVisitor}. The scan classifies each problem, for example as a torn write (interrupted by
+ * a crash) or as damage (durable data has changed or is missing).
+ */
+public final class LogScan {
+    private final FailStopFiles disk;
+    private final LogStart logStart;
+    private final @Nullable UUID cluster;
+    private final @Nullable SnapshotPoint snapshot;
+    private final LogVisitor visitor;
+
+    /**
+     * Where the next segment must start. Null if unknown, for example after a damaged segment. The
+     * scan then trusts the next segment's header.
+     */
+    private @Nullable Slot expected;
+
+    private long term;
+
+    private LogScan(FailStopFiles disk, LogStart logStart, LogVisitor visitor) {
+        this.disk = disk;
+        this.logStart = logStart;
+        this.cluster = logStart.cluster();
+        this.snapshot = logStart.snapshot();
+        this.visitor = visitor;
+    }
+
+    /**
+     * Scans the log. If {@code logStart} names no cluster, segments of any cluster are accepted.
+     */
+    public static void run(FailStopFiles disk, LogStart logStart, LogVisitor visitor) {
+        new LogScan(disk, logStart, visitor).run();
+    }
+
+    private void run() {
+        List<String> segments = new ArrayList<>();
+        for (String name : disk.list(DirectoryLayout.LOG)) {
+            if (name.endsWith(SegmentedLog.TEMP_SUFFIX)) {
+                visitor.defect(new Defect(Kind.LEFTOVER, file(name), 0, "an unfinished segment"));
+            } else if (DirectoryLayout.firstIndexOfSegment(name) == 0) {
+                visitor.defect(Defect.damage(file(name), 0, "not a log segment"));
+            } else {
+                segments.add(name);
+            }
+        }
+        skipObsolete(segments);
+        for (int i = 0; i < segments.size(); i++) {
+            if (i == 0) {
+                expected = logStart.start(DirectoryLayout.firstIndexOfSegment(segments.get(0)));
+            }
+            scan(segments.get(i), i == segments.size() - 1);
+        }
+    }
+
+    /**
+     * Detects an interrupted log reset. A reset replaces the whole log with an empty log. It
+     * creates a segment whose header has the reset flag, and then deletes all older segments. If
+     * older segments remain, this method reports them as leftovers and removes them from the list.
+     */
+    private void skipObsolete(List<String> segments) {
+        if (segments.size() < 2) {
+            return;
+        }
+        String newest = segments.get(segments.size() - 1);
+        byte[] head = disk.readAll(file(newest), SegmentHeader.BYTES);
+        if (SegmentHeader.defect(head) == null && beginsAnew(SegmentHeader.decode(head), newest)) {
+            List<String> obsolete = segments.subList(0, segments.size() - 1);
+            obsolete.forEach(name -> visitor.defect(new Defect(
+                    Kind.LEFTOVER,
+                    file(name),
+                    0,
+                    "left over from the log that was replaced by " + newest)));
+            obsolete.clear();
+        }
+    }
+
+    private boolean beginsAnew(SegmentHeader header, String name) {
+        return header.reset()
+                && header.file().equals(file(name))
+                && (cluster == null || header.cluster().equals(cluster));
+    }
+
+    private static String file(String name) {
+        return DirectoryLayout.LOG + "/" + name;
+    }
+
+    private void scan(String name, boolean newest) {
+        String file = file(name);
+        long bytes = disk.size(file);
+        @Nullable String gap = gap(DirectoryLayout.firstIndexOfSegment(name));
+        if (gap == null && bytes == 0 && newest) {
+            visitor.defect(new Defect(
+                    Kind.LEFTOVER, file, 0, "an empty file; its creation was interrupted"));
+            return;
+        }
+        byte[] head = disk.readAll(file, SegmentHeader.BYTES);
+        @Nullable Defect defect = checkHeader(file, head, gap, newest);
+        if (defect != null) {
+            visitor.defect(defect);
+            expected = null;
+            return;
+        }
+        SegmentHeader header = SegmentHeader.decode(head);
+        if (cluster != null && !header.cluster().equals(cluster)) {
+            visitor.defect(new Defect(
+                    Kind.FOREIGN,
+                    file,
+                    0,
+                    "belongs to cluster " + header.cluster() + ", not " + cluster));
+        }
+        visitor.segment(header, bytes);
+        term = header.previousTerm();
+        SegmentScanner scanner = new SegmentScanner(disk, header, header.start(), bytes);
+        records(file, scanner);
+        @Nullable Defect broken = classifyTail(file, scanner, newest);
+        if (broken != null) {
+            visitor.defect(broken);
+        }
+        expected = broken != null && broken.kind() == Kind.DAMAGE ? null : scanner.place();
+    }
+
+    /** Checks a segment's header and its place in the log. Returns null if both are valid. */
+    private @Nullable Defect checkHeader(
+            String file, byte[] head, @Nullable String gap, boolean newest) {
+        if (gap != null) {
+            return Defect.damage(file, 0, gap);
+        }
+        @Nullable String invalid = SegmentHeader.defect(head);
+        if (invalid != null) {
+            return damage(file, 0, invalid, newest);
+        }
+        @Nullable String misplaced = misplaced(SegmentHeader.decode(head), file);
+        return misplaced == null ? null : Defect.damage(file, 0, misplaced);
+    }
+
+    private static Defect damage(String file, long offset, String reason, boolean newest) {
+        return newest
+                ? Defect.damage(file, offset, reason)
+                : Defect.damageOfSealed(file, offset, reason);
+    }
+
+    private @Nullable String gap(long first) {
+        if (expected == null || first == expected.index()) {
+            return null;
+        }
+        return first > expected.index()
+                ? "begins with index " + first + ", but indexes from " + expected.index()
+                        + " on are missing before it"
+                : "begins with index " + first + ", but the files before it reach index "
+                        + (expected.index() - 1);
+    }
+
+    private @Nullable String misplaced(SegmentHeader header, String file) {
+        if (!header.file().equals(file)) {
+            return "the header belongs to " + header.file();
+        }
+        if (expected != null
+                && header.cluster().equals(cluster)
+                && (header.chain() != expected.chain()
+                        || header.previousTerm() != expected.term())) {
+            return String.format(
+                    Locale.ROOT,
+                    "follows record %08x of term %d,"
+                            + " but the previous record is %08x of term %d",
+                    header.chain(),
+                    header.previousTerm(),
+                    expected.chain(),
+                    expected.term());
+        }
+        return null;
+    }
+
+    private void records(String file, SegmentScanner scanner) {
+        for (Found found = scanner.next(); found != Found.NOTHING; found = scanner.next()) {
+            if (found == Found.MARK) {
+                visitor.mark(scanner.mark(), scanner.position() - FsyncMark.BYTES);
+                continue;
+            }
+            Entry entry = scanner.entry();
+            long position = scanner.position() - entry.length();
+            if (entry.term() < term) {
+                visitor.defect(Defect.damage(
+                        file, position, "term " + entry.term() + " after term " + term));
+            }
+            term = entry.term();
+            if (contradicts(entry)) {
+                String reason = String.format(
+                        Locale.ROOT,
+                        "record %08x of %s, but the snapshot at that index expects %08x",
+                        entry.crc(),
+                        entry,
+                        Objects.requireNonNull(snapshot).chain());
+                visitor.defect(Defect.damage(file, position, reason));
+            }
+            visitor.record(entry, position);
+        }
+        visitor.end(scanner.position());
+    }
+
+    /** Returns whether the entry has the snapshot's index and term but a different checksum. */
+    private boolean contradicts(Entry entry) {
+        return snapshot != null
+                && entry.index() == snapshot.index()
+                && entry.term() == snapshot.term()
+                && entry.crc() != snapshot.chain();
+    }
+
+    /**
+     * Classifies the bytes after the last valid record or {@link FsyncMark}. Returns null if these
+     * bytes are all zero.
+     *
+     * <p>Each segment is fsynced before the next segment is created, so invalid bytes in an older
+     * segment are damage. In the newest segment, invalid bytes are damage if a mark follows them,
+     * because the mark proves that they were durable. Otherwise they are a torn write. Gaps between
+     * segments are detected when the next segment is scanned.
+     */
+    private static @Nullable Defect classifyTail(
+            String file, SegmentScanner scanner, boolean newest) {
+        Rest rest = scanner.rest();
+        if (rest.zeros()) {
+            return null;
+        }
+        String text = "index " + scanner.index() + ": "
+                + (scanner.defect() == null ? "zeros followed by data" : scanner.defect());
+        if (newest && rest.markOffset() == 0) {
+            return new Defect(Kind.TORN, file, scanner.position(), "torn write from " + text);
+        }
+        String durable = newest
+                ? "; the data was durable according to the fsync mark at offset "
+                        + rest.markOffset()
+                : "";
+        return damage(file, scanner.position(), text + durable, newest);
+    }
+}

@@ -1,0 +1,143 @@
+package io.raftd.storage.log;
+
+import io.raftd.raft.model.Entry;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The in-memory metadata of one log file. To find records quickly, it remembers the position of one
+ * record about every {@value #SLOT_BYTES} bytes. Each remembered position is a {@link Slot}.
+ */
+final class Segment {
+    private static final int SLOT_BYTES = 64 << 10;
+
+    private final SegmentHeader header;
+    private final String file;
+    private final List<Slot> slots = new ArrayList<>();
+    private long tail = SegmentHeader.BYTES;
+    private long nextIndex;
+    private int chain;
+    private long term;
+    private long allocated;
+
+    /**
+     * A place in the log from which reading or appending can start.
+     *
+     * @param position the file offset for the record with this index
+     * @param chain the CRC of the previous record
+     * @param term the term of the previous record
+     */
+    record Slot(long index, long position, int chain, long term) {}
+
+    Segment(SegmentHeader header, long allocated) {
+        this.header = header;
+        this.file = header.file();
+        this.nextIndex = header.firstIndex();
+        this.chain = header.chain();
+        this.term = header.previousTerm();
+        this.allocated = allocated;
+        slots.add(header.start());
+    }
+
+    /** Registers a record appended at {@code position}. */
+    void add(Entry entry, long position) {
+        if (position - slots.get(slots.size() - 1).position >= SLOT_BYTES) {
+            slots.add(new Slot(entry.index(), position, entry.previousCrc(), term));
+        }
+        nextIndex = entry.index() + 1;
+        chain = entry.crc();
+        term = entry.term();
+        tail = position + entry.length();
+    }
+
+    /**
+     * Sets the tail to {@code position}. The tail is the file offset just after the last record or
+     * {@link FsyncMark}.
+     */
+    void extendTail(long position) {
+        tail = position;
+    }
+
+    /**
+     * Records the file size, including preallocated space. Once all writes are done, the size is at
+     * least {@link #tail}, and the bytes after the tail are zero.
+     */
+    void allocate(long bytes) {
+        allocated = bytes;
+    }
+
+    /** Forgets the record at {@code slot} and all later records. */
+    void cut(Slot slot) {
+        nextIndex = slot.index;
+        tail = slot.position;
+        chain = slot.chain;
+        term = slot.term;
+        allocated = slot.position;
+        slots.removeIf(s -> s.index > slot.index);
+    }
+
+    /** Returns the last slot at or before {@code index}. */
+    Slot slot(long index) {
+        int low = 0;
+        for (int high = slots.size() - 1; low < high; ) {
+            int middle = (low + high + 1) >>> 1;
+            if (slots.get(middle).index <= index) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return slots.get(low);
+    }
+
+    SegmentHeader header() {
+        return header;
+    }
+
+    String file() {
+        return file;
+    }
+
+    long firstIndex() {
+        return header.firstIndex();
+    }
+
+    /** Returns the slot after the last record. */
+    Slot end() {
+        return new Slot(nextIndex, tail, chain, term);
+    }
+
+    /** Returns the index of the last record plus one. */
+    long nextIndex() {
+        return nextIndex;
+    }
+
+    /** Returns the CRC of the last record. The next record must include this CRC. */
+    int chain() {
+        return chain;
+    }
+
+    /**
+     * Returns the term of the last record. If the segment is empty, returns the term of the record
+     * just before the segment.
+     */
+    long term() {
+        return term;
+    }
+
+    long tail() {
+        return tail;
+    }
+
+    long allocated() {
+        return allocated;
+    }
+
+    boolean isEmpty() {
+        return nextIndex == header.firstIndex();
+    }
+
+    LogUsage.Segment stats() {
+        return new LogUsage.Segment(file, header.firstIndex(), nextIndex - 1, allocated);
+    }
+}

@@ -1,0 +1,148 @@
+package io.raftd.storage.offline;
+
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.storage.DataDirectory;
+import io.raftd.storage.DataDirectory.Inspected;
+import io.raftd.storage.HardStateFile;
+import io.raftd.storage.Identity;
+import io.raftd.storage.LogReplacement;
+import io.raftd.storage.file.DataFiles;
+import io.raftd.storage.file.Defect;
+import io.raftd.storage.file.Defect.Kind;
+import io.raftd.storage.file.FailStopFiles;
+import io.raftd.storage.log.LogDiagnosis;
+import io.raftd.storage.snapshot.StoredSnapshot;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A plan to delete the damaged log of a stopped node, so that the node fetches the log again from
+ * its cluster. The node keeps its identity, its term and vote, and its intact snapshots.
+ *
+ * @param reason the explanation of the verdict; empty for READY
+ * @param node the node id, or null if the identity is missing or invalid
+ * @param damage the defects that prevent the node from starting
+ * @param dropped the files to delete, in order
+ * @param basis the newest intact snapshot, or null. The new log starts right after this snapshot,
+ *     or at index 1 if there is no snapshot.
+ */
+public record LogRebuild(
+        Verdict verdict,
+        String reason,
+        @Nullable String node,
+        List<Defect> damage,
+        List<String> dropped,
+        @Nullable Snapshot basis) {
+    private static final String REPLACE =
+            "; next: " + Defect.REPLACE + "; " + Defect.WITHOUT_QUORUM;
+
+    /** Says whether the rebuild may run. */
+    public enum Verdict {
+        READY,
+        /** A rebuild is already in progress, and continues when the node starts. */
+        UNCHANGED,
+        /** The rebuild is unnecessary, or no other node could supply the log. */
+        REFUSED,
+        /** The identity or the hard state is damaged. Neither can be fetched from another node. */
+        TOO_MUCH_LOST
+    }
+
+    /** Plans a rebuild and changes nothing. Throws StorageFailure if the disk is unreadable. */
+    public static LogRebuild find(DataFiles files) {
+        LogDiagnosis diagnosis = new LogDiagnosis();
+        Inspected found = DataDirectory.inspect(files, diagnosis);
+        List<Defect> damage = diagnosis.refusals();
+        Snapshot basis = null;
+        List<String> damagedSnapshots = new ArrayList<>();
+        for (StoredSnapshot stored : found.snapshots()) {
+            if (stored.snapshot() == null) {
+                damagedSnapshots.add(stored.file());
+            } else {
+                basis = stored.snapshot();
+                diagnosis.configuration(
+                        basis.point().configurationIndex(), basis.point().configuration());
+            }
+        }
+        Identity identity = found.identity();
+        FailStopFiles disk = new FailStopFiles(files);
+        List<String> dropped = new ArrayList<>(LogReplacement.segments(disk));
+        dropped.addAll(damagedSnapshots);
+        Verdict verdict = Verdict.READY;
+        String reason = lost(identity, found.hardState(), diagnosis);
+        if (reason != null) {
+            verdict = Verdict.TOO_MUCH_LOST;
+        } else if (identity != null && identity.rebuilding()) {
+            verdict = Verdict.UNCHANGED;
+            reason = "the log is already being rebuilt; start the node";
+        } else {
+            reason = identity == null ? null : refusal(identity, damage, diagnosis);
+            verdict = reason == null ? Verdict.READY : Verdict.REFUSED;
+        }
+        return new LogRebuild(
+                verdict,
+                reason == null ? "" : reason,
+                identity == null ? null : identity.node(),
+                damage,
+                List.copyOf(dropped),
+                basis);
+    }
+
+    /** Describes damage that a rebuild cannot repair, or returns null if there is none. */
+    private static @Nullable String lost(
+            @Nullable Identity identity, @Nullable HardState hardState, LogDiagnosis diagnosis) {
+        for (Defect d : diagnosis.refusals()) {
+            if (!d.canBeRebuilt()) {
+                return d + REPLACE;
+            }
+        }
+        if (identity == null || identity.cluster() == null || identity.removed()) {
+            return null;
+        }
+        if (hardState != null && hardState.term() < diagnosis.highestTerm()) {
+            return HardStateFile.NAME + ": term " + hardState.term() + " is older than term "
+                    + diagnosis.highestTerm() + " of a log entry" + REPLACE;
+        }
+        return null;
+    }
+
+    private static @Nullable String refusal(
+            Identity identity, List<Defect> damage, LogDiagnosis diagnosis) {
+        ReplicaId self = new ReplicaId(identity.node(), identity.disk());
+        if (identity.cluster() == null) {
+            return "the node belongs to no cluster, and has no log to rebuild";
+        }
+        if (identity.removed()) {
+            return self + " was removed from its cluster; next: " + Defect.REJOIN;
+        }
+        if (damage.isEmpty()) {
+            return "nothing is damaged; next: start the node";
+        }
+        for (Defect d : damage) {
+            if (d.kind() == Kind.FOREIGN) {
+                return d + "; next: move this file out of the data directory";
+            }
+        }
+        return LogReplacement.alone(diagnosis.configuration(), self);
+    }
+
+    /**
+     * Durably marks the replica as rebuilding, and then deletes the log. If a crash interrupts the
+     * deletion, the node deletes the rest when it next starts.
+     *
+     * @param files the directory that was passed to {@link #find}
+     */
+    public void run(DataFiles files) {
+        if (verdict != Verdict.READY) {
+            throw new IllegalStateException("the log must not be dropped: " + reason);
+        }
+        FailStopFiles disk = new FailStopFiles(files);
+        byte[] bytes = disk.readAll(Identity.FILE, Identity.MAX_BYTES);
+        DataDirectory.replaceIdentity(disk, Identity.decode(bytes).withoutLog());
+        for (String file : dropped) {
+            LogReplacement.delete(disk, file);
+        }
+    }
+}

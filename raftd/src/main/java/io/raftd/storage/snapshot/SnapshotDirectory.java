@@ -1,0 +1,353 @@
+package io.raftd.storage.snapshot;
+
+import io.raftd.node.port.SnapshotStore;
+import io.raftd.node.port.StateMachine;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.SnapshotPoint;
+import io.raftd.storage.file.DataFiles;
+import io.raftd.storage.file.DataFiles.NoSpaceException;
+import io.raftd.storage.file.Defect;
+import io.raftd.storage.file.DirectoryLayout;
+import io.raftd.storage.file.FailStopFiles;
+import io.raftd.storage.file.FileInput;
+import io.raftd.text.Phrases;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes, reads, receives and deletes the snapshot files of a data directory. This work runs
+ * concurrently with log writes. A file gets its {@code .snap} name only after it is complete and
+ * its fsync has succeeded.
+ *
+ * <pre>
+ *   00000000000000070030-4.snap                    a complete snapshot
+ *   00000000000000070030-4.snap.tmp                a snapshot being written
+ *   00000000000000081250-5-9f86d081884c7d65.part   a partly received snapshot, kept for resuming
+ * </pre>
+ */
+public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
+
+    /** The suffix of a temporary file that is not yet a snapshot. */
+    static final String TEMP_SUFFIX = ".tmp";
+
+    private static final String PART = ".part";
+    private static final Pattern PART_NAME = Pattern.compile("\\d{20}-\\d+-[0-9a-f]{16}\\" + PART);
+
+    /**
+     * The number of bytes to write between two fsyncs. Frequent fsyncs limit how long a snapshot
+     * can delay log writes on the same disk.
+     */
+    private static final int STEP = 8 << 20;
+
+    private static final Pattern SHA_256 = Pattern.compile("[0-9a-f]{64}");
+
+    private final DataFiles files;
+    private final FormatGuard format;
+    private volatile @Nullable UUID cluster;
+    private volatile @Nullable Snapshot newest;
+    private volatile boolean closed;
+
+    /** Takes ownership of {@code files}, which {@link #close} closes. */
+    public SnapshotDirectory(DataFiles files, FormatGuard format) {
+        this.files = files;
+        this.format = format;
+    }
+
+    /**
+     * Sets the cluster that the node belongs to.
+     *
+     * @param stored the newest durable snapshot, or null if there is none
+     */
+    public void setCluster(UUID id, @Nullable Snapshot stored) {
+        cluster = id;
+        newest = stored;
+    }
+
+    /** Returns the index of the newest snapshot, or 0 if there is none. Safe for any thread. */
+    public long newestIndex() {
+        Snapshot last = newest;
+        return last == null ? 0 : last.index();
+    }
+
+    @Override
+    public synchronized Snapshot write(SnapshotPoint point, StateMachine.View state)
+            throws IOException {
+        Snapshot last = newest;
+        if (last != null && last.point().equals(point)) {
+            return last;
+        }
+        String file = SnapshotHeader.file(point.index(), point.term());
+        String temporary = file + TEMP_SUFFIX;
+        checkOpen();
+        Snapshot written;
+        try {
+            files.create(temporary);
+            SnapshotWriter out = new SnapshotWriter(new Output(temporary), cluster(), point);
+            state.writeTo(out);
+            written = out.end();
+            publish(temporary, file);
+        } catch (IOException e) {
+            discard(temporary, e);
+            throw e;
+        }
+        keep(written);
+        return written;
+    }
+
+    /** Writes a file sequentially, and fsyncs it every {@link #STEP} bytes. */
+    private final class Output extends OutputStream {
+        private final String file;
+        private long position;
+        private long fsynced;
+
+        Output(String file) {
+            this.file = file;
+        }
+
+        @Override
+        public void write(int b) throws IOException {
+            write(new byte[] {(byte) b}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] b, int offset, int length) throws IOException {
+            checkOpen();
+            files.write(file, position, ByteBuffer.wrap(b, offset, length));
+            position += length;
+            if (position - fsynced >= STEP) {
+                files.fsync(file);
+                fsynced = position;
+            }
+        }
+    }
+
+    /** Fsyncs a complete file and gives it its final name. Does not fsync the directory. */
+    private void publish(String temporary, String file) throws IOException {
+        files.fsync(temporary);
+        files.rename(temporary, file);
+    }
+
+    /** Makes the snapshot's name durable, and only then registers the snapshot. */
+    private void keep(Snapshot snapshot) throws IOException {
+        files.fsyncDirectory(DirectoryLayout.SNAPSHOTS);
+        if (snapshot.index() >= newestIndex()) {
+            newest = snapshot;
+        }
+    }
+
+    private void discard(String file, IOException cause) {
+        try {
+            files.delete(file);
+        } catch (IOException e) {
+            cause.addSuppressed(e);
+        }
+    }
+
+    @Override
+    public synchronized byte[] read(Snapshot snapshot, long offset, int maxBytes)
+            throws IOException {
+        checkOpen();
+        String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
+        int wanted = (int) Math.max(0, Math.min(maxBytes, snapshot.bytes() - offset));
+        ByteBuffer bytes = ByteBuffer.allocate(wanted);
+        if (files.read(file, offset, bytes) < wanted) {
+            throw new IOException(file + ": ends before byte " + snapshot.bytes());
+        }
+        return bytes.array();
+    }
+
+    @Override
+    public synchronized void verify(Snapshot snapshot) throws IOException {
+        String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
+        try {
+            if (!new SnapshotReader(input(file)).end().equals(snapshot)) {
+                throw Defect.damage(file, 0, "has changed since it was written").failure();
+            }
+        } catch (DamagedSnapshotException e) {
+            throw Defect.damage(file, e.offset(), e.reason()).failure();
+        }
+    }
+
+    @Override
+    public synchronized long staged(Snapshot snapshot) throws IOException {
+        checkOpen();
+        String part = part(snapshot);
+        if (!parts().contains(part)) {
+            return 0;
+        }
+        long bytes = files.size(part);
+        return bytes > snapshot.bytes() ? 0 : bytes;
+    }
+
+    @Override
+    public synchronized long stage(Snapshot snapshot, long offset, byte[] bytes)
+            throws IOException {
+        long here = staged(snapshot);
+        if (offset < 0 || offset > here || bytes.length > snapshot.bytes() - offset) {
+            throw new IOException("bytes %d to %d of %s, of which %d of %d are here"
+                    .formatted(offset, offset + bytes.length, snapshot, here, snapshot.bytes()));
+        }
+        String part = part(snapshot);
+        for (String other : parts()) {
+            if (!other.equals(part)) {
+                files.delete(other);
+            }
+        }
+        try {
+            if (here == 0) {
+                begin(part, snapshot.bytes());
+            }
+            files.write(part, offset, ByteBuffer.wrap(bytes));
+        } catch (NoSpaceException full) {
+            discard(part, full);
+            throw full;
+        }
+        return Math.max(here, offset + bytes.length);
+    }
+
+    /**
+     * Creates the {@code .part} file. Fails at once if the snapshot will not fit, so that the
+     * remaining disk space stays available for the log.
+     */
+    private void begin(String part, long bytes) throws IOException {
+        files.create(part);
+        if (files.freeBytes() < bytes) {
+            throw new NoSpaceException(
+                    part, new IOException("the snapshot needs " + Phrases.size(bytes)));
+        }
+    }
+
+    private List<String> parts() throws IOException {
+        return files.list(DirectoryLayout.SNAPSHOTS).stream()
+                .filter(name -> PART_NAME.matcher(name).matches())
+                .map(name -> DirectoryLayout.SNAPSHOTS + "/" + name)
+                .toList();
+    }
+
+    private static String part(Snapshot snapshot) throws IOException {
+        if (!SHA_256.matcher(snapshot.digest()).matches()) {
+            throw new IOException("not a SHA-256: " + snapshot.digest());
+        }
+        String id = "-" + snapshot.term() + "-" + snapshot.digest().substring(0, 16);
+        return namePrefix(snapshot.index()) + id + PART;
+    }
+
+    /** Returns the name prefix shared by all snapshot files at an index. */
+    private static String namePrefix(long index) {
+        return DirectoryLayout.SNAPSHOTS + String.format(Locale.ROOT, "/%020d", index);
+    }
+
+    /**
+     * {@inheritDoc}
+     *
+     * <p>A failed fsync must not be retried, because the retry could succeed even though the data
+     * is lost. The received {@code .part} file is therefore renamed to {@code .tmp} before the
+     * fsync. After a failure, another call finds no {@code .part} file to install.
+     */
+    @Override
+    public synchronized @Nullable StateMachine install(Snapshot snapshot, StateMachine reader)
+            throws IOException {
+        checkOpen();
+        String part = part(snapshot);
+        if (!isWhole(part, snapshot)) {
+            files.delete(part);
+            return null;
+        }
+        StateMachine machine = new SnapshotReader(input(part)).load(reader);
+        String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
+        String temporary = file + TEMP_SUFFIX;
+        format.admit(new FailStopFiles(files), snapshot.point().configuration().featureLevel());
+        files.rename(part, temporary);
+        try {
+            publish(temporary, file);
+        } catch (IOException e) {
+            discard(temporary, e);
+            throw e;
+        }
+        keep(snapshot);
+        return machine;
+    }
+
+    /** Returns whether the received file matches {@code snapshot} and belongs to this cluster. */
+    private boolean isWhole(String part, Snapshot snapshot) throws IOException {
+        try {
+            SnapshotReader in = new SnapshotReader(input(part));
+            return in.header().cluster().equals(cluster()) && in.end().equals(snapshot);
+        } catch (DamagedSnapshotException e) {
+            return false;
+        }
+    }
+
+    private InputStream input(String file) {
+        return new FileInput((position, into) -> {
+            checkOpen();
+            return files.read(file, position, into);
+        });
+    }
+
+    /**
+     * {@inheritDoc}
+     *
+     * <p>Also deletes the {@code .part} files at or below the newest snapshot's index.
+     */
+    @Override
+    public synchronized void retain(List<Snapshot> some) throws IOException {
+        checkOpen();
+        Snapshot last = newest;
+        if (last == null) {
+            return;
+        }
+        Set<String> kept = new HashSet<>();
+        kept.add(SnapshotHeader.file(last.index(), last.term()));
+        some.forEach(s -> kept.add(SnapshotHeader.file(s.index(), s.term())));
+        List<String> gone =
+                new ArrayList<>(SnapshotScan.files(files.list(DirectoryLayout.SNAPSHOTS)));
+        gone.removeAll(kept);
+        String newer = namePrefix(last.index() + 1);
+        parts().stream().filter(part -> part.compareTo(newer) < 0).forEach(gone::add);
+        for (String file : gone) {
+            files.delete(file);
+        }
+        if (!gone.isEmpty()) {
+            files.fsyncDirectory(DirectoryLayout.SNAPSHOTS);
+        }
+    }
+
+    private UUID cluster() {
+        UUID id = cluster;
+        if (id == null) {
+            throw new IllegalStateException("cannot store a snapshot before the cluster is formed");
+        }
+        return id;
+    }
+
+    private void checkOpen() throws IOException {
+        if (closed) {
+            throw new IOException("the storage is closed");
+        }
+    }
+
+    /** Aborts any operation in progress on another thread, and closes the files. */
+    @Override
+    public void close() {
+        closed = true;
+        synchronized (this) {
+            try {
+                files.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.raftd.storage.snapshot;
+
+import io.raftd.node.port.StateMachine;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.storage.file.Defect;
+import io.raftd.storage.file.Defect.Kind;
+import io.raftd.storage.file.DirectoryLayout;
+import io.raftd.storage.file.FailStopFiles;
+import io.raftd.storage.file.FileInput;
+import io.raftd.storage.log.LogVisitor;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and verifies the snapshots in a data directory, without changing any file. The scan is part
+ * of opening or inspecting the directory.
+ */
+public final class SnapshotScan {
+    private final FailStopFiles disk;
+    private final @Nullable UUID cluster;
+
+    /** If {@code cluster} is null, the scan accepts snapshots of any cluster. */
+    public SnapshotScan(FailStopFiles disk, @Nullable UUID cluster) {
+        this.disk = disk;
+        this.cluster = cluster;
+    }
+
+    /** Returns the snapshot files in a directory listing, oldest first. */
+    public static List<String> files(List<String> names) {
+        return names.stream()
+                .filter(name -> SnapshotHeader.name(name) != null)
+                .map(name -> DirectoryLayout.SNAPSHOTS + "/" + name)
+                .toList();
+    }
+
+    /**
+     * Returns the temporary files in a directory listing. The node deletes them when it next
+     * starts.
+     */
+    public static List<String> leftovers(List<String> names) {
+        return names.stream()
+                .filter(name -> name.endsWith(SnapshotDirectory.TEMP_SUFFIX))
+                .map(name -> DirectoryLayout.SNAPSHOTS + "/" + name)
+                .toList();
+    }
+
+    /** Verifies and returns the newest snapshot, or returns null if there is none. */
+    @Nullable
+    public Snapshot newest() {
+        List<String> files = files(disk.list(DirectoryLayout.SNAPSHOTS));
+        if (files.isEmpty()) {
+            return null;
+        }
+        StoredSnapshot newest = read(files.get(files.size() - 1));
+        if (newest.defect() != null) {
+            throw newest.defect().failure();
+        }
+        return newest.snapshot();
+    }
+
+    /**
+     * Verifies and returns all snapshots, oldest first. The visitor receives only the problems that
+     * affect the node's next start: leftover files and a defect in the newest snapshot.
+     */
+    public List<StoredSnapshot> inspect(LogVisitor visitor) {
+        List<String> names = disk.list(DirectoryLayout.SNAPSHOTS);
+        leftovers(names).forEach(file -> visitor.defect(leftover(file)));
+        List<StoredSnapshot> all = new ArrayList<>();
+        files(names).forEach(file -> all.add(read(file)));
+        if (!all.isEmpty()) {
+            @Nullable Defect defect = all.get(all.size() - 1).defect();
+            if (defect != null) {
+                visitor.defect(defect);
+            }
+        }
+        return all;
+    }
+
+    public static Defect leftover(String file) {
+        return new Defect(Kind.LEFTOVER, file, 0, "a snapshot that was not finished");
+    }
+
+    public StoredSnapshot read(String file) {
+        long bytes = disk.size(file);
+        try {
+            SnapshotReader reader = new SnapshotReader(input(file));
+            @Nullable Defect defect = misplaced(reader.header(), file);
+            Snapshot snapshot = reader.end();
+            return new StoredSnapshot(file, bytes, defect == null ? snapshot : null, defect);
+        } catch (DamagedSnapshotException e) {
+            return new StoredSnapshot(file, bytes, null, damage(file, e));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private @Nullable Defect misplaced(SnapshotHeader header, String file) {
+        if (cluster != null && !cluster.equals(header.cluster())) {
+            return new Defect(
+                    Kind.FOREIGN,
+                    file,
+                    0,
+                    "belongs to cluster " + header.cluster() + ", not " + cluster);
+        }
+        return header.file().equals(file)
+                ? null
+                : Defect.damage(file, 0, "the header belongs to " + header.file());
+    }
+
+    /** Loads a previously verified snapshot into a new state machine. */
+    public StateMachine load(Snapshot snapshot, StateMachine reader) {
+        String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
+        try {
+            SnapshotReader in = new SnapshotReader(input(file));
+            StateMachine machine = in.load(reader);
+            if (!in.end().equals(snapshot)) {
+                throw Defect.damage(file, 0, "has changed since it was verified")
+                        .failure();
+            }
+            return machine;
+        } catch (DamagedSnapshotException e) {
+            throw damage(file, e).failure();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Defect damage(String file, DamagedSnapshotException e) {
+        return Defect.damage(file, e.offset(), e.reason());
+    }
+
+    /** Opens a stream that reports I/O errors as StorageFailure, never as IOException. */
+    private InputStream input(String file) {
+        return new FileInput((position, into) -> disk.read(file, position, into));
+    }
+}

@@ -1,0 +1,120 @@
+package io.raftd.config;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Tests how raftd reads its TOML configuration file, including files with typos and files saved by
+ * different editors.
+ */
+class ConfigFileTest {
+    private static final String NODE = "id = \"n1\"\nlisten = \"127.0.0.1:7001\"\ndata = \"/d\"\n";
+
+    @TempDir
+    Path directory;
+
+    private DaemonConfig read(String text, Charset charset) throws IOException {
+        Path file = Files.writeString(directory.resolve("raftd.toml"), text, charset);
+        return DaemonConfig.of(SettingValues.of(Map.of(), Map.of(), file));
+    }
+
+    /** Returns a file that starts with the line and has all other required settings. */
+    private static String with(String line) {
+        return line + "\n" + NODE.replaceFirst("(?m)^\\Q" + line.split(" ", 2)[0] + " \\E.*\n", "");
+    }
+
+    private String error(String text, Charset charset) {
+        return catchThrowableOfType(ExitException.class, () -> read(text, charset))
+                .text()
+                .replace(directory + "/", "");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void readsFilesFromWindows(Charset charset) throws IOException {
+        assertThat(read("\ufeff" + NODE.replace("\n", " \r\n\r\n"), charset))
+                .isEqualTo(read(NODE, UTF_8));
+    }
+
+    @Test
+    void namesLineInOldCodePage() {
+        assertThat(error(NODE + "# Gr\u00f6\u00dfe", ISO_8859_1))
+                .isEqualTo("raftd: raftd.toml:4: the line is not UTF-8 text\n"
+                        + "  next: save the file as UTF-8");
+    }
+
+    @Test
+    void namesRepeatedKey() {
+        assertThat(error(NODE + NODE, UTF_8)).contains("raftd.toml:4: id is already set at line 1");
+    }
+
+    @Test
+    void takesExistingDirectoryLiterally() throws IOException {
+        Path data = Files.createDirectory(directory.resolve("$HOME "));
+        assertThat(read(with("data = \"" + data + "\""), UTF_8).data()).isEqualTo(data);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            id = 1                                  | id = "1"
+            log-format = "JSON "                    | log-format = "json"
+            election-timeout = "1.5 S"              | election-timeout = "1500ms"
+            segment-size = "1 mib"                  | segment-size = 1_048_576
+            bootstrap = "n1 = http://a:1/ n2=b:2,"  | bootstrap = ["n1=a:1", "n2=b:2"]
+            """)
+    void acceptsOtherSpellings(String typed, String canonical) throws IOException {
+        assertThat(read(with(typed), UTF_8)).isEqualTo(read(with(canonical), UTF_8));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            id = n1                  | the value n1 needs quotes      | id = "n1"
+            id = \u201cn1\u201d      | curly quotes                   | id = "n1"
+            id: "n1"                 | not a colon                    | id = "n1"
+            ; node one               | must start with #              | # node one
+            join = ["a:1" "b:2"]     | invalid TOML                   | join = ["a:1", "b:2"]
+            insecure = yes           | 'yes' is not true or false     | insecure = true
+            [raftd]                  | no table [raftd]               | remove this line
+            electionTimeout = "2s"   | no setting 'electionTimeout'   | election-timeout
+            election.timeout = "2s"  | no setting 'election.timeout'  | election-timeout
+            name = "n1"              | no setting 'name'              | id
+            id = 0x10                | must be one string             | id = "NAME"
+            id = true                | must be one string             | id = "NAME"
+            data = 5                 | must be one string             | data = "DIR"
+            data = ["/a", "/b"]      | must be one string             | data = "DIR"
+            snapshot-entries = 1e6   | must be an integer             | snapshot-entries = 1000000
+            insecure = 1             | '1' is not a valid value       | true or false
+            data = "~/raftd"         | does not expand                | write the full path
+            data = "/d/$NODE"        | does not expand                | write the full path
+            data = "file:///d"       | is a URL                       | write the full path
+            data = "/d\u00a0"        | stray blank                    | remove it
+            data = "/d\\n"           | '/d\\x0a' has a stray blank    | remove it
+            log-level = "\\u001b[0m" | '\\x1b[0m' is not              | error, warn
+            """)
+    void namesCauseAndCorrection(String line, String cause, String next) {
+        assertThat(error(with(line), UTF_8))
+                .startsWith("raftd: raftd.toml:1: ")
+                .contains(cause, "\n  next: " + next)
+                .hasLineCount(2);
+    }
+
+    @Test
+    void directoryIsNotAConfigurationFile() {
+        assertThat(catchThrowableOfType(ExitException.class, () -> ConfigFile.read(directory))
+                        .text())
+                .contains("is a directory", "--config " + directory.resolve("raftd.toml"));
+    }
+}
