@@ -12,6 +12,15 @@ groups:
           summary: "{{ $labels.instance }} is down, hangs or is still starting"
           description: "next: raftctl doctor"
 
+      - alert: RaftdAllDown
+        expr: max by (job) (up{job=~"raftd.*"}) == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "No node of {{ $labels.job }} answers"
+          description: "next: raftctl doctor"
+
       - alert: RaftdNoLeader
         expr: raftd_has_leader == 0
         for: 1m
@@ -20,6 +29,50 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has no leader"
           description: "next: raftctl doctor"
+
+      - alert: RaftdStalled
+        expr: |
+          raftd_last_index > raftd_applied_index and changes(raftd_applied_index[1m]) == 0
+          and raftd_is_leader == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} leads, but completes no writes"
+          description: "next: raftctl doctor"
+
+      - alert: RaftdWritesRefused
+        expr: |
+          max by (job) (raftd_alarm{code="writes_refused"}) == 1
+          or max by (job) (raftd_state_bytes) > 0.95 * min by (job) (raftd_state_limit_bytes > 0)
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The store or the disks of {{ $labels.job }} are full"
+          description: "next: raftctl health"
+
+      # The second part finds nodes that have different digests at the same index.
+      - alert: RaftdDiverged
+        expr: |
+          max by (job) (raftd_alarm{code="diverged"}) == 1
+          or max by (job) (count by (job, index) (count_values by (job, index) ("digest",
+            raftd_state_digest * on (job, instance) group_left (index)
+              count_values without () ("index", raftd_state_digest_index > 0)))) > 1
+        labels:
+          severity: critical
+        annotations:
+          summary: "The nodes of {{ $labels.job }} have conflicting data"
+          description: "next: raftctl log compare"
+
+      - alert: RaftdSeveralClusters
+        expr: count by (job) (count by (job, cluster_id) (raftd_cluster_info)) > 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The nodes of {{ $labels.job }} belong to {{ $value }} clusters"
+          description: "next: raftctl status"
 
       - alert: RaftdCannotLoseANode
         expr: min by (job) (raftd_can_lose and raftd_voters > 1) == 0
@@ -94,6 +147,15 @@ groups:
           summary: "The disk of {{ $labels.instance }} is nearly full, or will be in 4 hours"
           description: "next: raftctl log stats"
 
+      - alert: RaftdStoreFillsUp
+        expr: max by (job) (raftd_alarm{code="state_size"}) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The state of {{ $labels.job }} is near its limit, or too large for a heap"
+          description: "next: raftctl health"
+
       # A node misses backups while it is down, so only nodes that know the newest backup count.
       - alert: RaftdCertificateOrBackup
         expr: |
@@ -107,6 +169,18 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} reports {{ $labels.code }}"
           description: "next: raftctl doctor"
+
+      # This covers each reason of raftctl health that has no rule of its own.
+      - alert: RaftdDegraded
+        expr: |
+          raftd_alarm{code!~"not_formed|no_leader|writes_refused|diverged|unreachable|low_disk",
+            code!~"state_size|certificate_expires|certificate_unusable|backup_overdue"} == 1
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} reports {{ $labels.code }}"
+          description: "next: raftctl health"
 
       - alert: RaftdWatchesCancelled
         expr: increase(raftd_watches_cancelled_total[30m]) > 0

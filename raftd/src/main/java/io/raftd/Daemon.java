@@ -16,6 +16,7 @@ import io.raftd.kv.command.QueryResult;
 import io.raftd.logging.DaemonThreads;
 import io.raftd.metrics.DurationBuckets;
 import io.raftd.metrics.Histogram;
+import io.raftd.monitoring.MonitoringPages;
 import io.raftd.monitoring.NodeSample;
 import io.raftd.monitoring.NodeTotals;
 import io.raftd.node.Node;
@@ -112,6 +113,7 @@ final class Daemon {
     private final DurationBuckets commits = new DurationBuckets();
     private final @Nullable NodeTls tls;
     private final SlowDiskDetector slowDisk;
+    private final MonitoringPages pages;
     private final DiskWarnings diskWarnings;
     private final WriteTracer tracer;
     private final UpgradeGrace grace;
@@ -152,7 +154,7 @@ final class Daemon {
      * @param fsyncs the durations of recent fsyncs, in ns
      * @param faults the injected faults, or null if fault injection is off
      */
-    record Instruments(Histogram fsyncs, @Nullable InjectedFaults faults) {}
+    record Instruments(Histogram fsyncs, @Nullable InjectedFaults faults, MonitoringPages pages) {}
 
     /**
      * Creates the node. Any error that stops the node is passed to {@code fatal}, which may be
@@ -220,6 +222,7 @@ final class Daemon {
         Identity.Parent parent = storage.parent();
         AddressClaim claim = new AddressClaim(parent == null ? null : parent.cluster());
         listener = new Listener(sockets, local, links, nodeLoop, admission(config), claim);
+        pages = instruments.pages();
         slowDisk = new SlowDiskDetector(instruments.fsyncs(), timeout);
         this.version = version;
         notes = opened.notes();
@@ -244,7 +247,7 @@ final class Daemon {
     }
 
     private RpcApi etcdApi() {
-        return new EtcdApi(node, clients.local(), links, services, loop, fatal);
+        return new EtcdApi(node, clients.local(), links, services, pages, loop, fatal);
     }
 
     private StoreServices storeServices() {

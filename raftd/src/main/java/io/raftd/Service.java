@@ -16,6 +16,7 @@ import io.raftd.logging.LogWriter;
 import io.raftd.metrics.DurationBuckets;
 import io.raftd.metrics.Histogram;
 import io.raftd.monitoring.MetricsServer;
+import io.raftd.monitoring.MonitoringPages;
 import io.raftd.monitoring.NodeMonitor;
 import io.raftd.monitoring.NodeSampler;
 import io.raftd.monitoring.SystemdNotifier;
@@ -73,6 +74,8 @@ final class Service {
     private final AtomicBoolean stopping = new AtomicBoolean();
     private final List<NodeMonitor> monitors = new CopyOnWriteArrayList<>();
 
+    private final MonitoringPages pages;
+
     /** The running node, or null until the port is bound. */
     private volatile @Nullable Daemon daemon;
 
@@ -99,6 +102,8 @@ final class Service {
         this.options = options;
         this.reread = reread;
         this.faults = config.faultInjection() ? new InjectedFaults() : null;
+        this.pages = new MonitoringPages(config.data(), DaemonThreads.named("raftd-http"));
+        monitors.add(pages);
     }
 
     /** Runs the node until it stops. Throws the error if the node cannot start or fails later. */
@@ -189,10 +194,10 @@ final class Service {
             return;
         }
         try {
-            monitors.add(new MetricsServer(
+            new MetricsServer(
                     new InetSocketAddress(metrics.host(), metrics.port()),
-                    config.data(),
-                    DaemonThreads.named("raftd-http")));
+                    pages,
+                    DaemonThreads.named("raftd-http"));
         } catch (IOException e) {
             throw notBound(Setting.METRICS_LISTEN, metrics, e);
         }
@@ -219,7 +224,7 @@ final class Service {
         Daemon made = loop.submit(() -> new Daemon(
                         config,
                         found,
-                        new Daemon.Instruments(fsyncs, faults),
+                        new Daemon.Instruments(fsyncs, faults, pages),
                         sockets,
                         version,
                         this::fail))

@@ -13,6 +13,8 @@ import io.raftd.etcd.grpc.GrpcClient;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.grpc.GrpcStream;
 import io.raftd.etcd.rpc.RpcCode;
+import io.raftd.etcd.wire.HealthCheckRequest;
+import io.raftd.etcd.wire.HealthCheckResponse;
 import io.raftd.etcd.wire.PutRequest;
 import io.raftd.etcd.wire.PutResponse;
 import io.raftd.etcd.wire.WatchCreateRequest;
@@ -110,6 +112,13 @@ class EtcdHttpIT {
         assertThat(curlAs("app", "/v3/kv/range -d {'key':'YXBwLw==','range_end':'AA=='}"))
                 .endsWith(DENIED);
         assertThat(curlAs("probe", "/health")).isEqualTo(HEALTHY);
+        assertThat(curlAs("probe", "/livez")).isEqualTo("ok\n200");
+        assertThat(curlAs("probe", "/readyz")).isEqualTo("ok\n200");
+        assertThat(curlAs("probe", "/metrics")).contains("\netcd_server_has_leader 1\n");
+        assertThat(curlAs("probe", "/v3/auth/status -d {}"))
+                .doesNotContain("enabled")
+                .endsWith("200");
+        assertThat(curlAs("admin", "/v3/maintenance/defragment -d {}")).endsWith("200");
         assertThat(curl(address() + GET_JSON)).contains("requires TLS").endsWith("403");
         assertThat(curl("--cacert pki/ca.crt https://" + address() + GET_JSON))
                 .contains("sent none")
@@ -123,6 +132,12 @@ class EtcdHttpIT {
 
         GrpcClient app = connect(cluster.as("app").reach(BOUND).tls());
         assertThat(put(app, KEY, 1_500_000)).isPositive();
+        assertThat(app.call(
+                                "/grpc.health.v1.Health/Check",
+                                HealthCheckRequest.getDefaultInstance(),
+                                HealthCheckResponse.parser())
+                        .getStatus())
+                .isEqualTo(HealthCheckResponse.ServingStatus.SERVING);
         assertThatThrownBy(() -> put(app, KEY.substring(1), 1))
                 .hasMessage("etcdserver: permission denied");
         assertThatThrownBy(() -> put(connect(null), KEY, 1))

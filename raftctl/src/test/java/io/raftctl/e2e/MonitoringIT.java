@@ -1,6 +1,7 @@
 package io.raftctl.e2e;
 
 import static io.raftctl.e2e.ProcessCluster.BOUND;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -10,7 +11,10 @@ import io.raftctl.monitoring.Promtool;
 import io.raftctl.monitoring.Scrape;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.SocketTimeoutException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -102,6 +106,13 @@ class MonitoringIT {
         daemons.get("n3").kill();
         awaitLiveUntil("503 no leader", "n1");
         assertThat(cluster.scrape("n1").value("raftd_alarm{code='no_leader'}")).isOne();
+        failEtcdWrite("Grpc-Timeout", "100m");
+        failEtcdWrite("Grpc-Metadata-Hasleader", "true");
+        assertThat(cluster.scrape("n1").value("etcd_server_proposals_failed_total"))
+                .isOne();
+        // The first write has to switch the history on.
+        cluster.awaitValue(
+                "n1", "raftd_requests_total{code='NO_LEADER',type='history'}", count -> count == 1);
 
         daemons.get("n1").signal("STOP");
         for (String path : List.of("/livez", "/readyz")) {
@@ -119,6 +130,16 @@ class MonitoringIT {
         cluster.awaitValue(leader, "raftd_alarm{code='unreachable'}", alarm -> alarm == 1);
         assertThat(cluster.scrape(leader).value("raftd_can_lose")).isZero();
         assertThat(cluster.get(leader, "/readyz")).isEqualTo("200 ok\n");
+    }
+
+    private void failEtcdWrite(String header, String value) throws IOException {
+        URI put = URI.create("http://" + daemons.get("n1").address() + "/v3/kv/put");
+        HttpURLConnection call = (HttpURLConnection) put.toURL().openConnection(Proxy.NO_PROXY);
+        call.setRequestProperty(header, value);
+        call.setDoOutput(true);
+        call.getOutputStream().write("{\"key\":\"aw==\"}".getBytes(UTF_8));
+        assertThat(call.getResponseCode()).isIn(503, 504);
+        call.disconnect();
     }
 
     /**

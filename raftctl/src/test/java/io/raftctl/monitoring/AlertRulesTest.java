@@ -31,7 +31,8 @@ class AlertRulesTest {
         }
         assertThat(AlertRules.read().keySet())
                 .isNotEmpty()
-                .allMatch(alert -> arguments.toString().contains("/" + alert + "-"));
+                .allMatch(alert -> arguments.toString().contains("/" + alert + "-")
+                        || HealthAlertsTest.expectedAlerts().contains(alert));
         Promtool.run("", arguments.toArray(String[]::new));
     }
 

@@ -16,6 +16,9 @@ import io.raftd.etcd.wire.AuthenticateRequest;
 import io.raftd.etcd.wire.CampaignRequest;
 import io.raftd.etcd.wire.CompactionRequest;
 import io.raftd.etcd.wire.DeleteRangeRequest;
+import io.raftd.etcd.wire.EmptyRequest;
+import io.raftd.etcd.wire.EmptyResponse;
+import io.raftd.etcd.wire.HealthCheckRequest;
 import io.raftd.etcd.wire.LeaderRequest;
 import io.raftd.etcd.wire.LeaseGrantRequest;
 import io.raftd.etcd.wire.LeaseKeepAliveRequest;
@@ -33,6 +36,9 @@ import io.raftd.etcd.wire.StatusRequest;
 import io.raftd.etcd.wire.TxnRequest;
 import io.raftd.etcd.wire.UnlockRequest;
 import io.raftd.etcd.wire.WatchRequest;
+import io.raftd.metrics.RequestType;
+import io.raftd.monitoring.MonitoringPages;
+import io.raftd.monitoring.Page;
 import io.raftd.node.Node;
 import io.raftd.security.Caller;
 import io.raftd.server.LocalRequests;
@@ -42,6 +48,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -61,6 +68,7 @@ public final class EtcdApi implements RpcApi {
     private static final int MAX_LEADERLESS_TICKS = 30;
 
     private final Backend backend;
+    private final MonitoringPages pages;
     private final IdentityHashMap<RpcMethod, Function<EtcdCall, RpcListener>> services =
             new IdentityHashMap<>();
     private final Map<RpcCall, RpcListener> requiringLeader = new HashMap<>();
@@ -75,12 +83,16 @@ public final class EtcdApi implements RpcApi {
             LocalRequests local,
             PeerLinks links,
             StoreServices services,
+            MonitoringPages pages,
             EventLoop loop,
             Consumer<Throwable> fatal) {
         backend = new Backend(node, new RequestRouter(node, local, links, loop), services, loop);
+        this.pages = pages;
         addKeys();
         addLeases();
         addCluster();
+        addAuth();
+        addProbes();
         addElections();
         loop.scheduleWithFixedDelay(this::tick, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS)
                 .addListener(ended -> {
@@ -169,11 +181,43 @@ public final class EtcdApi implements RpcApi {
                 SnapshotRequest.getDefaultInstance(),
                 SnapshotStream::new,
                 "/v3/maintenance/snapshot");
+        // The state has no gaps that a defragmentation could close.
+        alreadyTrue(maintenance + "Defragment", "/v3/maintenance/defragment");
+    }
+
+    /** Adds the methods that succeed in an etcd whose authentication is off and has no users. */
+    private void addAuth() {
+        String auth = "/etcdserverpb.Auth/";
+        alreadyTrue(auth + "AuthStatus", "/v3/auth/status");
+        alreadyTrue(auth + "AuthDisable", "/v3/auth/disable");
+        alreadyTrue(auth + "UserList", "/v3/auth/user/list");
+        alreadyTrue(auth + "RoleList", "/v3/auth/role/list");
         unary(
-                "/etcdserverpb.Auth/Authenticate",
+                auth + "Authenticate",
                 AuthenticateRequest.getDefaultInstance(),
                 (call, request) -> call.fail(EtcdErrors.NO_AUTHENTICATION),
                 "/v3/auth/authenticate");
+    }
+
+    /** Adds a method that has nothing to do, and whose answer is empty apart from its header. */
+    private void alreadyTrue(String path, String json) {
+        unary(
+                path,
+                EmptyRequest.getDefaultInstance(),
+                (call, request) -> call.reply(
+                        EmptyResponse.newBuilder().setHeader(backend.header()).build()),
+                json);
+    }
+
+    private void addProbes() {
+        String health = "/grpc.health.v1.Health/";
+        HealthCheckRequest type = HealthCheckRequest.getDefaultInstance();
+        unary(health + "Check", type, ProbeService::check);
+        add(
+                health + "Watch",
+                Kind.SERVER_STREAM,
+                type,
+                call -> request -> ProbeService.watch(call, (HealthCheckRequest) request));
     }
 
     private void addElections() {
@@ -244,6 +288,11 @@ public final class EtcdApi implements RpcApi {
     }
 
     @Override
+    public CompletableFuture<Page> page(String path, List<String> parameters) {
+        return pages.buildAsync(path, parameters);
+    }
+
+    @Override
     public RpcService connect(Caller caller) {
         return rpc -> start(new EtcdCall(backend, caller, rpc, rpc::close));
     }
@@ -255,6 +304,7 @@ public final class EtcdApi implements RpcApi {
         // refused such a watch, the client would never retry it.
         boolean mayWait = method.kind() != Kind.UNARY && leaderlessTicks < MAX_LEADERLESS_TICKS;
         if (!backend.hasLeader() && call.requiresLeader() && !mayWait) {
+            backend.router().countLeaderless(typeOf(method));
             call.fail(EtcdErrors.NO_LEADER);
             return request -> {};
         }
@@ -263,6 +313,16 @@ public final class EtcdApi implements RpcApi {
             requiringLeader.put(call.rpc(), listener);
         }
         return listener;
+    }
+
+    /** Returns how the metrics count a call that fails before it becomes a native request. */
+    private static RequestType typeOf(RpcMethod method) {
+        return switch (method.path().substring(1, method.path().lastIndexOf('/'))) {
+            case "etcdserverpb.KV", "v3lockpb.Lock", "v3electionpb.Election" -> RequestType.TXN;
+            case "etcdserverpb.Lease" -> RequestType.LEASE;
+            case "etcdserverpb.Watch" -> RequestType.HISTORY;
+            default -> RequestType.OTHER;
+        };
     }
 
     private void tick() {

@@ -82,7 +82,6 @@ final class EtcdErrors {
             case "MemberUpdate", "/v3/cluster/member/update" -> "member update";
             case "MemberPromote", "/v3/cluster/member/promote" -> "member promote";
             case "MoveLeader", "/v3/maintenance/transfer-leadership" -> "leader transfer";
-            case "Defragment", "/v3/maintenance/defragment" -> "snapshot take";
             case "Hash", "HashKV", "Alarm", "/v3/maintenance/hash" -> "doctor";
             case "Downgrade", "/v3/maintenance/downgrade" -> "version";
             default -> auth ? "tls --help" : "--help";

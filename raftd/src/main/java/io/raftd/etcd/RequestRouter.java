@@ -1,6 +1,7 @@
 package io.raftd.etcd;
 
 import io.netty.channel.EventLoop;
+import io.raftd.metrics.RequestType;
 import io.raftd.node.Node;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -64,6 +65,11 @@ public final class RequestRouter {
         new Delivery(caller, request, wanted, receiver).attempt();
     }
 
+    /** Records in the metrics a call that was refused at once, for lack of a leader. */
+    public void countLeaderless(RequestType type) {
+        local.countFailure(type, ErrorCode.NO_LEADER, 0);
+    }
+
     /**
      * Gives up the connection to a leader that was replaced or does not answer. Call this
      * periodically.
@@ -106,6 +112,9 @@ public final class RequestRouter {
         private final long start = System.nanoTime();
         private long backoffMs = 1;
 
+        /** Whether this node served the last attempt, and so has counted its answer. */
+        private boolean counted;
+
         Delivery(
                 Caller caller,
                 Request request,
@@ -119,6 +128,7 @@ public final class RequestRouter {
 
         void attempt() {
             ReplicaId leader = node.leader();
+            counted = false;
             if (leader == null
                     && !request.getTxn().getStale()
                     && !request.hasSnapshotTake()
@@ -127,6 +137,7 @@ public final class RequestRouter {
                 // count each retry as a failed request.
                 LeaderConnection.fail(this, ErrorCode.NO_LEADER);
             } else if (leader == null || leader.equals(self) || !needsLeader(request)) {
+                counted = true;
                 local.send(caller, request, this);
             } else {
                 forward(leader, request, this);
@@ -137,7 +148,7 @@ public final class RequestRouter {
         public void receive(Response response, byte[] body) {
             if (!mayRetry(ErrorCode.of(response.getCode()))
                     || System.nanoTime() - start > RETRY_NS) {
-                receiver.receive(response, body);
+                finish(response, body);
                 return;
             }
             backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS);
@@ -148,8 +159,16 @@ public final class RequestRouter {
             if (wanted.getAsBoolean()) {
                 attempt();
             } else {
-                receiver.receive(last, Frame.EMPTY);
+                finish(last, Frame.EMPTY);
             }
+        }
+
+        private void finish(Response response, byte[] body) {
+            ErrorCode code = ErrorCode.of(response.getCode());
+            if (!counted && (code == ErrorCode.NO_LEADER || code == ErrorCode.UNKNOWN_OUTCOME)) {
+                local.countFailure(RequestType.of(request), code, System.nanoTime() - start);
+            }
+            receiver.receive(response, body);
         }
 
         private boolean mayRetry(@Nullable ErrorCode code) {

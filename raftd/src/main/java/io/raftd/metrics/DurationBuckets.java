@@ -61,4 +61,8 @@ public final class DurationBuckets {
     public double sumSeconds() {
         return Double.longBitsToDouble(sum.get());
     }
+
+    public boolean isEmpty() {
+        return sum.get() == 0 && counts.get(0) == 0;
+    }
 }

@@ -1,7 +1,5 @@
 package io.raftd.monitoring;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.raftd.metrics.DurationBuckets;
 import java.math.BigDecimal;
 import java.util.Arrays;
@@ -106,7 +104,8 @@ final class Exposition {
                 : BigDecimal.valueOf(bound).stripTrailingZeros().toPlainString();
     }
 
-    byte[] toBytes() {
-        return String.join("", texts.values()).getBytes(UTF_8);
+    @Override
+    public String toString() {
+        return String.join("", texts.values());
     }
 }

@@ -6,10 +6,10 @@ import io.raftd.client.view.Sighting;
 import io.raftd.metrics.RequestMeter;
 import io.raftd.metrics.RequestType;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Status;
-
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Locale;
@@ -53,6 +53,10 @@ final class NodeMetrics {
     void export() {
         out.gauge(
                 Metric.RAFTD_BUILD_INFO, 1, "id", status.getNode(), "version", status.getVersion());
+        if (!status.getCluster().isEmpty()) {
+            String cluster = Uuids.uuid(status.getCluster()).toString();
+            out.gauge(Metric.RAFTD_CLUSTER_INFO, 1, "cluster_id", cluster);
+        }
         consensus();
         if (sample.leads()) {
             replication();
@@ -68,6 +72,7 @@ final class NodeMetrics {
         out.gauge(Metric.RAFTD_IS_LEADER, sample.leads() ? 1 : 0);
         out.gauge(Metric.RAFTD_TERM, status.getTerm());
         out.counter(Metric.RAFTD_LEADER_CHANGES_TOTAL, sample.totals().leaderChanges());
+        out.gauge(Metric.RAFTD_LAST_INDEX, status.getLastIndex());
         out.gauge(Metric.RAFTD_COMMIT_INDEX, status.getCommitIndex());
         out.gauge(Metric.RAFTD_APPLIED_INDEX, status.getAppliedIndex());
         out.histogram(Metric.RAFTD_COMMIT_SECONDS, sample.totals().commits());
@@ -100,7 +105,7 @@ final class NodeMetrics {
         String name = label(type);
         out.counter(
                 Metric.RAFTD_REQUESTS_TOTAL, meter.count(ErrorCode.OK), "code", "OK", "type", name);
-        if (meter.durations().sumSeconds() == 0) {
+        if (meter.durations().isEmpty()) {
             return;
         }
         for (ErrorCode code : ErrorCode.values()) {
@@ -118,6 +123,9 @@ final class NodeMetrics {
         out.gauge(Metric.RAFTD_LOG_BYTES, status.getLogBytes());
         out.gauge(Metric.RAFTD_STATE_BYTES, status.getStateSize());
         out.gauge(Metric.RAFTD_STATE_LIMIT_BYTES, status.getStateLimit());
+        // A sample is a double, which holds 53 bits exactly.
+        out.gauge(Metric.RAFTD_STATE_DIGEST, status.getStateDigest() & ((1L << 53) - 1));
+        out.gauge(Metric.RAFTD_STATE_DIGEST_INDEX, status.getDigestIndex());
         out.counter(Metric.RAFTD_EVENTS_DROPPED_TOTAL, sample.totals().droppedEvents());
     }
 

@@ -3,6 +3,8 @@ package io.raftd.monitoring;
 import io.raftd.node.NodeCondition;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.TerminalText;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,18 @@ public record NodeSample(Status status, NodeCondition condition, NodeTotals tota
             return "no leader";
         }
         return condition.caughtUp() ? null : "catching up: " + summary();
+    }
+
+    /** Returns the node's alarms by etcd's names. */
+    List<String> etcdAlarms() {
+        List<String> alarms = new ArrayList<>();
+        if (status.getAlarmsList().contains("NO_SPACE")) {
+            alarms.add("NOSPACE");
+        }
+        if (status.getAlarmsList().contains("DIVERGED")) {
+            alarms.add("CORRUPT");
+        }
+        return alarms;
     }
 
     /** Describes the node in one line, such as {@code follower, term 4, lag 0, leader n1}. */

@@ -1,28 +1,39 @@
 package io.raftd.monitoring;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.File;
+import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Exports the metrics of the JVM process: garbage collection, memory and file descriptors. */
 final class ProcessMetrics {
     private static final File DESCRIPTORS = new File("/proc/self/fd");
+    private static final Path STATUS = Path.of("/proc/self/status");
+    private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s*(\\d+) kB");
 
     /**
      * The garbage collectors to report. Beans whose names end in "Cycles" are left out, because
      * they measure concurrent work that does not pause the node.
      */
-    private final List<GarbageCollectorMXBean> collectors =
+    private static final List<GarbageCollectorMXBean> COLLECTORS =
             ManagementFactory.getGarbageCollectorMXBeans().stream()
                     .filter(collector -> !collector.getName().endsWith("Cycles"))
                     .toList();
 
-    private final MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+    private static final MemoryMXBean MEMORY = ManagementFactory.getMemoryMXBean();
 
-    void export(Exposition out) {
-        for (GarbageCollectorMXBean collector : collectors) {
+    private ProcessMetrics() {}
+
+    static void export(Exposition out) {
+        for (GarbageCollectorMXBean collector : COLLECTORS) {
             out.summary(
                     Metric.JVM_GC_PAUSE_SECONDS,
                     collector.getCollectionCount(),
@@ -32,17 +43,27 @@ final class ProcessMetrics {
         }
         out.gauge(
                 Metric.JVM_MEMORY_USED_BYTES,
-                memory.getHeapMemoryUsage().getUsed(),
+                MEMORY.getHeapMemoryUsage().getUsed(),
                 "area",
                 "heap");
         out.gauge(
                 Metric.JVM_MEMORY_USED_BYTES,
-                memory.getNonHeapMemoryUsage().getUsed(),
+                MEMORY.getNonHeapMemoryUsage().getUsed(),
                 "area",
                 "nonheap");
         long open = openDescriptors();
         if (open > 0) {
             out.gauge(Metric.PROCESS_OPEN_FDS, open);
+        }
+        out.gauge(Metric.PROCESS_RESIDENT_MEMORY_BYTES, residentBytes());
+    }
+
+    private static long residentBytes() {
+        try {
+            Matcher resident = RESIDENT.matcher(Files.readString(STATUS, ISO_8859_1));
+            return resident.find() ? Long.parseLong(resident.group(1)) << 10 : 0;
+        } catch (IOException noProc) {
+            return 0;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.raftd.server;
 
+import io.raftd.metrics.RequestType;
 import io.raftd.node.NodeStatus;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -57,6 +58,12 @@ public final class LocalRequests {
     /** Carries out a request that {@link #authorize} has allowed. */
     public void send(Caller caller, Request request, Receiver receiver) {
         service.requests().execute(arrival(caller, request, receiver), request, Frame.EMPTY);
+    }
+
+    /** Records in the metrics a request that failed without having been sent. */
+    public void countFailure(RequestType type, ErrorCode code, long ns) {
+        Objects.requireNonNull(service.requests().meters().get(type))
+                .record(Response.newBuilder().setCode(code.number()), ns);
     }
 
     private ClientRequest.Arrival arrival(Caller caller, Request request, Receiver receiver) {

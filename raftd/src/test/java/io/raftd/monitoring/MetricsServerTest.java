@@ -24,14 +24,13 @@ import org.junit.jupiter.api.Test;
  */
 class MetricsServerTest {
     private final int port;
+    private final MonitoringPages pages = new MonitoringPages(Path.of("."), Thread::new);
     private final MetricsServer server;
 
     MetricsServerTest() throws IOException {
         port = DaemonProcess.freePort();
         server = new MetricsServer(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
-                Path.of("."),
-                Thread::new);
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port), pages, Thread::new);
     }
 
     @AfterEach
@@ -40,7 +39,7 @@ class MetricsServerTest {
     }
 
     private void run(NodeSample sample) {
-        server.started(new NodeSampler(Runnable::run, () -> sample));
+        pages.started(new NodeSampler(Runnable::run, () -> sample));
     }
 
     private Socket send(String text) throws IOException {
@@ -78,15 +77,37 @@ class MetricsServerTest {
                         "{code=\"alarm\"} 1",
                         "{code=\"certificate_expires\"} 1",
                         "{code=\"no_leader\"} 0");
-        server.stopping();
+        pages.stopping();
         assertThat(health()).containsExactly("200 ok", "503 stopping");
+    }
+
+    @Test
+    void answersTheProbesOfEtcd() throws IOException {
+        run(SampledNodes.leader(Status.newBuilder().addAlarms("NO_SPACE")));
+        assertThat(ask("GET /health"))
+                .isEqualTo("503 {\"health\":\"false\",\"reason\":\"ALARM NOSPACE\"}");
+        assertThat(ask("GET /health?exclude=NOSPACE&serializable=false"))
+                .isEqualTo("200 {\"health\":\"true\",\"reason\":\"\"}");
+        assertThat(ask("GET /readyz/data_corruption")).startsWith("200 ");
+        run(SampledNodes.leader(Status.newBuilder().addAlarms("DIVERGED")));
+        assertThat(ask("GET /readyz/data_corruption")).startsWith("503 ");
+        run(SampledNodes.follower(false));
+        for (String path : List.of("/health", "/readyz/linearizable_read")) {
+            assertThat(ask("GET " + path)).startsWith("503 ");
+        }
+        for (String path : List.of(
+                "/health?serializable=true",
+                "/readyz?exclude=linearizable_read",
+                "/livez/serializable_read")) {
+            assertThat(ask("GET " + path)).startsWith("200 ");
+        }
     }
 
     @Test
     void blockedLoopIsNotLiveAndGetsOnlyOneTask() throws IOException {
         List<Runnable> queued = new CopyOnWriteArrayList<>();
         NodeSampler sampler = new NodeSampler(queued::add, () -> SampledNodes.follower(true));
-        server.started(sampler);
+        pages.started(sampler);
         assertThat(sampler.sample(Duration.ZERO)).isNull();
         assertThat(ask("GET /livez")).isEqualTo("503 the event loop is blocked");
         assertThat(queued).hasSize(1);
@@ -144,7 +165,7 @@ class MetricsServerTest {
     }
 
     @Test
-    void largestClusterWithEveryErrorFitsIn600Lines() throws IOException {
+    void largestClusterWithEveryErrorFitsIn700Lines() throws IOException {
         Status.Builder status = Status.newBuilder();
         for (int peer = 2; peer <= 64; peer++) {
             status.addPeersBuilder().setNode("n" + peer);
@@ -163,7 +184,7 @@ class MetricsServerTest {
         }
         run(sample);
         assertThat(ask("GET /metrics").lines())
-                .hasSizeLessThanOrEqualTo(600)
+                .hasSizeLessThanOrEqualTo(700)
                 .contains("raftd_requests_total{code=\"STATE_FULL\",type=\"put\"} 1");
     }
 }

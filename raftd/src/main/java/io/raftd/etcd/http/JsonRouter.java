@@ -9,12 +9,14 @@ import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcStatus;
-
+import io.raftd.monitoring.MonitoringPages;
+import io.raftd.monitoring.Page;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
- * Routes an HTTP/1 request to a method of etcd's JSON API, to {@code /version} or {@code /health},
- * or to an error page.
+ * Routes an HTTP/1 request to a method of etcd's JSON API, to {@code /version}, to the metrics, to
+ * a health check, or to an error page.
  */
 final class JsonRouter {
     private static final String VERSION = "{\"etcdserver\":\"%s\",\"etcdcluster\":\"%s.0\"}"
@@ -29,6 +31,7 @@ final class JsonRouter {
     static void route(JsonCall call, HttpRequest request) {
         QueryStringDecoder uri = new QueryStringDecoder(request.uri());
         String path = uri.rawPath();
+        List<String> parameters = List.of(uri.rawQuery().split("&"));
         if (request.decoderResult().isFailure()) {
             call.page(HttpResponseStatus.BAD_REQUEST, JsonCall.TEXT, "400 Bad Request\n");
         } else if (request.headers().contains(HttpHeaderNames.ORIGIN)) {
@@ -40,15 +43,33 @@ final class JsonRouter {
                     "raftd refuses requests from web pages; next: remove the Origin header\n");
         } else if (path.startsWith(PREFIX) || path.startsWith(OLD_PREFIX)) {
             callMethod(call, request, path.replace(OLD_PREFIX, PREFIX));
-        } else if (!path.equals("/version") && !path.equals("/health")) {
-            call.page(HttpResponseStatus.NOT_FOUND, JsonCall.TEXT, "404 page not found\n");
+        } else if (!path.equals("/version") && !MonitoringPages.has(path)) {
+            notFound(call);
         } else if (!request.method().equals(HttpMethod.GET)) {
             call.page(HttpResponseStatus.METHOD_NOT_ALLOWED, JsonCall.TEXT, "Method Not Allowed\n");
         } else if (path.equals("/version")) {
             call.page(HttpResponseStatus.OK, JsonCall.JSON, VERSION);
+        } else if (path.equals("/health")) {
+            new HealthPage(call, parameters).check();
         } else {
-            new HealthPage(call, List.of(uri.rawQuery().split("&"))).check();
+            monitor(call, path, parameters);
         }
+    }
+
+    private static void notFound(JsonCall call) {
+        call.page(HttpResponseStatus.NOT_FOUND, JsonCall.TEXT, "404 page not found\n");
+    }
+
+    private static void monitor(JsonCall call, String path, List<String> parameters) {
+        CompletableFuture<Page> built = call.connection.server.api.page(path, parameters);
+        if (built == null) {
+            notFound(call);
+            return;
+        }
+        built.thenAcceptAsync(
+                page -> call.page(
+                        HttpResponseStatus.valueOf(page.status()), page.contentType(), page.body()),
+                call.connection.channel.eventLoop());
     }
 
     private static void callMethod(JsonCall call, HttpRequest request, String path) {

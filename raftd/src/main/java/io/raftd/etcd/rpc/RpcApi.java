@@ -1,8 +1,10 @@
 package io.raftd.etcd.rpc;
 
+import io.raftd.monitoring.Page;
 import io.raftd.security.Caller;
-
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The etcd-compatible API of a node, as the gRPC and JSON transports see it. The API lists its
@@ -28,6 +30,11 @@ public interface RpcApi {
     /** Returns the error for a gRPC or JSON path that {@link #methods} does not list. */
     default RpcStatus unknownMethod(String path) {
         return new RpcStatus(RpcCode.UNIMPLEMENTED, "unknown method " + path);
+    }
+
+    /** Starts to build a page of metrics or a health check. Returns null for any other path. */
+    default @Nullable CompletableFuture<Page> page(String path, List<String> parameters) {
+        return null;
     }
 
     /** Creates the service for a new connection. */

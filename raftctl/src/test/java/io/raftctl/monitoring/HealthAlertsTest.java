@@ -1,0 +1,245 @@
+package io.raftctl.monitoring;
+
+import static java.util.stream.Collectors.toSet;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.Reason;
+import io.raftd.client.view.Sighting;
+import io.raftd.metrics.DurationBuckets;
+import io.raftd.metrics.RequestMeter;
+import io.raftd.monitoring.MonitoringPages;
+import io.raftd.monitoring.NodeSample;
+import io.raftd.monitoring.NodeSampler;
+import io.raftd.monitoring.NodeTotals;
+import io.raftd.node.NodeCondition;
+import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.Status;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Checks that each reason of {@code raftctl health} makes a shipped alert fire. The same made-up
+ * statuses go to the code of {@code health}, and through the daemon's metrics to promtool.
+ */
+class HealthAlertsTest {
+    private static final long GIB = 1L << 30;
+
+    @TempDir
+    Path directory;
+
+    /** A change to a healthy cluster, and the alert that it must cause. */
+    private record Fault(String alert, Consumer<Nodes> change) {}
+
+    /** A new reason needs a case here. RaftdDegraded covers whatever a node sees in itself. */
+    private static List<Fault> faults(Reason.Code reason) {
+        return switch (reason) {
+            case NOT_FORMED ->
+                List.of(
+                        new Fault("RaftdAllDown", n -> n.up.clear()),
+                        new Fault(
+                                "RaftdNoLeader",
+                                n -> n.leaderless().forEach(Status.Builder::clearCluster)));
+            case NO_QUORUM ->
+                one("RaftdNoLeader", n -> n.leaderless().subList(1, 3).clear());
+            case NO_LEADER -> one("RaftdNoLeader", Nodes::leaderless);
+            case WRITES_REFUSED -> one("RaftdWritesRefused", n -> n.leader.addAlarms("NO_SPACE"));
+            case NOT_SERVING -> one("RaftdStalled", n -> n.leader.setLastIndex(20_001));
+            case UNREACHABLE -> one("RaftdDown", n -> n.up.remove(1));
+            case CUT_OFF ->
+                one(
+                        "RaftdPeerBehind",
+                        n -> n.leader
+                                .getPeersBuilder(0)
+                                .setRecentlyActive(false)
+                                .setLastContactMs(60_000));
+            case LAGGING ->
+                one("RaftdPeerBehind", n -> n.leader.getPeersBuilder(0).setMatchIndex(1));
+            case REBUILDING -> one("RaftdDegraded", n -> n.follower.setState("rebuilding"));
+            case ALARM -> alarm("RaftdDegraded", "NO_SPACE");
+            case DIVERGED ->
+                List.of(
+                        new Fault("RaftdDiverged", n -> n.follower.addAlarms("DIVERGED")),
+                        new Fault("RaftdDiverged", n -> n.follower.setStateDigest(-8)));
+            case STATE_SIZE ->
+                List.of(
+                        new Fault("RaftdStoreFillsUp", n -> n.follower.setStateLimit(120)),
+                        new Fault("RaftdStoreFillsUp", n -> n.follower.setStateTwice(99)),
+                        new Fault("RaftdWritesRefused", n -> n.follower.setStateLimit(101)));
+            case OTHER_CLUSTER ->
+                one(
+                        "RaftdSeveralClusters",
+                        n -> n.follower.setCluster(Uuids.bytes(new UUID(9, 9))));
+            case LOW_DISK -> one("RaftdDiskFillsUp", n -> n.follower.setLogBytes(1L << 60));
+            case CERTIFICATE_EXPIRES, CERTIFICATE_UNUSABLE ->
+                alarm("RaftdCertificateOrBackup", reason.name());
+            case ACCEPTS_PLAIN -> alarm("RaftdDegraded", reason.name());
+            case BACKUP_OVERDUE ->
+                one(
+                        "RaftdCertificateOrBackup",
+                        n -> n.up.forEach(node -> node.setBackupIntervalMs(1000)
+                                .setBackupTimeMs(1000)
+                                .setWallTimeMs(9000)));
+        };
+    }
+
+    private static List<Fault> one(String alert, Consumer<Nodes> change) {
+        return List.of(new Fault(alert, change));
+    }
+
+    private static List<Fault> alarm(String alert, String alarm) {
+        return one(alert, n -> n.follower.addAlarms(alarm));
+    }
+
+    static Set<String> expectedAlerts() {
+        return Stream.of(Reason.Code.values())
+                .flatMap(reason -> faults(reason).stream())
+                .map(Fault::alert)
+                .collect(toSet());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void reasonMakesAnAlertFire(Reason.Code reason) throws IOException {
+        for (Fault fault : faults(reason)) {
+            Nodes nodes = new Nodes();
+            fault.change.accept(nodes);
+            // No status shows NOT_SERVING. The command finds it by trying a read.
+            if (reason != Reason.Code.NOT_SERVING) {
+                assertThat(nodes.reasons()).contains(reason);
+            }
+            check(nodes, "alertname=\"" + fault.alert + "\"", "[{value: 1}]");
+        }
+    }
+
+    @Test
+    void healthyClusterIsSilent() throws IOException {
+        Nodes nodes = new Nodes();
+        nodes.follower.setDigestIndex(18_000).setStateDigest(5);
+        assertThat(nodes.reasons()).isEmpty();
+        // The free space comes from the machine that runs this test.
+        check(nodes, "alertname!=\"RaftdDiskFillsUp\"", "[]");
+    }
+
+    /** Checks which alerts fire after the nodes have stayed as they are for 15 minutes. */
+    private void check(Nodes nodes, String alerts, String expected) throws IOException {
+        StringBuilder test = new StringBuilder("""
+            rule_files: [%s]
+            tests:
+              - interval: 30s
+                promql_expr_test:
+                  - expr: group(ALERTS{%s,alertstate="firing"})
+                    eval_time: 15m
+                    exp_samples: %s
+                input_series:
+            """.formatted(AlertRules.FILE, alerts, expected));
+        String line = "      - {series: '%s', values: '%s+0x30'}\n";
+        for (Status.Builder node : nodes.all) {
+            String target = "{job=\"raftd\",instance=\"" + node.getNode() + "\"";
+            boolean up = nodes.isUp(node);
+            test.append(line.formatted("up" + target + "}", up ? 1 : 0));
+            if (up) {
+                scrape(node.build()).samples().forEach((series, value) -> {
+                    String[] parts = series.split("\\{", 2);
+                    String labels = target + (parts.length == 1 ? "}" : "," + parts[1]);
+                    test.append(line.formatted(parts[0] + labels, value));
+                });
+            }
+        }
+        Path file = Files.writeString(directory.resolve("test.yaml"), test);
+        Promtool.run("", "test", "rules", file.toString());
+    }
+
+    private Scrape scrape(Status status) {
+        boolean refuses =
+                status.getRole().equals("leader") && status.getAlarmsList().contains("NO_SPACE");
+        NodeSample sample = new NodeSample(
+                status,
+                new NodeCondition(0, true, 1, refuses),
+                new NodeTotals(
+                        0,
+                        0,
+                        new DurationBuckets(),
+                        new DurationBuckets(),
+                        RequestMeter.perType()));
+        MonitoringPages pages = new MonitoringPages(directory, Thread::new);
+        pages.started(new NodeSampler(Runnable::run, () -> sample));
+        return new Scrape(pages.build("/metrics", List.of()).body());
+    }
+
+    /** The statuses of a healthy cluster of three voters. */
+    private static final class Nodes {
+        final Status.Builder leader = node(1).setRole("leader");
+        final Status.Builder follower = node(2);
+        final List<Status.Builder> all = List.of(leader, follower, node(3));
+        final List<Status.Builder> up = new ArrayList<>(all);
+
+        Nodes() {
+            for (Status.Builder member : all) {
+                all.forEach(node -> node.addVotersBuilder()
+                        .setNode(member.getNode())
+                        .setDisk(member.getDisk())
+                        .setAddress(member.getAddress()));
+            }
+            all.subList(1, 3)
+                    .forEach(peer -> leader.addPeersBuilder()
+                            .setNode(peer.getNode())
+                            .setDisk(peer.getDisk())
+                            .setMatchIndex(peer.getLastIndex())
+                            .setLastContactMs(10)
+                            .setRecentlyActive(true));
+        }
+
+        private static Status.Builder node(int number) {
+            return Status.newBuilder()
+                    .setNode("n" + number)
+                    .setAddress("127.0.0.1:700" + number)
+                    .setDisk(Uuids.bytes(new UUID(0, number)))
+                    .setCluster(Uuids.bytes(new UUID(1, 1)))
+                    .setState("member")
+                    .setRole("follower")
+                    .setLeader("n1")
+                    .setTerm(2)
+                    .setLastIndex(20_000)
+                    .setCommitIndex(20_000)
+                    .setAppliedIndex(20_000)
+                    .setDigestIndex(19_000)
+                    .setStateDigest(-7)
+                    .setStateSize(100)
+                    .setStateLimit(GIB)
+                    .setStateTwice(GIB)
+                    .setDiskFreeBytes(GIB);
+        }
+
+        boolean isUp(Status.Builder node) {
+            return up.stream().anyMatch(other -> other.getNode().equals(node.getNode()));
+        }
+
+        List<Status.Builder> leaderless() {
+            up.forEach(node -> node.clearLeader().clearPeers().setRole("follower"));
+            return up;
+        }
+
+        List<Reason.Code> reasons() {
+            List<Sighting> sightings = all.stream()
+                    .map(node -> isUp(node)
+                            ? Sighting.answered(node.getAddress(), node.build(), 0)
+                            : Sighting.failed(node.getAddress(), "connection refused"))
+                    .toList();
+            return ClusterView.of(sightings, 10_000).reasons().stream()
+                    .map(Reason::code)
+                    .toList();
+        }
+    }
+}
