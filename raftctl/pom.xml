@@ -16,7 +16,7 @@
     <!-- This module has many short tests that spend most of their time waiting. -->
     <test.forks>3</test.forks>
     <test.jvm.compilers>-XX:TieredStopAtLevel=1</test.jvm.compilers>
-    <!-- With -DskipTraining, the start-up archives are created at first use instead of by the build. -->
+    <!-- With -DskipTraining, the build creates no start-up archives. -->
     <skipTraining>false</skipTraining>
   </properties>
 
@@ -123,7 +123,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <excludeGroupIds>io.netty,org.tomlj,org.slf4j,ch.qos.logback</excludeGroupIds>
+              <excludeGroupIds>org.tomlj,org.slf4j,ch.qos.logback</excludeGroupIds>
               <outputProperty>raftctl.classpath</outputProperty>
             </configuration>
           </execution>
@@ -133,7 +133,7 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <dependencies>
-          <!-- src/build/TuneJar.java uses this library. It is not part of the programs. -->
+          <!-- src/build/java/ConvertJar.java uses this library. It is not part of the programs. -->
           <dependency>
             <groupId>org.ow2.asm</groupId>
             <artifactId>asm</artifactId>

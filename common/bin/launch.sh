@@ -206,9 +206,6 @@ raftctl_flags="-Xlog:all=off:stdout"
 raftctl_flags="$raftctl_flags -XX:TieredStopAtLevel=1"
 # Do not create the memory-mapped statistics file in /tmp.
 raftctl_flags="$raftctl_flags -XX:-UsePerfData"
-# Compile late. At the default thresholds, the compiler takes 18% of the CPU time of a `kv get`.
-raftctl_flags="$raftctl_flags -XX:Tier3InvocationThreshold=2000"
-raftctl_flags="$raftctl_flags -XX:Tier3MinInvocationThreshold=1000 -XX:Tier3CompileThreshold=10000"
 # Map the archive at its original address if possible, because relocating it takes 4 ms. raftd keeps
 # the random address as a defence, because it runs for long and accepts connections.
 raftctl_flags="$raftctl_flags -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
@@ -219,18 +216,11 @@ raftctl_flags="$raftctl_flags -Dpicocli.converters.excludes=java.+"
 # Cache DNS results for only 1 s, so that a shell or dashboard finds a node that has moved.
 raftctl_flags="$raftctl_flags -Dsun.net.inetaddr.ttl=1"
 # Choose the collector, and let libraries load native code without a warning.
-# shellcheck disable=SC2034
-raftctl_runtime="$collector --enable-native-access=ALL-UNNAMED"
+raftctl_flags="$raftctl_flags $collector --enable-native-access=ALL-UNNAMED"
 
-# The next three variables depend on the Java version. The launchers use them with an ahead-of-time
-# cache, whose existence proves that this Java accepts them. Java 17 accepts known_flags too.
+# The launchers use the next two variables with an ahead-of-time cache, whose existence proves that
+# this Java accepts them.
 #
-# Name Linux's selector, so that the JVM does not search all jars for a provider.
-known_flags="-Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.EPollSelectorProvider"
-# Repeat the default value, so that the JVM does not read it from the file java.security.
-known_flags="$known_flags -Djdk.includeInExceptions=hostInfoExclSocket"
-# Do not generate method handles for reflective calls, because each is made only once.
-known_flags="$known_flags -Djdk.reflect.useNativeAccessorOnly=true"
 # Let Netty use Unsafe. Since Java 24 it otherwise frees memory through foreign-function calls,
 # whose set-up adds about 100 ms to raftd's start.
 # shellcheck disable=SC2034
@@ -291,7 +281,7 @@ find_archives() {
     fi
     read -r digest <"$run/digest"
     for archives in /var/cache/raftd/"$digest"-*; do
-        archives_fit "$archives" && [ -r "$archives/$program.jsa" ] && return
+        archives_fit "$archives" && return
     done
     [ -O "$user_cache" ] || return
     for archives in "$user_cache/$digest"-*; do
@@ -300,34 +290,16 @@ find_archives() {
     return 1
 }
 
-# Sets $archive to the flag for the best start-up archive. In order of preference:
-#   1. this Java version's ahead-of-time cache for the verb group $1
-#   2. this Java version's ahead-of-time cache for the whole program
-#   3. the class-data archive
-# Fails if the archives have yet to be created.
+# Sets $archive to the flag for the program's start-up archive, if there is one: an ahead-of-time
+# cache since Java 25, and a class-data archive before.
 # shellcheck disable=SC2034
 find_archive() {
     archive=
-    [ -n "$use_archive" ] || return 0
-    find_archives || return
+    { [ -n "$use_archive" ] && find_archives; } || return 0
     # Naming a missing archive would also turn off the one that comes with Java.
     [ ! -e "$archives/$program.jsa" ] || archive=-XX:SharedArchiveFile=$archives/$program.jsa
-    for cache in "$archives/$program.$major.aot" ${1:+"$archives/$program-$1.$major.aot"}; do
-        [ ! -e "$cache" ] || archive=-XX:AOTCache=$cache
-    done
+    [ ! -e "$archives/$program.aot" ] || archive=-XX:AOTCache=$archives/$program.aot
 }
-
-# Starts the script $1, which creates archives in the user's cache for later commands. The script
-# shares no stream, terminal or setting with this command, so nothing waits for it.
-# shellcheck disable=SC3067
-train_in_background() (
-    case $user_cache in '' | [!/]*) return ;; esac
-    existing=$user_cache
-    until [ -e "$existing/" ]; do existing=${existing%/*}; done
-    [ -O "$existing/" ] && [ -w "$existing/" ] || return
-    exec </dev/null >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
-    env -i PATH="$PATH" JAVA_HOME="$java_home" setsid nice "$1" "$user_cache" &
-)
 
 run_maven() {
     say "nothing is built yet: building now; the log is $target/build.log"

@@ -3,7 +3,6 @@ package io.raftctl;
 import io.raftctl.cli.CommandRunner;
 import io.raftctl.cli.Console;
 import io.raftd.protocol.ErrorCode;
-
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -24,7 +23,6 @@ public final class Main {
      * cluster.
      */
     public static void main(String[] args) {
-        new JdkWarmUp().start();
         int exit = run(args);
         if (exit != 0 || !isLastUserThread()) {
             System.exit(exit);

@@ -1,13 +1,11 @@
 package io.raftctl.house;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,8 +41,8 @@ class ArchivesIT {
         cache = machine.resolve(".cache/raftd");
         checkout = new Checkout(machine)
                 .with("HOME", machine)
-                .having("cat", "cp", "cut", "env", "grep", "mv", "nice", "rm", "sed", "setsid")
-                .having("id", "sha256sum", "sleep", "sort", "tail", "touch");
+                .having("cat", "cp", "cut", "grep", "mv", "rm")
+                .having("id", "sha256sum", "sleep", "tail", "touch");
         checkout.java("jvm/builder", "17.0.1", JAVA);
         String jar = Files.createFile(machine.resolve("a.jar")).toString();
         assertThat(checkout.run("raftctl/src/build/publish", jar, jar).exit()).isZero();
@@ -56,17 +54,17 @@ class ArchivesIT {
     }
 
     @Test
-    void anotherJavaGetsItsArchivesAtFirstUse() throws Exception {
+    void anotherJavaGetsItsArchivesOnlyOnRequest() throws Exception {
         checkout.java("jvm/other", "21", JAVA);
 
-        assertFirstUseCreatesArchives();
+        assertUserCreatesArchives();
     }
 
     @Test
     void upgradedJavaGetsNewArchives() throws Exception {
         Files.setLastModifiedTime(machine.resolve("jvm/builder/bin/java"), FileTime.fromMillis(0));
 
-        assertFirstUseCreatesArchives();
+        assertUserCreatesArchives();
     }
 
     @Test
@@ -87,7 +85,7 @@ class ArchivesIT {
     void rootLoadsNoArchiveFromAnotherUsersHome() throws Exception {
         assumeTrue(Files.getAttribute(machine, "unix:uid").equals(0), "only root can chown");
         checkout.java("jvm/other", "21", JAVA);
-        assertFirstUseCreatesArchives();
+        assertUserCreatesArchives();
 
         Files.setAttribute(machine, "unix:uid", 65534);
 
@@ -136,15 +134,16 @@ class ArchivesIT {
         return Path.of(checkout.run(DAEMON).out().strip().substring(FLAG.length()));
     }
 
-    private void assertFirstUseCreatesArchives() throws Exception {
+    private void assertUserCreatesArchives() throws Exception {
         Checkout.Outcome first = checkout.run(CTL);
         assertThat(first.out()).isNotEmpty().doesNotContain(FLAG);
         assertThat(first.err()).isEmpty();
+        assertThat(cache).doesNotExist();
 
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
-            assertThat(checkout.run(DAEMON).out()).startsWith(FLAG + cache);
-            assertThat(cache.resolve("training.tmp")).doesNotExist();
-        });
+        assertThat(checkout.run("common/bin/cache", cache.toString()).exit()).isZero();
+
+        assertThat(cache.resolve("training.tmp")).doesNotExist();
+        assertThat(checkout.run(DAEMON).out()).startsWith(FLAG + cache);
         assertThat(checkout.run(CTL).out()).startsWith(FLAG + cache);
     }
 }

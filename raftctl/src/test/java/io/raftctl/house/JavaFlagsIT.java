@@ -140,25 +140,6 @@ class JavaFlagsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "17.0.15, kv, '', G1, false",
-        "17.0.15, status, '', Serial, true",
-        "21, kv, '', Serial, true",
-        "17.0.15, kv, -XX:+UseParallelGC, Parallel, true"
-    })
-    void kvVerbsOnJava17KeepTheArchivedModuleGraph(
-            String version, String verb, String options, String collector, boolean nativeAccess)
-            throws Exception {
-        checkout.java("jvm/a", version, STRICT.formatted("unknown"));
-        checkout.with("RAFTCTL_JAVA_OPTS", options);
-        var flags = checkout.run(CTL, verb).out().lines().toList();
-        assertThat(flags)
-                .filteredOn(flag -> flag.endsWith("GC"))
-                .containsExactly("-XX:+Use" + collector + "GC");
-        assertThat(flags.contains("--enable-native-access=ALL-UNNAMED")).isEqualTo(nativeAccess);
-    }
-
-    @ParameterizedTest
     @ValueSource(strings = {"-Xmx2g", "-Xms1g", "-XX:MaxRAMPercentage=50", "-XX:MaxHeapSize=1g"})
     void operatorHeapSizeReplacesDefault(String heap) throws Exception {
         checkout.java("jvm/a", "17", STRICT.formatted("unknown"));
@@ -213,7 +194,7 @@ class JavaFlagsIT {
     @ValueSource(strings = {"-Xshare:auto", "-XX:SharedArchiveFile=/a.jsa", "-XX:AOTCache=/a.aot"})
     void operatorArchiveReplacesDefault(String archive) throws Exception {
         checkout.java("jvm/a", "25", "printf '%s\\n' \"$@\"");
-        for (var cache : List.of("raftd.25.aot", "raftctl.25.aot")) {
+        for (var cache : List.of("raftd.aot", "raftctl.aot")) {
             Files.createFile(checkout.root.resolve("raftctl/target/stage").resolve(cache));
         }
         for (var program : List.of(DAEMON, CTL)) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the launcher scripts of raftd and raftctl with a fake Java and a fake Maven. The tests
@@ -84,44 +85,33 @@ class LauncherIT {
     void benchEnablesOptimizingCompiler() throws Exception {
         checkout.built();
         checkout.java("jvm/a", "17", PRINT_ARGS);
-        assertThat(checkout.run(CTL, "-q", "bench", "put").out().lines())
+        assertThat(checkout.run(CTL, "bench", "put").out().lines())
                 .containsSubsequence(
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:TieredStopAtLevel=4",
-                        "io.raftctl.Main",
-                        "-q",
-                        "bench");
-        assertThat(checkout.run(CTL, "kv", "get", "benches").out())
-                .doesNotContain("-XX:TieredStopAtLevel=4");
+                        "-XX:TieredStopAtLevel=1", "-XX:TieredStopAtLevel=4", "io.raftctl.Main");
     }
 
-    @Test
-    void usesAotCacheAndItsFlagsOnlyWithMatchingJava() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {CTL, DAEMON})
+    void laterArgumentsChangeNothingAboutTheJvm(String program) throws Exception {
         checkout.built();
-        Files.createFile(checkout.root.resolve("raftctl/target/run/0123/raftctl.25.aot"));
-        checkout.java("jvm/a", "17", PRINT_ARGS);
-        assertThat(checkout.run(CTL).out())
-                .contains("-XX:SharedArchiveFile=")
-                .doesNotContain("SelectorProvider");
-        checkout.java("jvm/b", "25.0.1", PRINT_ARGS);
-        assertThat(checkout.run(CTL).out())
-                .contains("-XX:AOTCache=", "-Djava.nio.channels.spi.SelectorProvider=")
-                .doesNotContain("SharedArchiveFile");
+        checkout.java("jvm/a", "25", "echo \"$CLASSPATH\"; " + PRINT_ARGS);
+        String[] words = "x kv bench lock import etcd shell --tls pki --config f".split(" ");
+
+        assertThat(checkout.run(program, words).out())
+                .isEqualTo(checkout.run(program).out() + String.join("\n", words) + "\n");
     }
 
     @Test
-    void kvVerbsUseTheirOwnAotCache() throws Exception {
+    void flagsOfAnAotCacheComeOnlyWithIt() throws Exception {
         checkout.built();
         checkout.java("jvm/a", "25.0.1", PRINT_ARGS);
-        Path run = checkout.root.resolve("raftctl/target/run/0123");
-        Files.createFile(run.resolve("raftctl.25.aot"));
-        assertThat(checkout.run(CTL, "-q", "kv", "get", "k").out())
-                .contains("-XX:AOTCache=" + run.resolve("raftctl.25.aot") + "\n");
-        Files.createFile(run.resolve("raftctl-kv.25.aot"));
-        assertThat(checkout.run(CTL, "-q", "kv", "get", "k").out())
-                .contains("-XX:AOTCache=" + run.resolve("raftctl-kv.25.aot") + "\n");
-        assertThat(checkout.run(CTL, "status").out())
-                .contains("-XX:AOTCache=" + run.resolve("raftctl.25.aot") + "\n");
+        assertThat(checkout.run(DAEMON).out())
+                .contains("-XX:SharedArchiveFile=")
+                .doesNotContain("--sun-misc-unsafe");
+        Files.createFile(checkout.root.resolve("raftctl/target/run/0123/raftd.aot"));
+        assertThat(checkout.run(DAEMON).out())
+                .contains("-XX:AOTCache=", "--sun-misc-unsafe")
+                .doesNotContain("SharedArchiveFile");
     }
 
     @Test

@@ -75,11 +75,11 @@ class PublishIT {
     @Test
     void sendsNoRequestsIfTrainingPortIsTaken() throws Exception {
         var asked = machine.resolve("asked");
-        checkout.having("rm", "sed", "sleep", "sort", "touch");
+        checkout.having("sleep", "touch");
         checkout.java("jvm/a", "17", """
                 case "$*" in
-                *-XX:DumpLoadedClassList=*) list=${1#*=}; : >"$list" ;;
-                *) exit 1 ;;
+                -XX:DumpLoadedClassList=*) : >"${1#*=}" ;;
+                *-Xshare:dump*) : >"${4#*=}" ;;
                 esac
                 case "$*" in
                 *io.raftd.Main*) exit 67 ;;
@@ -92,10 +92,10 @@ class PublishIT {
     @Test
     void anInterruptedBuildLeavesNothingRunning() throws Exception {
         var pid = machine.resolve("pid");
-        checkout.having("sed", "sleep", "sort");
+        checkout.having("sleep");
         checkout.java("jvm/a", "17", """
                 case "$*" in
-                *io.raftd.Main*) echo $$ >'%s'; exec sleep 60 ;;
+                *'--id r0'*) echo $$ >'%s'; exec sleep 60 ;;
                 *'tls init'*) exit 0 ;;
                 esac
                 exec sleep 60""".formatted(pid));

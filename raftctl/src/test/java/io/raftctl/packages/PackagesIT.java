@@ -125,7 +125,7 @@ class PackagesIT {
         assertStartsFromArchives(machine.as("guest"));
         assertThat(machine.run("find /var/cache/raftd ! -user root")).isEmpty();
         // The archive has this class only if a node served a client during the training run.
-        machine.run("grep -q io/raftd/server/ClientConnection /var/cache/raftd/*/raftd.jsa");
+        machine.run("grep -q io/raftd/server/ClientConnection /var/cache/raftd/*/raftd.*");
 
         machine.run("touch -c /usr/lib/jvm/default-java/bin/java");
         machine.run("dpkg-trigger --no-await --by-package=dpkg /usr/lib/jvm");
