@@ -383,6 +383,7 @@ final class Daemon {
         return listener.bind(config.bindAddress()).addListener(bound -> {
             if (bound.isSuccess()) {
                 links.open();
+                links.askToJoin(config.seeds().join());
                 housekeeping.observe(status());
                 recordStart();
                 nodeLoop.request();

@@ -2,6 +2,7 @@ package io.raftd;
 
 import io.raftd.metrics.Histogram;
 import io.raftd.metrics.Rate;
+import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.protocol.wire.WriteTrace;
 import io.raftd.raft.model.Event;
@@ -126,6 +127,11 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
         return links.problems().entrySet().stream()
                 .map(e -> e.getKey().node() + ": " + e.getValue())
                 .toList();
+    }
+
+    @Override
+    public List<Joiner> joiners() {
+        return links.joiners().list();
     }
 
     @Override

@@ -78,7 +78,7 @@ public final class AsyncClient implements Executor, Closeable {
 
     /** Creates a client. The parameters are those of {@link ClusterClient}. */
     public AsyncClient(ClientOptions options, @Nullable UUID only, ClusterMemory memory) {
-        engine = new ClientEngine(options, only, memory, options.streams());
+        engine = new ClientEngine(options, only, memory, TcpStream.FACTORY);
         routes = engine.routes();
         pipeline = engine.newPipeline();
         timeout = options.timeout();

@@ -2,6 +2,7 @@ package io.raftd.client;
 
 import io.raftd.client.RoutingTable.LinkState;
 import io.raftd.client.RoutingTable.Peer;
+import io.raftd.client.RoutingTable.Route;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Response;
@@ -16,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * configured endpoints and to the members that those endpoints report. A broadcast reuses open
  * connections and opens the missing connections in parallel.
  *
- * <p>A broadcast makes at most one connection attempt per endpoint. If a reused connection is lost,
- * the broadcast reconnects. If a newly opened connection is lost, the broadcast gives up on that
- * endpoint.
+ * <p>A broadcast makes one connection attempt per endpoint, and a second one if a relay has turned
+ * up since the first. If a reused connection is lost, the broadcast reconnects. If a newly opened
+ * connection is lost, the broadcast gives up on that endpoint.
  */
 final class Broadcast implements RequestDriver {
     private final RoutingTable routes;
@@ -31,6 +32,10 @@ final class Broadcast implements RequestDriver {
     /** The state of the request at one endpoint. */
     private static final class Target {
         boolean dialled;
+
+        /** Whether the connection attempt began while a relay was known. */
+        boolean hadRelay;
+
         boolean sent;
         long sentAt;
         long answeredAt;
@@ -39,6 +44,8 @@ final class Broadcast implements RequestDriver {
 
         @Nullable
         Outcome outcome;
+
+        Contact contact = Contact.FAILED;
 
         boolean isDone() {
             return duplicate || outcome != null;
@@ -61,6 +68,15 @@ final class Broadcast implements RequestDriver {
         boolean done = true;
         for (Peer peer : routes.peers()) {
             Target target = target(peer.endpoint);
+            if (target.dialled
+                    && !target.sent
+                    && !target.hadRelay
+                    && peer.state == LinkState.CLOSED
+                    && peer.route == Route.UNKNOWN
+                    && routes.relayFor(peer) != null) {
+                target.dialled = false;
+                target.outcome = null;
+            }
             RequestStep step = target.isDone() ? null : advance(peer, target);
             if (step != null && !interrupted && now < deadline) {
                 return step;
@@ -86,6 +102,7 @@ final class Broadcast implements RequestDriver {
         }
         if (peer.state == LinkState.CLOSED && !target.dialled) {
             target.dialled = true;
+            target.hadRelay = routes.relayFor(peer) != null;
             return new RequestStep.Dial(peer.endpoint);
         }
         target.dialled |= peer.state == LinkState.DIALING;
@@ -141,7 +158,7 @@ final class Broadcast implements RequestDriver {
         List<TimedReply> timed = new ArrayList<>();
         for (NodeReply reply : replies) {
             Target target = target(reply.endpoint());
-            timed.add(new TimedReply(reply, target.sentAt, target.answeredAt));
+            timed.add(new TimedReply(reply, target.sentAt, target.answeredAt, target.contact));
         }
         return timed;
     }
@@ -157,6 +174,7 @@ final class Broadcast implements RequestDriver {
                             peer.state == LinkState.OPEN ? "no answer in time" : peer.cause();
                     outcome = failure(peer, ErrorCode.UNREACHABLE, cause);
                 }
+                target.contact = peer.contact(outcome.code());
                 collected.add(new NodeReply(peer.endpoint, peer.node, outcome));
             }
         }

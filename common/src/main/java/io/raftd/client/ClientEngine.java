@@ -44,7 +44,8 @@ final class ClientEngine implements Closeable {
 
     private final RoutingTable routes;
     private final ClusterMemory memory;
-    private final ByteStream.Factory streams;
+    private final ByteStream.Factory sockets;
+    private final TlsStream.@Nullable Layer tls;
     private final Selector selector;
     private final List<RequestPipeline> pipelines = new ArrayList<>();
     private final ReentrantLock lock = new ReentrantLock();
@@ -62,9 +63,10 @@ final class ClientEngine implements Closeable {
             ClientOptions options,
             @Nullable UUID only,
             ClusterMemory memory,
-            ByteStream.Factory streams) {
+            ByteStream.Factory sockets) {
         this.memory = memory;
-        this.streams = streams;
+        this.sockets = sockets;
+        tls = options.tls() == null ? null : new TlsStream.Layer(options.tls());
         ByteString required = only == null ? ByteString.EMPTY : Uuids.bytes(only);
         routes = memory.newRoutingTable(options.endpoints(), required);
         dialTimeout = options.dialTimeout().toNanos();
@@ -90,8 +92,13 @@ final class ClientEngine implements Closeable {
         return pipeline;
     }
 
-    ByteStream newStream(Endpoint endpoint, NodeConnection connection) {
-        return streams.create(endpoint, selector, connection);
+    ByteStream socket(Endpoint endpoint, NodeConnection connection) {
+        return sockets.create(endpoint, selector, connection);
+    }
+
+    /** Adds TLS to a stream that leads to the endpoint, if this client uses TLS. */
+    ByteStream secure(ByteStream stream, Endpoint endpoint) {
+        return tls == null ? stream : tls.over(stream, endpoint);
     }
 
     /** Runs a request until it finishes, the thread is interrupted, or the engine is closed. */

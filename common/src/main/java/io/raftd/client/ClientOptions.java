@@ -48,8 +48,4 @@ public record ClientOptions(
         long ms = TimeUnit.NANOSECONDS.toMillis(left);
         return (int) Math.max(1, Math.min(Integer.MAX_VALUE, ms - ms / 10));
     }
-
-    ByteStream.Factory streams() {
-        return tls == null ? TcpStream.FACTORY : TlsStream.factory(tls);
-    }
 }

@@ -44,7 +44,7 @@ public final class ClusterClient implements Closeable {
      */
     public ClusterClient(ClientOptions options, @Nullable UUID only, ClusterMemory memory) {
         this.options = options;
-        engine = new ClientEngine(options, only, memory, options.streams());
+        engine = new ClientEngine(options, only, memory, TcpStream.FACTORY);
         pipeline = engine.newPipeline();
     }
 

@@ -51,7 +51,7 @@ public final class LoadClient implements Closeable {
      * cluster it finds at the endpoints.
      */
     public LoadClient(ClientOptions options, @Nullable UUID cluster, int connections, Aim aim) {
-        engine = new ClientEngine(options, cluster, new ClusterMemory(), options.streams());
+        engine = new ClientEngine(options, cluster, new ClusterMemory(), TcpStream.FACTORY);
         long timeout = options.timeout().toNanos();
         for (int i = 0; i < connections; i++) {
             pinned.add(new PinnedConnection(engine, i, aim, timeout));

@@ -35,6 +35,7 @@ final class NodeConnection {
     final Endpoint endpoint;
 
     private final RequestPipeline pipeline;
+    private final RoutedStream route;
     private final ByteStream stream;
     private final long dialTimeout;
     private final long createdAt = System.nanoTime();
@@ -51,7 +52,8 @@ final class NodeConnection {
         this.endpoint = endpoint;
         this.pipeline = pipeline;
         dialTimeout = engine.dialTimeout;
-        stream = engine.newStream(endpoint, this);
+        route = new RoutedStream(engine, engine.routes().peer(endpoint), this);
+        stream = engine.secure(route, endpoint);
         send(FrameKind.HELLO, 0, engine.hello, Frame.EMPTY);
     }
 
@@ -171,19 +173,22 @@ final class NodeConnection {
                 : response.toBuilder().setCode(code).build();
     }
 
-    /** Returns the deadline for the handshake, or Long.MAX_VALUE if the handshake is complete. */
-    long dialDeadline() {
-        return welcome == null ? createdAt + dialTimeout : Long.MAX_VALUE;
+    /** Returns the time of the handshake's next timer, or Long.MAX_VALUE if it is complete. */
+    long wakeAt() {
+        return welcome == null ? Math.min(createdAt + dialTimeout, route.wakeAt()) : Long.MAX_VALUE;
     }
 
     /** Fails the connection if the WELCOME is overdue. */
     void checkDialTimeout(long now) {
-        if (now >= dialDeadline()) {
-
-            fail(
-                    ErrorCode.UNREACHABLE,
-                    "no answer within "
-                            + Phrases.duration(TimeUnit.NANOSECONDS.toMillis(dialTimeout)));
+        if (welcome != null || now < createdAt + dialTimeout) {
+            return;
+        }
+        IOException known = route.failure();
+        if (known != null) {
+            fail(known);
+        } else {
+            timeOut("no answer within "
+                    + Phrases.duration(TimeUnit.NANOSECONDS.toMillis(dialTimeout)));
         }
     }
 
@@ -217,6 +222,12 @@ final class NodeConnection {
     void fail(ErrorCode code, String cause) {
         close();
         pipeline.failed(this, code, cause);
+    }
+
+    /** Works like {@link #fail(ErrorCode, String)} for a node that has fallen silent. */
+    void timeOut(String cause) {
+        fail(ErrorCode.UNREACHABLE, cause);
+        pipeline.timedOut(endpoint);
     }
 
     private static String cause(@Nullable String text, String fallback) {

@@ -1,7 +1,6 @@
 package io.raftd.client;
 
 import io.raftd.protocol.ErrorCode;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,7 +74,11 @@ final class RequestOutcome {
                 logged = known == ErrorCode.OK || policy != RetryPolicy.IDEMPOTENT;
                 yield end(known, text);
             }
-            case NOT_LEADER -> again(ErrorCode.NO_LEADER, "cannot reach the leader: " + text);
+            // A follower only points to the leader, so the leader's own refusal stays the reason.
+            case NOT_LEADER ->
+                isLeadersRefusal(code)
+                        ? Verdict.AGAIN
+                        : again(ErrorCode.NO_LEADER, "cannot reach the leader: " + text);
             case NO_LEADER, NO_QUORUM, BUSY, NO_SPACE -> again(known, text);
             case STATE_FULL -> unanswered > 0 ? again(known, text) : end(known, text);
             case DENIED -> isWrite() && unanswered > 0 ? again(known, text) : end(known, text);
@@ -89,6 +92,10 @@ final class RequestOutcome {
             }
             default -> end(known, text);
         };
+    }
+
+    private static boolean isLeadersRefusal(ErrorCode code) {
+        return code == ErrorCode.NO_SPACE || code == ErrorCode.BUSY || code == ErrorCode.NO_QUORUM;
     }
 
     /** Finishes the request with a code from a node or from the client itself. */

@@ -107,7 +107,7 @@ final class RequestPipeline {
         long next = anyFinished ? now : Long.MAX_VALUE;
         for (NodeConnection connection : connections) {
             connection.flush();
-            next = Math.min(next, connection.dialDeadline());
+            next = Math.min(next, connection.wakeAt());
         }
         return Math.min(next, recheckAt);
     }
@@ -206,7 +206,7 @@ final class RequestPipeline {
         }
         for (NodeConnection connection : connections) {
             if (connection.isSilentSince(now - SILENCE) && !carriesUnrepeatable(connection)) {
-                connection.fail(ErrorCode.UNREACHABLE, "no answer");
+                connection.timeOut("no answer");
             }
         }
     }
@@ -299,6 +299,10 @@ final class RequestPipeline {
             }
         }
         recheckAll();
+    }
+
+    void timedOut(Endpoint endpoint) {
+        routes.peer(endpoint).silent = true;
     }
 
     void remove(NodeConnection connection) {

@@ -54,6 +54,10 @@ final class RetryingRequest implements RequestDriver {
     private final Map<Endpoint, PeerState> asked = new HashMap<>();
     private long hedgeDelay = HEDGE_DELAY;
     private long lastSent;
+
+    /** The leader according to the latest redirect. */
+    private @Nullable Peer namedLeader;
+
     private boolean expired;
     private boolean renewed;
     private @Nullable Outcome outcome;
@@ -149,7 +153,9 @@ final class RetryingRequest implements RequestDriver {
         at.waiting = false;
         at.cause = response.getMessage();
         ErrorCode code = ErrorCode.of(response.getCode());
-        routes.followRedirect(response);
+        if (routes.followRedirect(response)) {
+            namedLeader = routes.leader();
+        }
         switch (result.answered(code, response.getMessage())) {
             case AGAIN -> at.retryAt = now + routes.backoff(at.refusals++);
             case EXPIRED -> {
@@ -388,12 +394,39 @@ final class RetryingRequest implements RequestDriver {
         // still finish the requested work, such as a snapshot.
         String unchanged =
                 result.isWrite() && result.code() == ErrorCode.NO_LEADER ? "; nothing changed" : "";
+        Peer turningAway = turningAway();
+        if (turningAway != null) {
+            result.end(
+                    ErrorCode.BUSY,
+                    (turningAway.node.isEmpty() ? turningAway.endpoint : turningAway.node)
+                            + " refuses the connection: " + turningAway.cause);
+            end(result.message());
+            return;
+        }
         switch (result.code()) {
             case UNREACHABLE -> endUnreachable(within);
             case UNKNOWN_OUTCOME -> end("no result" + within + ": " + message);
 
             default -> end(message + unchanged);
         }
+    }
+
+    /** Returns the node that the request needs, if that node has no room for a connection. */
+    private @Nullable Peer turningAway() {
+        boolean redirected = result.code() == ErrorCode.NO_LEADER;
+        if (!redirected && result.code() != ErrorCode.UNREACHABLE) {
+            return null;
+        }
+        for (Peer peer : routes.peers()) {
+            if (peer.failures > 0
+                    && peer.failure == ErrorCode.BUSY
+                    && (redirected
+                            ? peer == namedLeader
+                            : target == null || peer == routes.find(target))) {
+                return peer;
+            }
+        }
+        return null;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.raftd.client;
 
 import com.google.protobuf.ByteString;
+import io.raftd.client.Contact.Obstacle;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.MemberInfo;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class RoutingTable {
     private static final long MIN_BACKOFF = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long MAX_BACKOFF = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** See {@link Peer#hasProbablyStopped}. */
+    private static final int FAILURES_PER_RELAY = 8;
 
     private final Map<Endpoint, Peer> peers = new LinkedHashMap<>();
     private final SplittableRandom random;
@@ -58,6 +62,25 @@ final class RoutingTable {
         ByteString disk = ByteString.EMPTY;
         /** The cluster id last reported at this endpoint. Empty if the node has no cluster. */
         ByteString cluster = ByteString.EMPTY;
+
+        /** The node's address in the configuration, empty if unknown. A tunnel has another. */
+        String address = "";
+
+        /** Whether the node offered to relay, in the latest handshake. */
+        boolean relays;
+
+        /** What the latest connection attempt found out. */
+        Route route = Route.UNKNOWN;
+
+        /** The member that carried the latest successful connection, or null. */
+        @Nullable
+        String relay;
+
+        /** Whether the latest successful connection was a direct one. */
+        boolean wasDirect;
+
+        /** Whether the latest failure was a timeout. */
+        boolean silent;
 
         LinkState state = LinkState.CLOSED;
         /** The time of the last state change. */
@@ -96,10 +119,54 @@ final class RoutingTable {
                     && (disk.isEmpty() || otherDisk.isEmpty() || disk.equals(otherDisk));
         }
 
+        void connected(@Nullable Peer through) {
+            route = Route.FOUND;
+            relay = through == null ? null : through.node;
+            wasDirect = through == null;
+        }
+
+        /**
+         * Returns whether a refused connection is best explained by a stopped process, because this
+         * machine has connected before. Such a node is only rarely tried through a relay, or all
+         * clients would flood the survivors with handshakes during an election.
+         */
+        boolean hasProbablyStopped() {
+            return wasDirect && (failures + 1) % FAILURES_PER_RELAY != 0;
+        }
+
+        /** Describes the contact with this node, given the result of a request to it. */
+        Contact contact(ErrorCode result) {
+            Obstacle obstacle = switch (result) {
+                case OK -> Obstacle.NONE;
+                case DENIED -> Obstacle.DENIAL;
+                default ->
+                    result == ErrorCode.UNREACHABLE
+                                    && (silent
+                                            || state == LinkState.OPEN
+                                            || state == LinkState.DIALING && failures == 0)
+                            ? Obstacle.SILENCE
+                            : Obstacle.ERROR;
+            };
+            return new Contact(
+                    route == Route.FOUND ? relay : null,
+                    obstacle,
+                    obstacle == Obstacle.DENIAL
+                            || obstacle != Obstacle.NONE && route == Route.UNKNOWN);
+        }
+
         /** Returns the reason why the connection is not open. */
         String cause() {
             return state == LinkState.CLOSED || failures > 0 ? cause : "no answer yet";
         }
+    }
+
+    /** Whether there is a way to a node, directly or through a relay. */
+    enum Route {
+        /** This machine has not connected, and no member has said that it cannot either. */
+        UNKNOWN,
+        FOUND,
+        /** The fault is not this machine's. */
+        NONE
     }
 
     /** The state of the connection to a peer. */
@@ -127,12 +194,38 @@ final class RoutingTable {
     Peer find(String name) {
         Peer found = null;
         for (Peer peer : peers.values()) {
-            boolean matches = peer.node.equals(name) || peer.endpoint.toString().equals(name);
+            boolean matches = peer.node.equals(name)
+                    || peer.endpoint.toString().equals(name)
+                    || peer.address.equals(name);
             if (matches && (found == null || peer.state == LinkState.OPEN && !isForeign(peer))) {
                 found = peer;
             }
         }
         return found;
+    }
+
+    /**
+     * Returns a directly connected member that can relay to the target, or null. The first choice
+     * is the leader, and the others take turns after failures.
+     */
+    @Nullable
+    Peer relayFor(Peer target) {
+        if (!members.contains(target.endpoint)
+                || !target.address.equals(target.endpoint.toString())) {
+            return null;
+        }
+        List<Peer> relays = new ArrayList<>();
+        for (Peer peer : peers.values()) {
+            if (peer != target
+                    && peer.state == LinkState.OPEN
+                    && peer.relays
+                    && peer.wasDirect
+                    && !peer.cluster.isEmpty()
+                    && !isForeign(peer)) {
+                relays.add(peer == leader ? 0 : relays.size(), peer);
+            }
+        }
+        return relays.isEmpty() ? null : relays.get(target.failures % relays.size());
     }
 
     /** Returns the presumed leader, or null. */
@@ -229,6 +322,8 @@ final class RoutingTable {
         peer.failures = 0;
         peer.node = welcome.getNode();
         peer.disk = welcome.getDisk();
+        peer.address = "";
+        peer.relays = welcome.getRelays();
         if (choice.chosen().isEmpty()) {
             firstNamedAt = now;
         }
@@ -278,6 +373,7 @@ final class RoutingTable {
         Peer peer = peer(to);
         setState(peer, LinkState.CLOSED, now);
         peer.failure = code;
+        peer.silent = false;
         peer.cause = cause;
         peer.redialAt = now + backoff(peer.failures++);
         if (leader == peer) {
@@ -306,6 +402,7 @@ final class RoutingTable {
             if (peer.state == LinkState.OPEN
                     && !isForeign(peer)
                     && peer.leadsTo(member.getNode(), member.getDisk())) {
+                peer.address = member.getAddress();
                 return peer;
             }
         }
@@ -315,6 +412,7 @@ final class RoutingTable {
         } catch (IllegalArgumentException invalidAddress) {
             return null;
         }
+        peer.address = peer.endpoint.toString();
         if (peer.node.isEmpty()) {
             peer.node = member.getNode();
         }

@@ -5,13 +5,10 @@ import io.raftd.protocol.FramePrefix;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsException;
-
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.Selector;
 import java.security.cert.X509Certificate;
-
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
@@ -20,7 +17,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 
 /**
- * A non-blocking TLS connection to a node, on top of a TCP stream. No data is sent before the
+ * A non-blocking TLS connection to a node, on top of another stream. No data is sent before the
  * node's certificate is verified. Between calls, every buffer is in write mode: its data lies
  * before its position.
  */
@@ -46,22 +43,20 @@ final class TlsStream implements ByteStream {
     }
 
     /**
-     * Returns a factory that rereads the certificate files for each new connection, so that a
+     * Adds TLS to streams. It rereads the certificate files for each new connection, so that a
      * running client picks up a renewed certificate.
      */
-    static Factory factory(TlsCredentials initial) {
-        return new Factory() {
-            private TlsCredentials credentials = initial;
+    static final class Layer {
+        private TlsCredentials credentials;
 
-            @Override
-            public ByteStream create(Endpoint endpoint, Selector selector, Object attachment) {
-                credentials = newestUsable(credentials);
-                return new TlsStream(
-                        TcpStream.FACTORY.create(endpoint, selector, attachment),
-                        endpoint,
-                        credentials);
-            }
-        };
+        Layer(TlsCredentials initial) {
+            credentials = initial;
+        }
+
+        ByteStream over(ByteStream carrier, Endpoint endpoint) {
+            credentials = newestUsable(credentials);
+            return new TlsStream(carrier, endpoint, credentials);
+        }
     }
 
     private static TlsCredentials newestUsable(TlsCredentials current) {
@@ -226,6 +221,8 @@ final class TlsStream implements ByteStream {
         if (unsent.position() > 0) {
             tcp.write(unsent.flip());
             unsent.compact();
+        } else {
+            tcp.flush();
         }
     }
 

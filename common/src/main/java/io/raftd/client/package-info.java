@@ -9,7 +9,7 @@
  *   ClientEngine      one selector and one lock; a waiting caller polls for all callers
  *   RequestPipeline   the requests in flight, their session and their connections
  *   NodeConnection    handshake and frames
- *   ByteStream        bytes; implemented by TcpStream
+ *   ByteStream        bytes: TlsStream over RoutedStream, which picks TcpStream or RelayStream
  * </pre>
  *
  * <p>Each request has a {@code RequestDriver}, which decides where the request goes and when the
@@ -20,7 +20,9 @@
  * {@code RoutingTable}. {@code RequestOutcome} decides whether a retry is safe.
  *
  * <p>One endpoint is enough to find the cluster. A node greets each client with a WELCOME frame,
- * which lists the members and the leader. The node sends a new WELCOME when the members change.
+ * which lists the members and the leader. The node sends a new WELCOME when the members change. A
+ * member that this machine cannot reach is reached through another member. The layers above
+ * {@code ByteStream} do not notice the difference.
  *
  * <p>A write carries a session and a sequence number, so it takes effect at most once, even if it
  * is resent. The client retries an unanswered write until the timeout, and then reports

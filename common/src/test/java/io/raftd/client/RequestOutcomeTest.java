@@ -6,7 +6,7 @@ import io.raftd.client.RequestOutcome.Verdict;
 import io.raftd.protocol.ErrorCode;
 import org.junit.jupiter.api.Test;
 
-/** Tests how a denial ends a request that was sent to two nodes. */
+/** Tests how a refusal ends a request that was sent to two nodes. */
 class RequestOutcomeTest {
     private static RequestOutcome sentTwice(RetryPolicy policy) {
         RequestOutcome outcome = new RequestOutcome(policy);
@@ -23,6 +23,15 @@ class RequestOutcomeTest {
         assertThat(write.code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
         assertThat(write.answered(ErrorCode.DENIED, "needs writer")).isEqualTo(Verdict.FINAL);
         assertThat(write.code()).isEqualTo(ErrorCode.DENIED);
+    }
+
+    @Test
+    void redirectDoesNotHideTheLeadersRefusal() {
+        RequestOutcome write = sentTwice(RetryPolicy.WRITE);
+        write.answered(ErrorCode.NO_SPACE, "the disks are full");
+        assertThat(write.answered(ErrorCode.NOT_LEADER, "n1 leads")).isEqualTo(Verdict.AGAIN);
+        assertThat(write.code()).isEqualTo(ErrorCode.NO_SPACE);
+        assertThat(write.message()).isEqualTo("the disks are full");
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.raftd.protocol.wire.Welcome;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -42,6 +43,7 @@ final class ScriptedNode implements Closeable {
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final AtomicInteger greetings = new AtomicInteger();
+    private final AtomicInteger relayed = new AtomicInteger();
     private volatile Script script = (request, body, exchange) -> exchange.answer(ErrorCode.OK, "");
     private volatile Greeter greeter = exchange -> exchange.welcome(welcome());
     private volatile Welcome.Builder welcome = Welcome.newBuilder();
@@ -111,7 +113,12 @@ final class ScriptedNode implements Closeable {
     private void serve(Socket socket) {
         try (socket;
                 DataInputStream in = new DataInputStream(socket.getInputStream())) {
-            if (Hello.parseFrom(read(in).header()).getPurpose() != Hello.Purpose.CLIENT) {
+            Hello hello = Hello.parseFrom(read(in).header());
+            if (hello.getPurpose() == Hello.Purpose.RELAY) {
+                relay(socket, Endpoint.parse(hello.getRelayTo()));
+                return;
+            }
+            if (hello.getPurpose() != Hello.Purpose.CLIENT) {
                 throw new IOException("the connection does not begin with a client's HELLO");
             }
             greetings.incrementAndGet();
@@ -124,6 +131,29 @@ final class ScriptedNode implements Closeable {
             }
         } catch (IOException e) {
             sockets.remove(socket);
+        }
+    }
+
+    /** Returns the number of connections that this node was asked to relay. */
+    int relayed() {
+        return relayed.get();
+    }
+
+    private void relay(Socket client, Endpoint target) throws IOException {
+        relayed.incrementAndGet();
+        Exchange exchange = new Exchange(this, client, 0);
+        try (Socket far = new Socket(target.host(), target.port())) {
+            exchange.welcome(Welcome.getDefaultInstance());
+            start(() -> {
+                try (client) {
+                    far.getInputStream().transferTo(client.getOutputStream());
+                } catch (IOException closed) {
+                    sockets.remove(client);
+                }
+            });
+            client.getInputStream().transferTo(far.getOutputStream());
+        } catch (ConnectException e) {
+            exchange.refuse(ErrorCode.UNREACHABLE, "Connection refused");
         }
     }
 

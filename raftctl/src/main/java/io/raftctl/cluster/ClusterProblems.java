@@ -1,5 +1,6 @@
 package io.raftctl.cluster;
 
+import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.AlarmText;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.DiskHeadroom;
@@ -96,7 +97,7 @@ public final class ClusterProblems {
         NodeView node = MemberLookup.subject(view, reason);
         String message = switch (reason.code()) {
             case UNREACHABLE ->
-                node == null
+                node == null || node.witness() != null
                         ? brief
                         : node.name() + " (" + node.address() + ") is unreachable: " + node.error();
             case LOW_DISK ->
@@ -139,7 +140,7 @@ public final class ClusterProblems {
         }
         String brief = "One more failure stops all writes";
         String count = usable + " of " + quorum.voters() + " voters "
-                + (usable == quorum.reachable() ? "are up" : "work");
+                + (usable == view.votersUp() ? "are up" : "work");
         return new ClusterProblem(
                 false,
                 brief,
@@ -151,15 +152,19 @@ public final class ClusterProblems {
     public static List<String> notes(ClusterView view) {
         if (!view.isAnswered()) {
             boolean silent = view.nodes().stream()
-                    .anyMatch(node -> String.valueOf(node.error()).startsWith("no answer"));
+                    .anyMatch(node -> node.contact().obstacle() == Obstacle.SILENCE);
             return silent
                     ? List.of("No answer means: the host or the network is down,"
                             + " or a firewall drops packets.")
                     : List.of();
         }
         Quorum quorum = view.quorum();
-        if (quorum == null || quorum.isThere()) {
+        if (quorum == null || !view.has(Reason.Code.NO_QUORUM)) {
             return List.of();
+        }
+        String stale = "Stale reads still work: raftctl kv get KEY --stale";
+        if (!MemberLookup.reportsNoLeader(view)) {
+            return List.of(stale);
         }
         List<String> missing = MemberLookup.missingVoters(view);
         int fatal = quorum.voters() - quorum.needed() + 1;
@@ -169,8 +174,6 @@ public final class ClusterProblems {
                         ? "the disk of " + missing.get(0) + " is"
                         : "the disks of " + Phrases.and(missing)
                                 + (fatal == 2 ? " are both" : " are all");
-        return List.of(
-                "Stale reads still work: raftctl kv get KEY --stale",
-                "Only if " + disks + " lost for good: raftctl recover --help");
+        return List.of(stale, "Only if " + disks + " lost for good: raftctl recover --help");
     }
 }

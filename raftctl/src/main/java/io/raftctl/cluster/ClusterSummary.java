@@ -2,34 +2,38 @@ package io.raftctl.cluster;
 
 import io.raftctl.output.Tone;
 import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
+import io.raftd.client.view.Verdict;
 import io.raftd.text.Phrases;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A one-line summary of a cluster's health. The commands {@code status}, {@code health} and
  * {@code doctor} print it as their first line. The dashboard shows it too.
  *
- * @param word "healthy", "degraded", "unavailable", "diverged" or "no answer"
+ * @param word the {@link Verdict}
  * @param leader for example "leader n1, term 7" or "no leader"
  * @param voters for example "2 of 3 voters up, can lose none"; empty if the voters are unknown
  */
 public record ClusterSummary(String word, Tone tone, String leader, String voters) {
     public static ClusterSummary of(ClusterView view) {
-        if (!view.isAnswered()) {
-            return new ClusterSummary("no answer", Tone.BAD, "leader unknown", "");
+        Verdict verdict = view.verdict();
+        Tone tone = switch (verdict) {
+            case HEALTHY -> Tone.GOOD;
+            case DEGRADED -> Tone.WARNING;
+            case UNAVAILABLE, DIVERGED, NO_ANSWER -> Tone.BAD;
+        };
+        if (verdict == Verdict.NO_ANSWER) {
+            return new ClusterSummary(verdict.word(), tone, "leader unknown", "");
         }
         String leader = view.leader() == null
                 ? "no leader"
                 : "leader " + view.leader() + ", term " + view.term();
-        String voters = voters(view);
-        if (view.isDiverged()) {
-            return new ClusterSummary("diverged", Tone.BAD, leader, voters);
-        }
-        return switch (view.health()) {
-            case HEALTHY -> new ClusterSummary("healthy", Tone.GOOD, leader, voters);
-            case DEGRADED -> new ClusterSummary("degraded", Tone.WARNING, leader, voters);
-            case UNAVAILABLE -> new ClusterSummary("unavailable", Tone.BAD, leader, voters);
-        };
+        return new ClusterSummary(verdict.word(), tone, leader, voters(view));
     }
 
     private static String voters(ClusterView view) {
@@ -37,11 +41,29 @@ public record ClusterSummary(String word, Tone tone, String leader, String voter
         if (quorum == null) {
             return "";
         }
-        if (!quorum.isThere()) {
-            return quorum.toString();
+        Quorum up = new Quorum(quorum.voters(), view.votersUp());
+        if (!up.isThere()) {
+            return up.toString();
         }
-        return quorum.reachable() + " of " + Phrases.count(quorum.voters(), "voter")
-                + " up, can lose " + (view.canLose() == 0 ? "none" : view.canLose());
+        return up.reachable() + " of " + Phrases.count(quorum.voters(), "voter") + " up, can lose "
+                + (view.canLose() == 0 ? "none" : view.canLose());
+    }
+
+    /** Returns a sentence for each member through which others were asked. */
+    public static List<String> relays(ClusterView view) {
+        Map<String, List<String>> byRelay = new TreeMap<>();
+        for (NodeView node : view.nodes()) {
+            String relay = node.contact().relay();
+            if (relay != null && node.isReachable()) {
+                byRelay.computeIfAbsent(relay, unused -> new ArrayList<>()).add(node.name());
+            }
+        }
+        List<String> lines = new ArrayList<>();
+        byRelay.forEach((relay, ids) -> lines.add(
+                Phrases.and(ids.stream().sorted().toList()) + (ids.size() == 1 ? " was" : " were")
+                        + " asked through " + relay + ", because this machine cannot reach "
+                        + (ids.size() == 1 ? "it" : "them")));
+        return lines;
     }
 
     public String line() {

@@ -13,7 +13,6 @@ import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
-
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -85,13 +84,12 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
     }
 
     private static ErrorCode code(ClusterView view) {
-        if (view.isDiverged()) {
-            return ErrorCode.DIVERGED;
-        }
-        return switch (view.health()) {
+        return switch (view.verdict()) {
             case HEALTHY -> ErrorCode.OK;
             case DEGRADED -> ErrorCode.DEGRADED;
             case UNAVAILABLE -> ErrorCode.NO_QUORUM;
+            case DIVERGED -> ErrorCode.DIVERGED;
+            case NO_ANSWER -> ErrorCode.UNREACHABLE;
         };
     }
 

@@ -31,9 +31,9 @@ public final class MemberLookup {
                 .orElse(null);
     }
 
-    /** Returns the sorted ids of the voters that do not answer. */
+    /** Returns the sorted ids of the voters that do not answer and have no witness. */
     public static List<String> missingVoters(ClusterView view) {
-        return voters(view, node -> !node.isReachable());
+        return voters(view, node -> !node.isReachable() && node.witness() == null);
     }
 
     /** Returns the sorted ids of the voters that match the filter. */
@@ -51,9 +51,19 @@ public final class MemberLookup {
      * its log, because it cannot vote during that time.
      */
     public static int missingVotes(ClusterView view) {
-        int able =
-                voters(view, node -> node.isReachable() && !node.isRebuilding()).size();
+        int able = voters(
+                        view,
+                        node -> (node.isReachable() || node.witness() != null)
+                                && !node.isRebuilding())
+                .size();
         return view.quorum() == null ? 0 : Math.max(0, view.quorum().needed() - able);
+    }
+
+    /** Returns whether a member says itself that it has no leader. Only then may recovery help. */
+    static boolean reportsNoLeader(ClusterView view) {
+        return view.members().stream()
+                .map(NodeView::status)
+                .anyMatch(status -> status != null && status.getLeader().isEmpty());
     }
 
     /**

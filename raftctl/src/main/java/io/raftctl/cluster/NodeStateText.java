@@ -23,6 +23,9 @@ public final class NodeStateText {
     public static String of(ClusterView view, NodeView node) {
         Status status = node.status();
         NodeView.Progress progress = node.progress();
+        if (node.witness() != null) {
+            return "up, says " + node.witness();
+        }
         if (status == null) {
             return unreachable(progress == null ? null : progress.lastContactMs());
         }
@@ -77,7 +80,7 @@ public final class NodeStateText {
      */
     public static Tone tone(ClusterView view, NodeView node) {
         if (!node.isReachable()) {
-            return Tone.BAD;
+            return node.witness() == null ? Tone.BAD : Tone.WARNING;
         }
         boolean problem = view.reasons().stream()
                 .anyMatch(reason -> node.name().equals(reason.node())
@@ -107,6 +110,13 @@ public final class NodeStateText {
         return node.progress() == null || !node.isReachable()
                 ? null
                 : node.progress().lag();
+    }
+
+    /** Returns the free disk space, or null for a node without a cluster, which measures none. */
+    public static @Nullable Long diskFree(Status status) {
+        return status.getCluster().isEmpty() && status.getDiskFreeBytes() == 0
+                ? null
+                : status.getDiskFreeBytes();
     }
 
     private static String nonMember(ClusterView view, NodeView node, Status status) {

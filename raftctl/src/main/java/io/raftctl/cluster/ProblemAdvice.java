@@ -1,15 +1,18 @@
 package io.raftctl.cluster;
 
 import io.raftctl.output.Tone;
+import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Reason;
 import io.raftd.text.Phrases;
+import io.raftd.text.ShellWord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +40,7 @@ record ProblemAdvice(
     List<String> of(Reason reason) {
         NodeView node = MemberLookup.subject(view, reason);
         return switch (reason.code()) {
-            case NOT_FORMED ->
-                next("start every node of the --bootstrap list, then: raftctl wait leader");
+            case NOT_FORMED -> notFormed();
             case NO_QUORUM, NO_LEADER -> unlessMoved(view.members(), noLeader());
             case WRITES_REFUSED -> next("free disk space there, then: raftctl wait healthy");
             case NOT_SERVING -> next("raftctl elections history --since 10m");
@@ -72,6 +74,22 @@ record ProblemAdvice(
         return advice;
     }
 
+    private List<String> notFormed() {
+        List<String> adds = view.nodes().stream()
+                .filter(node ->
+                        node.status() != null && node.status().getState().equals("waiting"))
+                .map(node -> "next: raftctl -e CLUSTER member add " + ShellWord.of(node.name())
+                        + " " + ShellWord.of(node.address()))
+                .toList();
+        if (adds.isEmpty()) {
+            return next("start every node of the --bootstrap list, then: raftctl wait leader");
+        }
+        return Stream.concat(
+                        Stream.of("It waits to be added. CLUSTER is the address of any member."),
+                        adds.stream())
+                .toList();
+    }
+
     private List<String> noLeader() {
         int votes = MemberLookup.missingVotes(view);
         if (votes == 0) {
@@ -81,6 +99,9 @@ record ProblemAdvice(
         }
         List<String> stopped = MemberLookup.voters(
                 view, node -> !node.isReachable() && MemberLookup.onEmptyDisk(view, node) == null);
+        if (stopped.size() < votes && !MemberLookup.reportsNoLeader(view)) {
+            return next("raftctl status");
+        }
         if (stopped.size() < votes) {
             return List.of(
                     "Too few voters still have their logs to elect a leader.",
@@ -95,6 +116,13 @@ record ProblemAdvice(
     }
 
     private List<String> unreachable(NodeView node) {
+        if (node.contact().obstacle() == Obstacle.DENIAL) {
+            return next("check this machine's certificate: raftctl tls show DIR");
+        }
+        if (node.witness() != null) {
+            return next("check your network path to it, or upgrade " + node.witness()
+                    + " so that it relays");
+        }
         if (MemberLookup.missingVotes(view) > 0) {
             return List.of();
         }

@@ -8,7 +8,6 @@ import io.raftctl.cli.Verb;
 import io.raftctl.output.Output;
 import io.raftctl.output.OutputFormat;
 import io.raftd.client.view.ClusterView;
-
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
@@ -53,7 +52,10 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
             if (watch) {
                 return watch(probe, timeout);
             }
-            globals().output().print(document(probe.view(ClusterProbe.MAX_LAG, timeout)));
+            globals()
+                    .output()
+                    .print(document(probe.checkService(
+                            probe.view(ClusterProbe.MAX_LAG, timeout), timeout)));
             return 0;
         }
     }
@@ -66,7 +68,8 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
         boolean screen =
                 globals().console().isTerminal("STDOUT") && !globals().format().isJson();
         while (true) {
-            StatusDocument status = document(probe.tryView(ClusterProbe.MAX_LAG, timeout));
+            StatusDocument status = document(
+                    probe.checkService(probe.tryView(ClusterProbe.MAX_LAG, timeout), timeout));
             if (screen) {
                 output.write(CLEAR);
             }

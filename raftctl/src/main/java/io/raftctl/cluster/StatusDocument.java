@@ -15,8 +15,10 @@ import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.NodeView.Transfer;
 import io.raftd.client.view.Quorum;
 import io.raftd.client.view.StateSize;
+import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
+import io.raftd.text.ShellWord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -60,11 +62,28 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
         if (page.style().headers() && view.health() != Health.HEALTHY) {
             problems(page);
         }
+        if (page.style().headers()) {
+            view.joiners().forEach(joiner -> joiner(page, joiner));
+        }
+    }
+
+    private void joiner(TextPage page, Joiner joiner) {
+        page.line("");
+        page.line(joiner.getNode() + " at " + joiner.getAddress() + " waits to join");
+        page.next(commands.address(joinCommand(joiner)));
+    }
+
+    /** A joiner with a member's id has lost that member's disk. */
+    private String joinCommand(Joiner joiner) {
+        String id = ShellWord.of(joiner.getNode());
+        String verb = view.member(joiner.getNode()) == null ? "add " : "replace " + id + " ";
+        return "raftctl member " + verb + id + " " + ShellWord.of(joiner.getAddress());
     }
 
     private void overview(TextPage page) {
         ClusterSummary summary = ClusterSummary.of(view);
         page.line(summary.tone(), summary.word(), summary.afterWord());
+        ClusterSummary.relays(view).forEach(page::line);
         if (page.style().wide() && view.clusterId() != null) {
             page.line("cluster " + view.clusterId() + ", commit index " + view.commitIndex());
         }
@@ -77,6 +96,12 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
             page.line(limits);
         }
         level.details(page);
+        List<String> versions = new ArrayList<>();
+        view.versions()
+                .forEach((version, ids) -> versions.add(version + " on " + Phrases.and(ids)));
+        if (versions.size() > 1) {
+            page.line("versions differ: " + String.join("; ", versions));
+        }
         HistoryStatus.of(view).text(page);
         if (page.style().wide()) {
             HistoryStatus.watches(view, page);
@@ -96,7 +121,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
         columns.add(Column.<NodeView>of("STATE", node -> NodeStateText.of(view, node))
                 .toned(node -> NodeStateText.tone(view, node)));
         columns.add(Column.of("LAG", NodeStateText::lag));
-        columns.add(Column.of("DISK-FREE", of(status -> Text.size(status.getDiskFreeBytes()))));
+        columns.add(Column.of("DISK-FREE", of(StatusDocument::diskFree)));
         columns.add(Column.of("ADDRESS", NodeView::address));
         columns.addAll(WIDE_COLUMNS);
         return columns;
@@ -142,6 +167,12 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
                                 entry.put("code", alarm.code()).put("node", alarm.node()));
         quorum(json, view);
         json.array("nodes", view.nodes(), StatusDocument::node);
+        json.array(
+                "joiners",
+                view.joiners(),
+                (entry, joiner) -> entry.put("id", joiner.getNode())
+                        .put("address", joiner.getAddress())
+                        .put("next", commands.address(joinCommand(joiner))));
     }
 
     private static void lease(Json json, @Nullable Lease lease) {
@@ -185,6 +216,8 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
                 .put("diskId", node.diskId())
                 .put("reachable", node.isReachable())
                 .put("reachableFromLeader", progress == null ? null : progress.reachable())
+                .put("askedThrough", node.contact().relay())
+                .put("upAccordingTo", node.witness())
                 .put("error", node.error())
                 .put("role", text(of(Status::getRole).apply(node)))
                 .put("state", text(of(Status::getState).apply(node)))
@@ -240,7 +273,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
 
     private static void machine(Json json, NodeView node, @Nullable Status status) {
         json.put("logBytes", number(status, Status::getLogBytes))
-                .put("diskFreeBytes", number(status, Status::getDiskFreeBytes))
+                .put("diskFreeBytes", number(status, NodeStateText::diskFree))
                 .put("forceP99Us", number(status, StatusDocument::fsyncTimeUs))
                 .put("opsPerSecond", status == null ? null : status.getOpsPerSecond())
                 .put("stateDigest", status == null ? null : digest(status))
@@ -270,6 +303,11 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
     private static Function<NodeView, @Nullable Object> of(
             Function<Status, @Nullable Object> field) {
         return node -> node.status() == null ? null : field.apply(node.status());
+    }
+
+    private static @Nullable Object diskFree(Status status) {
+        Long bytes = NodeStateText.diskFree(status);
+        return bytes == null ? null : Text.size(bytes);
     }
 
     private static @Nullable Object heard(NodeView node) {

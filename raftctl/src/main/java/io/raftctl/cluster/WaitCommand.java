@@ -4,6 +4,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import java.time.Duration;
@@ -106,7 +107,7 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
         String message = Phrases.and(missing.stream().map(WaitCondition::unmet).toList()) + after;
         List<String> details = new ArrayList<>();
         String next = "raftctl doctor";
-        if (view.quorum() != null && !view.quorum().isThere()) {
+        if (view.has(Reason.Code.NO_QUORUM)) {
             message += ": " + view.quorum();
         } else {
             ClusterProblems.causes(view).forEach(problem -> details.add(problem.brief()));

@@ -61,7 +61,7 @@ final class DashboardProbe implements Closeable {
         List<Sighting> sightings = new ArrayList<>(probe.statuses(statusTimeout));
         long timeMs = System.currentTimeMillis();
         if (timeMs - startMs > MAX_MS_FOR_CLOCKS) {
-            sightings.replaceAll(s -> new Sighting(s.address(), s.status(), s.error(), null));
+            sightings.replaceAll(Sighting::withoutClockOffset);
         }
         UUID clusterId = probe.client().cluster();
         ClusterView view = ClusterView.of(clusterId, sightings, ClusterProbe.MAX_LAG);

@@ -1,7 +1,6 @@
 package io.raftctl.dashboard;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.events.EventDecoder;
 import io.raftctl.events.timeline.NodeEvent;
@@ -10,9 +9,9 @@ import io.raftctl.log.LogTail;
 import io.raftctl.log.LogTail.Line;
 import io.raftctl.output.Json;
 import io.raftctl.output.JsonFields;
+import io.raftd.client.Contact;
 import io.raftd.client.view.Sighting;
 import io.raftd.protocol.wire.Status;
-
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -70,6 +69,9 @@ final class RecordingCodec {
         json.put("address", sighting.address())
                 .put("error", sighting.error())
                 .put("clockOffsetMs", sighting.clockOffsetMs())
+                .put("relay", sighting.contact().relay())
+                .put("obstacle", sighting.contact().obstacle().name())
+                .put("local", sighting.contact().local())
                 .put("status", status == null ? null : base64(status.toByteArray()));
     }
 
@@ -149,10 +151,28 @@ final class RecordingCodec {
                     node.string("address"),
                     status == null ? null : Status.parseFrom(Base64.getDecoder().decode(status)),
                     node.stringOrNull("error"),
-                    node.numberOrNull("clockOffsetMs"));
+                    node.numberOrNull("clockOffsetMs"),
+                    contact(node));
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException("a status cannot be decoded", e);
         }
+    }
+
+    private static Contact contact(JsonFields node) {
+        if (node.has("obstacle")) {
+            return new Contact(
+                    node.stringOrNull("relay"),
+                    Contact.Obstacle.valueOf(node.string("obstacle")),
+                    node.bool("local"));
+        }
+        // Older recordings have only the error's text.
+        String error = node.stringOrNull("error");
+        if (error == null) {
+            return Contact.DIRECT;
+        }
+        return error.startsWith("no answer")
+                ? new Contact(null, Contact.Obstacle.SILENCE, false)
+                : Contact.FAILED;
     }
 
     private LogTail log(JsonFields log) {

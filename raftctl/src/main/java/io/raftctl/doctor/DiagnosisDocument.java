@@ -7,11 +7,11 @@ import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import io.raftctl.output.Tone;
 import io.raftd.client.view.NodeView;
+import io.raftd.client.view.Verdict;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** Prints the verdict and findings of {@code raftctl doctor} as text or JSON. */
 record DiagnosisDocument(Diagnosis diagnosis, SuggestedCommands commands) implements Document {
@@ -20,11 +20,9 @@ record DiagnosisDocument(Diagnosis diagnosis, SuggestedCommands commands) implem
 
     @Override
     public void text(TextPage page) {
-        DiagnosisVerdict verdict = diagnosis.verdict();
-        page.line(
-                verdict.tone(),
-                name(verdict),
-                ClusterSummary.of(diagnosis.view()).afterWord());
+        ClusterSummary summary = ClusterSummary.of(diagnosis.view());
+        page.line(summary.tone(), summary.word(), summary.afterWord());
+        ClusterSummary.relays(diagnosis.view()).forEach(page::line);
         if (diagnosis.findings().isEmpty()) {
             page.line("No problems found");
         }
@@ -80,8 +78,14 @@ record DiagnosisDocument(Diagnosis diagnosis, SuggestedCommands commands) implem
 
     @Override
     public void json(Json json) {
+        // The key "verdict" follows the exit code, so any warning makes it "degraded".
+        Verdict verdict = diagnosis.view().verdict();
+        if (verdict == Verdict.HEALTHY && diagnosis.result() != ErrorCode.OK) {
+            verdict = Verdict.DEGRADED;
+        }
         json.time("time", diagnosis.timeMs())
-                .put("verdict", name(diagnosis.verdict()))
+                .put("verdict", verdict.word())
+                .put("health", diagnosis.view().verdict().word())
                 .put("nodesAsked", diagnosis.view().nodes().size())
                 .put("nodesAnswered", answered())
                 .array("findings", diagnosis.findings(), this::finding)
@@ -110,9 +114,5 @@ record DiagnosisDocument(Diagnosis diagnosis, SuggestedCommands commands) implem
         } else {
             json.put(name, value.toString());
         }
-    }
-
-    private static String name(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -4,7 +4,6 @@ import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.MaxLagOption;
-
 import java.util.concurrent.Callable;
 
 /** {@code raftctl doctor} diagnoses a cluster and suggests a command for each problem found. */
@@ -23,7 +22,7 @@ public final class DoctorCommand extends Verb implements Callable<Integer> {
                 "Exit codes:",
                 "  0  no findings, or only notes",
                 "  3  no node answers",
-                "  5  degraded or unavailable",
+                "  5  a warning or an error",
                 "  9  diverged: nodes have conflicting data");
         lagOption.describe(syntax);
         syntax.examples(
@@ -41,7 +40,7 @@ public final class DoctorCommand extends Verb implements Callable<Integer> {
             globals()
                     .output()
                     .print(new DiagnosisDocument(diagnosis, SuggestedCommands.of(globals())));
-            return diagnosis.verdict().exit();
+            return diagnosis.result().exit();
         }
     }
 }

@@ -118,12 +118,4 @@ enum FindingCode {
     boolean isDivergence() {
         return this == DIVERGED || this == TWO_LEADERS;
     }
-
-    /** Returns whether the cluster cannot serve requests. */
-    boolean isOutage() {
-        return switch (this) {
-            case NOT_FORMED, NO_QUORUM, NO_LEADER, WRITES_REFUSED, NOT_SERVING -> true;
-            default -> false;
-        };
-    }
 }

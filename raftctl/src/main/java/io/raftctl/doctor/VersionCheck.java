@@ -1,11 +1,8 @@
 package io.raftctl.doctor;
 
-import io.raftctl.doctor.ClusterFacts.Answer;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * A check of {@code raftctl doctor} that reports members that run different versions of raftd. Such
@@ -14,12 +11,7 @@ import java.util.TreeMap;
 final class VersionCheck implements DoctorCheck {
     @Override
     public List<Finding> examine(ClusterFacts facts) {
-        Map<String, List<String>> byVersion = new TreeMap<>();
-        for (Answer member : facts.members()) {
-            byVersion
-                    .computeIfAbsent(member.status().getVersion(), version -> new ArrayList<>())
-                    .add(member.name());
-        }
+        Map<String, List<String>> byVersion = facts.now().versions();
         if (byVersion.size() < 2) {
             return List.of();
         }

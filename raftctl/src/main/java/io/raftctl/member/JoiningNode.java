@@ -11,13 +11,14 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.ChangeMembers.Name;
+import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Advice;
-
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The address and reported status of a node that is about to join the cluster or move to a new
@@ -30,16 +31,24 @@ record JoiningNode(Endpoint address, Status status) {
     /** Nodes of the first raftd release report no feature level, so this level is assumed. */
     private static final int FIRST_LEVEL = 1;
 
+    private static final Duration BRIEFLY = Duration.ofSeconds(1);
+
     /**
      * Fetches the status of the node at the address. Retries until the request timeout, because the
-     * node may still be starting.
+     * node may still be starting. Members relay only to members, so from behind a tunnel it is
+     * their report of the node that counts.
      */
-    static JoiningNode at(String id, Endpoint address, Globals globals) {
+    static JoiningNode at(String id, Endpoint address, ClusterView view, Globals globals) {
+        Status reported = isBehindTunnel(view) ? reported(view, address) : null;
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
         ClientOptions reach = new ClientOptions(
                 List.of(address), timeout, globals.dialTimeout(), globals.tls().credentials());
         try (ClusterClient client = new ClusterClient(reach)) {
-            Outcome outcome = client.ask(address.toString(), QUERY);
+            Outcome outcome =
+                    client.ask(address.toString(), QUERY, reported == null ? timeout : BRIEFLY);
+            if (reported != null && outcome.code() == ErrorCode.UNREACHABLE) {
+                return new JoiningNode(address, reported);
+            }
             if (outcome.code() == ErrorCode.DENIED) {
                 throw Failure.of(outcome);
             }
@@ -54,6 +63,38 @@ record JoiningNode(Endpoint address, Status status) {
             }
             return new JoiningNode(address, outcome.response().getStatus());
         }
+    }
+
+    /**
+     * A single member cannot show whether this machine reaches others, so assume that it does not.
+     */
+    private static boolean isBehindTunnel(ClusterView view) {
+        return view.members().stream()
+                                .filter(member ->
+                                        member.isReachable() && member.contact().relay() == null)
+                                .count()
+                        == 1
+                || view.members().stream().anyMatch(member -> member.contact().relay() != null);
+    }
+
+    private static @Nullable Status reported(ClusterView view, Endpoint address) {
+        for (NodeView member : view.members()) {
+            if (member.address().equals(address.toString()) && member.status() != null) {
+                return member.status();
+            }
+        }
+        for (Joiner joiner : view.joiners()) {
+            if (joiner.getAddress().equals(address.toString())) {
+                return Status.newBuilder()
+                        .setNode(joiner.getNode())
+                        .setDisk(joiner.getDisk())
+                        .setAddress(joiner.getAddress())
+                        .setState("waiting")
+                        .setMaxFeatureLevel(joiner.getFeatureLevel())
+                        .build();
+            }
+        }
+        return null;
     }
 
     String id() {

@@ -4,6 +4,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.protocol.Endpoint;
@@ -103,8 +104,9 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
             Name placeholder = MemberArguments.exactly(id, Uuids.bytes(UUID.randomUUID()));
             changes.checkConflict(ChangeRequester.addLearner(placeholder, address));
         }
-        JoiningNode node =
-                JoiningNode.at(id, address, globals()).checkId(id).checkCanJoin(changes, false);
+        JoiningNode node = JoiningNode.at(id, address, changes.view(), globals())
+                .checkId(id)
+                .checkCanJoin(changes, false);
         if (options.isDryRun()) {
             return withPromotion(changes.plan(node.asLearner(false)), true);
         }
@@ -127,7 +129,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
         if (member.isVoter() || noWait) {
             return changes.unchanged();
         }
-        JoiningNode node = tryConnect(member.name(), address);
+        JoiningNode node = tryConnect(changes.view(), member.name(), address);
         if (node != null && !node.checkId(name.getNode()).name().equals(name)) {
             changes.checkConflict(node.asLearner(false));
         }
@@ -144,9 +146,9 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
      * Fetches the status of the node at the address, or returns null if no node answers. A missing
      * answer is not an error, because the learner may come back while we wait for it to catch up.
      */
-    private @Nullable JoiningNode tryConnect(String id, Endpoint address) {
+    private @Nullable JoiningNode tryConnect(ClusterView view, String id, Endpoint address) {
         try {
-            return JoiningNode.at(id, address, globals());
+            return JoiningNode.at(id, address, view, globals());
         } catch (Failure e) {
             return null;
         }

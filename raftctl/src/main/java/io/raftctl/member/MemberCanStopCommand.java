@@ -5,13 +5,14 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -71,6 +72,21 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
     }
 
     private static Failure refusal(ClusterView view, NodeView node, Quorum left) {
+        for (NodeView member : view.members()) {
+            if (member.contact().obstacle() == Obstacle.DENIAL) {
+                Advice denial = Advice.split(String.valueOf(member.error()));
+                return new Failure(
+                                ErrorCode.DENIED,
+                                "cannot ask " + member.name() + ": " + denial.problem())
+                        .withNext(denial.steps().toArray(String[]::new));
+            }
+        }
+        if (view.members().stream().anyMatch(member -> member.witness() != null)) {
+            return new Failure(
+                            ErrorCode.REFUSED, "cannot tell whether " + node.name() + " can stop")
+                    .withDetails(view.reasons().stream().map(Reason::message).toList())
+                    .withNext("run this command on a machine that reaches every node");
+        }
         String cause = view.leader() == null ? "there is no leader" : count(left, "would stay");
         List<Reason> reasons = view.reasons().stream()
                 .filter(reason -> !node.name().equals(reason.node()))

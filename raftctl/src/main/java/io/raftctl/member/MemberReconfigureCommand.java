@@ -14,7 +14,6 @@ import io.raftd.protocol.wire.ChangeMembers.Seat;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Phrases;
 import io.raftd.text.TypedText;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -113,7 +112,7 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
         List<JoiningNode> joiningNodes = new ArrayList<>();
         wanted.forEach((id, address) -> {
             if (changes.view().members().stream().noneMatch(node -> id.equals(node.id()))) {
-                joiningNodes.add(JoiningNode.at(id, address, globals())
+                joiningNodes.add(JoiningNode.at(id, address, changes.view(), globals())
                         .checkId(id)
                         .checkCanJoin(changes, false));
             }

@@ -167,7 +167,7 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
 
     private JoiningNode connect(ClusterView view, String id, Endpoint address) {
         try {
-            return JoiningNode.at(id, address, globals());
+            return JoiningNode.at(id, address, view, globals());
         } catch (Failure e) {
             if (addressText != null) {
                 throw e;

@@ -3,11 +3,11 @@ package io.raftctl.member;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
-
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -53,7 +53,7 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
             ChangeMembers.Name member = MemberArguments.of(changes.view(), name);
             NodeView node = changes.view().member(name);
             String id = member.getNode();
-            boolean answers = node != null && answers(node, address);
+            boolean answers = node != null && answers(changes.view(), node, address);
             ChangeMembers.Builder change = ChangeMembers.newBuilder()
                     .setUpdate(ChangeMembers.Update.newBuilder()
                             .setMember(member)
@@ -87,13 +87,13 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
      * Returns whether the member answers at the new address. Fails if the answering node has a
      * different node id or disk id. Returns false without connecting if the address is unchanged.
      */
-    private boolean answers(NodeView node, Endpoint address) {
+    private boolean answers(ClusterView view, NodeView node, Endpoint address) {
         if (node.address().equals(address.toString())) {
             return false;
         }
         JoiningNode joining;
         try {
-            joining = JoiningNode.at(node.name(), address, globals());
+            joining = JoiningNode.at(node.name(), address, view, globals());
         } catch (Failure e) {
             if (!globals().format().isJson()) {
                 globals().say(e.getMessage() + ", so it counts as down");

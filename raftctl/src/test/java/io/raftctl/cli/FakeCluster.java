@@ -1,7 +1,6 @@
 package io.raftctl.cli;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.cli.FakeNode.Behaviour;
 import io.raftd.protocol.ErrorCode;
@@ -12,7 +11,6 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.Welcome;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -161,6 +159,12 @@ public final class FakeCluster implements Closeable {
                 .setUptimeMs(90_000)
                 .setVersion("0.1.0");
         members.describe(status);
+        for (MemberInfo peer : members.all()) {
+            if (nodes.stream()
+                    .noneMatch(other -> other.disk().equals(peer.getDisk()) && !other.isClosed())) {
+                status.addProblems(peer.getNode() + ": Connection refused");
+            }
+        }
         if (leads) {
             long last =
                     LAST + lags.values().stream().mapToLong(each -> each).max().orElse(0);

@@ -76,6 +76,10 @@ public final class FakeNode implements Closeable {
         return "127.0.0.1:" + server.getLocalPort();
     }
 
+    boolean isClosed() {
+        return server.isClosed();
+    }
+
     int port() {
         return server.getLocalPort();
     }

@@ -4,15 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import com.google.protobuf.ByteString;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.Cli.Result;
 import io.raftctl.cli.FakeCluster;
 import io.raftctl.cli.FakeNode.Answer;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Lease;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
+import io.raftd.protocol.wire.Status;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -77,12 +81,14 @@ class StatusCommandTest {
                         "commitIndex",
                         "alarms",
                         "quorum",
-                        "nodes");
+                        "nodes",
+                        "joiners");
         assertThat(status.get("quorum"))
                 .hasToString("{\"voters\":3,\"needed\":2,\"reachable\":3,\"canLose\":1}");
         JsonObject node = status.getAsJsonArray("nodes").get(0).getAsJsonObject();
         assertThat(String.join(" ", node.keySet()))
-                .isEqualTo("id address diskId reachable reachableFromLeader error role state voter"
+                .isEqualTo("id address diskId reachable reachableFromLeader askedThrough"
+                        + " upAccordingTo error role state voter"
                         + " term votedFor leader commitIndex appliedIndex firstIndex lastIndex"
                         + " lastTerm matchIndex lagEntries lastContactMs snapshotIndex"
                         + " snapshotTerm transfer logBytes diskFreeBytes forceP99Us opsPerSecond"
@@ -92,6 +98,71 @@ class StatusCommandTest {
         assertThat(node.get("opsPerSecond")).hasToString("12.3");
         assertThat(status.get("time").getAsString())
                 .matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{3}Z");
+    }
+
+    @Test
+    void showsDifferingVersionsAndNodesThatWaitToJoin() {
+        cluster.on(
+                OpCase.STATUS,
+                (node, request, body) -> Answer.of(Response.newBuilder()
+                        .setStatus(node.status()
+                                .setVersion(node.id().equals("n3") ? "1.0.0" : "0.1.0")
+                                .addJoiners(joiner("n4", "the disk of n4.."))
+                                .addJoiners(joiner("n2", "a new disk of n2"))
+                                .addJoiners(
+                                        joiner("n3", "").setDisk(cluster.node(3).disk())))));
+        assertThat(cluster.cli().run("status").out())
+                .contains("\nversions differ: 0.1.0 on n1 and n2; 1.0.0 on n3\n")
+                .endsWith("""
+
+    n2 at n2.example:7001 waits to join
+      next: raftctl member replace n2 n2 n2.example:7001
+
+    n4 at n4.example:7001 waits to join
+      next: raftctl member add n4 n4.example:7001
+    """);
+    }
+
+    private static Joiner.Builder joiner(String id, String disk) {
+        return Joiner.newBuilder()
+                .setNode(id)
+                .setDisk(ByteString.copyFromUtf8(disk))
+                .setAddress(id + ".example:7001");
+    }
+
+    @Test
+    void tellsHowToAddAWaitingNodeThatIsAskedAlone() {
+        String address = cluster.start("n4").address();
+        assertThat(cluster.cli().run("status", "-e", address).out())
+                .contains("member add n4 " + address)
+                .doesNotContain("--bootstrap", "0B");
+    }
+
+    @Test
+    void saysWhoseWordItIsWhenNoMemberRelays() {
+        Status.Builder follower = cluster.node(2).status();
+        cluster.on(
+                OpCase.STATUS,
+                (node, request, body) -> Answer.of(Response.newBuilder().setStatus(follower)));
+        cluster.node(1).close();
+        cluster.node(3).close();
+        for (String verb : List.of("status", "health", "doctor")) {
+            assertThat(cluster.cli().run(verb).out())
+                    .startsWith("degraded: leader n1, term 7; 3 of 3 voters up, can lose 1\n")
+                    .contains("n1 is up according to n2, but this machine cannot reach it")
+                    .doesNotContain("recover", "start raftd", "One more");
+        }
+        assertThat(cluster.cli().run("member", "can-stop", "n3").err())
+                .contains("cannot tell whether n3 can stop");
+    }
+
+    @Test
+    void agreesWithHealthAboutALeaderThatServesNoReads() {
+        cluster.on(
+                OpCase.BARRIER, (node, request, body) -> Answer.failed(ErrorCode.FAILED, "stuck"));
+        for (String verb : List.of("status", "health", "doctor")) {
+            assertThat(cluster.cli().run(verb).out()).startsWith("unavailable: leader n1");
+        }
     }
 
     @Test

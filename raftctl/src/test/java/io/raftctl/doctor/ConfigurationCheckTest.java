@@ -56,14 +56,14 @@ class ConfigurationCheckTest {
         assertThat(fixture.codes()).containsExactly(FindingCode.EVEN_VOTERS);
         assertThat(fixture.finding(FindingCode.EVEN_VOTERS).message())
                 .isEqualTo("4 voters tolerate no more failures than 3");
-        assertThat(DiagnosisVerdict.of(fixture.findings())).isEqualTo(DiagnosisVerdict.HEALTHY);
+        assertThat(fixture.exit()).isZero();
     }
 
     @Test
     void notesSingleVoter() {
         FactsFixture fixture = new FactsFixture(1);
         assertThat(fixture.codes()).containsExactly(FindingCode.SINGLE_VOTER);
-        assertThat(DiagnosisVerdict.of(fixture.findings())).isEqualTo(DiagnosisVerdict.HEALTHY);
+        assertThat(fixture.exit()).isZero();
     }
 
     @Test

@@ -23,7 +23,7 @@ class DigestCheckTest {
                                 "n2 000000000000feed",
                                 "n3 0000000000000bad"));
         assertThat(fixture.view().isDiverged()).isTrue();
-        assertThat(DiagnosisVerdict.of(fixture.findings()).exit()).isEqualTo(9);
+        assertThat(fixture.exit()).isEqualTo(9);
     }
 
     /**
@@ -48,7 +48,7 @@ class DigestCheckTest {
         assertThat(fixture.codes()).containsExactly(FindingCode.NOT_COMPARED);
         assertThat(fixture.finding(FindingCode.NOT_COMPARED).nodes()).containsExactly("n3");
         assertThat(DigestCheck.isComplete(fixture.facts().polls())).isFalse();
-        assertThat(DiagnosisVerdict.of(fixture.findings()).exit()).isZero();
+        assertThat(fixture.exit()).isZero();
     }
 
     @Test

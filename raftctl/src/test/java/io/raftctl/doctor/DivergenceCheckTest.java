@@ -15,7 +15,7 @@ class DivergenceCheckTest {
         assertThat(finding.nodes()).containsExactly("n3");
         assertThat(finding.next()).isEqualTo("member replace n3 n3");
         assertThat(fixture.view().isDiverged()).isTrue();
-        assertThat(DiagnosisVerdict.of(fixture.findings()).exit()).isEqualTo(9);
+        assertThat(fixture.exit()).isEqualTo(9);
     }
 
     @Test

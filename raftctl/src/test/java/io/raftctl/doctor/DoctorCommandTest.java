@@ -101,7 +101,8 @@ class DoctorCommandTest {
         JsonObject finding = json.getAsJsonArray("findings").get(0).getAsJsonObject();
         assertThat(finding.remove("advice").toString()).contains("next: ", "--election-timeout");
         assertThat(json)
-                .hasToString("{\"schema\":1,\"verdict\":\"degraded\",\"nodesAsked\":3,"
+                .hasToString("{\"schema\":1,\"verdict\":\"degraded\",\"health\":\"healthy\","
+                        + "\"nodesAsked\":3,"
                         + "\"nodesAnswered\":3,\"findings\":[{\"code\":\"SLOW_DISK\","
                         + "\"severity\":\"WARNING\",\"nodes\":[\"n2\"],\"message\":\"1% of the"
                         + " fsyncs on n2 take 152 ms or longer\","

@@ -11,6 +11,7 @@ import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Reason;
 import io.raftd.client.view.Sighting;
+import io.raftd.client.view.Verdict;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.PeerStatus;
@@ -259,6 +260,14 @@ final class FactsFixture {
     /** Returns the codes of all findings. */
     List<FindingCode> codes() {
         return findings().stream().map(Finding::code).toList();
+    }
+
+    int exit() {
+        return Diagnosis.of(facts()).result().exit();
+    }
+
+    Verdict verdict() {
+        return Diagnosis.of(facts()).view().verdict();
     }
 
     /** Asserts that exactly one finding has the code, and returns that finding. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.Reason;
+import io.raftd.client.view.Verdict;
 import io.raftd.protocol.wire.Status;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,9 +36,8 @@ class HealthCheckTest {
         Finding finding = fixture.finding(FindingCode.valueOf(code.name()));
         assertThat(finding.nodes()).containsExactly("n2");
         assertThat(finding.message()).isEqualTo("it is so");
-        DiagnosisVerdict verdict = DiagnosisVerdict.of(List.of(finding));
-        assertThat(verdict.name()).isEqualTo(fixture.view().health().name());
-        assertThat(verdict.exit()).isEqualTo(5);
+        assertThat(fixture.verdict().name()).isEqualTo(fixture.view().health().name());
+        assertThat(fixture.exit()).isEqualTo(5);
     }
 
     @Test
@@ -150,7 +150,7 @@ class HealthCheckTest {
                         .setState("forming")
                         .setHint("still to be heard: n2"));
         assertThat(fixture.codes()).containsExactly(FindingCode.NOT_FORMED, FindingCode.FORMING);
-        assertThat(DiagnosisVerdict.of(fixture.findings())).isEqualTo(DiagnosisVerdict.UNAVAILABLE);
+        assertThat(fixture.verdict()).isEqualTo(Verdict.UNAVAILABLE);
         assertThat(fixture.finding(FindingCode.FORMING).advice())
                 .contains("n1 reports: still to be heard: n2");
     }

@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.client.view.Verdict;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -14,9 +15,8 @@ class LeadershipCheckTest {
         Finding finding = fixture.finding(FindingCode.TWO_LEADERS);
         assertThat(finding.nodes()).containsExactly("n1", "n3");
         assertThat(finding.evidence()).containsEntry("term", 7L);
-        DiagnosisVerdict verdict = DiagnosisVerdict.of(fixture.findings());
-        assertThat(verdict).isEqualTo(DiagnosisVerdict.DIVERGED);
-        assertThat(verdict.exit()).isEqualTo(9);
+        assertThat(fixture.verdict()).isEqualTo(Verdict.DIVERGED);
+        assertThat(fixture.exit()).isEqualTo(9);
     }
 
     @Test

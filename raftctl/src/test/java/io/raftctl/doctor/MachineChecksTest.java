@@ -84,7 +84,7 @@ class MachineChecksTest {
         assertThat(fixture.codes()).containsExactly(FindingCode.FAULT_INJECTION);
         assertThat(fixture.finding(FindingCode.FAULT_INJECTION).nodes())
                 .containsExactly("n1", "n2", "n3");
-        assertThat(DiagnosisVerdict.of(fixture.findings())).isEqualTo(DiagnosisVerdict.HEALTHY);
+        assertThat(fixture.exit()).isZero();
     }
 
     @Test

@@ -51,7 +51,7 @@ class NonMemberCheckTest {
         assertThat(finding.message()).isEqualTo("n4 is not a member yet");
         assertThat(finding.advice()).startsWith("n4 reports: to be admitted");
         assertThat(finding.next()).isEqualTo("member add n4 127.0.0.1:7004");
-        assertThat(DiagnosisVerdict.of(fixture.findings())).isEqualTo(DiagnosisVerdict.HEALTHY);
+        assertThat(fixture.exit()).isZero();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.raftd.server;
 
+import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.protocol.wire.WriteTrace;
 import io.raftd.raft.model.Member;
@@ -36,6 +37,9 @@ public interface Gauges {
      * configuration. Each returned {@link Member} holds the announced address.
      */
     List<Member> elsewhere();
+
+    /** Returns the nodes without a cluster that are connected to this node. */
+    List<Joiner> joiners();
 
     /** Describes the node's certificate. Returns null if the node does not use TLS. */
     @Nullable

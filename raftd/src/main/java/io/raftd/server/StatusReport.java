@@ -264,7 +264,8 @@ public final class StatusReport {
                 .setWallTimeMs(System.currentTimeMillis())
                 .setUptimeMs(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedAt))
                 .setVersion(version)
-                .addAllProblems(gauges.problems());
+                .addAllProblems(gauges.problems())
+                .addAllJoiners(gauges.joiners());
         housekeeping.backups().describe(status);
         Long fsyncP99Us = gauges.fsyncP99Us();
         if (fsyncP99Us != null) {

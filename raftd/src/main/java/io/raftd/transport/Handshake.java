@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Validates the first frame of an incoming connection, which must be a HELLO, and answers with a
  * WELCOME. This handler then replaces itself with a handler for the connection's purpose: client
- * requests, Raft messages or cluster bootstrap.
+ * requests, relaying, Raft messages or cluster bootstrap.
  */
 final class Handshake extends SimpleChannelInboundHandler<Frame> {
     static final long TIMEOUT_MS = 5000;
@@ -93,7 +93,8 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     protected void channelRead0(ChannelHandlerContext ctx, Frame frame) throws IOException {
         Caller sender = requireNonNull(caller, "a frame arrived before authentication");
         Hello hello = parse(frame);
-        if (hello.getPurpose() != Hello.Purpose.CLIENT) {
+        boolean relay = hello.getPurpose() == Hello.Purpose.RELAY;
+        if (hello.getPurpose() != Hello.Purpose.CLIENT && !relay) {
             checkNodeIdentity(sender, hello);
         } else if (!hello.getNode().isEmpty()) {
             // This client is a member that forwards writes. It is given the writer role here,
@@ -104,7 +105,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         listener.onHello(hello);
         checkTarget(hello);
         switch (hello.getPurpose()) {
-            case CLIENT -> admitClient(ctx, hello, sender);
+            case CLIENT, RELAY -> admitClient(ctx, hello, sender);
             case PEER -> {
                 checkCluster(hello);
                 admitNode(ctx, FrameKind.MESSAGE, hello);
@@ -113,8 +114,10 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             default ->
                 throw new FrameException(ErrorCode.INVALID, "the HELLO has an unknown purpose");
         }
-        byte[] welcome = listener.local.welcome().toByteArray();
-        ctx.writeAndFlush(Frame.of(FrameKind.WELCOME, 0, welcome, Frame.EMPTY));
+        if (!relay) {
+            byte[] welcome = listener.local.welcome().toByteArray();
+            ctx.writeAndFlush(Frame.of(FrameKind.WELCOME, 0, welcome, Frame.EMPTY));
+        }
         ctx.pipeline().remove(this);
     }
 
@@ -190,6 +193,14 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         if (!listener.admitClient(ctx.channel(), named)) {
             throw new FrameException(ErrorCode.BUSY, listener.tooManyClients());
         }
+        if (hello.getPurpose() == Hello.Purpose.RELAY) {
+            ctx.pipeline()
+                    .addAfter(
+                            ctx.name(),
+                            null,
+                            listener.relays.open(ctx.channel(), client, hello.getRelayTo()));
+            return;
+        }
         admit(
                 ctx,
                 admission.requestLimits(),
@@ -230,6 +241,8 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             PeerCapabilities capabilities =
                     new PeerCapabilities(hello.getFeatureLevel(), hello.getMaxStateBytes());
             listener.links.met(from, hello.getAddress(), capabilities);
+        } else if (hello.getJoining()) {
+            listener.links.joiners().add(ctx.channel(), hello);
         }
         ctx.pipeline()
                 .addFirst(new ReadTimeoutHandler(

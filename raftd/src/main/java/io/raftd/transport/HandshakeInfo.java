@@ -86,6 +86,7 @@ public record HandshakeInfo(
                 .setDisk(Uuids.bytes(now.self().disk()))
                 .setAddress(now.address())
                 .setVersion(version)
+                .setJoining(now.cluster() == null)
                 .setFeatureLevel(capabilities.featureLevel())
                 .setMaxStateBytes(capabilities.maxStateBytes());
         if (now.cluster() != null) {
@@ -105,7 +106,8 @@ public record HandshakeInfo(
                 .setFeatureLevel(capabilities.featureLevel())
                 .setMaxStateBytes(capabilities.maxStateBytes())
                 .setClusterTimeMs(now.machine().clusterTimeMs())
-                .setMaxRequestBytes(maxRequestBytes);
+                .setMaxRequestBytes(maxRequestBytes)
+                .setRelays(true);
         if (now.cluster() != null) {
             welcome.setCluster(Uuids.bytes(now.cluster()));
         }

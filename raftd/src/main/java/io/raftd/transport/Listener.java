@@ -71,6 +71,7 @@ public final class Listener {
     final ByteBudget clientBudget = new ByteBudget(CLIENT_BYTES);
     final ByteBudget peerBudget = new ByteBudget(PEER_BYTES);
 
+    final Relays relays;
     private final Sockets sockets;
     private final UnidentifiedConnections unidentified;
     private @Nullable Channel channel;
@@ -99,6 +100,9 @@ public final class Listener {
         this.admission = admission;
         this.claim = claim;
         unidentified = new UnidentifiedConnections(admission.maxUnidentified());
+        // A relayed connection takes a second file descriptor, from the node's reserve.
+        relays = new Relays(
+                this, Math.max(1, Math.min(Relays.MAX_CONNECTIONS, admission.maxClients() / 8)));
     }
 
     /**

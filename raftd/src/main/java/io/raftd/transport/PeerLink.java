@@ -69,6 +69,7 @@ final class PeerLink implements ForwardingLink {
 
     private boolean closed;
     private boolean dirty;
+    private boolean refused;
     private int failures;
     private int unanswered;
     /**
@@ -129,6 +130,11 @@ final class PeerLink implements ForwardingLink {
     /** Returns whether the link is connected and has completed its handshake. */
     boolean isReady() {
         return ready != null;
+    }
+
+    /** Returns whether the other node has ever refused this link. */
+    boolean wasRefused() {
+        return refused;
     }
 
     /** Returns why the link is down, or null if it is connected or has not failed yet. */
@@ -195,7 +201,7 @@ final class PeerLink implements ForwardingLink {
      * Returns the operating system's error text, without the name of the system call, which Netty
      * adds as a prefix.
      */
-    private static String reason(Throwable cause) {
+    static String reason(Throwable cause) {
         if (cause instanceof ConnectTimeoutException) {
             return "connection timed out";
         }
@@ -408,6 +414,7 @@ final class PeerLink implements ForwardingLink {
             }
             unanswered = 0;
             if (frame.kind() == FrameKind.REFUSED) {
+                PeerLink.this.refused = true;
                 Refused refused = Refused.parseFrom(frame.header());
                 ErrorCode code = ErrorCode.of(refused.getCode());
                 if (code == ErrorCode.REMOVED) {

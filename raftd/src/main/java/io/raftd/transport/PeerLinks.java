@@ -1,6 +1,7 @@
 package io.raftd.transport;
 
 import io.netty.util.concurrent.Future;
+import io.raftd.node.NodeStatus;
 import io.raftd.node.port.BootstrapMessage;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.node.port.Transport;
@@ -12,6 +13,7 @@ import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.trace.AcknowledgementTimer;
 import io.raftd.trace.FollowerTimes;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -74,6 +76,10 @@ public final class PeerLinks implements Transport, AutoCloseable {
      */
     private final Map<ReplicaId, Member> elsewhere = new TreeMap<>();
 
+    /** The links over which a node without a cluster shows that it waits to be added. */
+    private final List<PeerLink> joinLinks = new ArrayList<>();
+
+    private final Joiners joiners = new Joiners();
     private final long progressInterval;
     private final Future<?> ticking;
     private AcknowledgementTimer timer = AcknowledgementTimer.NONE;
@@ -137,6 +143,28 @@ public final class PeerLinks implements Transport, AutoCloseable {
     public void open() {
         open = true;
         peers.values().forEach(PeerLink::dial);
+    }
+
+    /**
+     * Stays connected to these nodes until this node has a cluster, so that they list it among
+     * their {@link #joiners}. A node that refuses is not asked again, to spare its audit trail.
+     */
+    public void askToJoin(List<Endpoint> addresses) {
+        NodeStatus self = dialer.local().status().get();
+        for (Endpoint address : addresses) {
+            if (self.cluster() == null && !address.toString().equals(self.address())) {
+                joinLinks.add(
+                        dialled(new PeerLink(dialer, Purpose.BIRTH, address.toString(), null)));
+            }
+        }
+    }
+
+    public Joiners joiners() {
+        return joiners;
+    }
+
+    Dialer dialer() {
+        return dialer;
     }
 
     /** Enables fault injection. Call this before the first peer connection is made. */
@@ -207,7 +235,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
      * Returns the address at which to connect to the member. Discards the override from
      * {@link #moved} if the member's configured address has since changed.
      */
-    private String address(Member m) {
+    String address(Member m) {
         Move move = moves.get(m.replica());
         if (move != null && move.from.equals(m.address())) {
             return move.to;
@@ -356,11 +384,20 @@ public final class PeerLinks implements Transport, AutoCloseable {
         peers.values().forEach(PeerLink::tick);
         bootstrapLinks.values().removeIf(bootstrap -> !bootstrap.tick());
         nonMembers.values().removeIf(nonMember -> !nonMember.tick());
+        for (PeerLink link : List.copyOf(joinLinks)) {
+            if (link.wasRefused() || dialer.local().cluster() != null) {
+                link.close();
+                joinLinks.remove(link);
+            } else {
+                link.tick();
+            }
+        }
     }
 
     @Override
     public void close() {
         ticking.cancel(false);
+        joinLinks.forEach(PeerLink::close);
         peers.values().forEach(PeerLink::close);
         bootstrapLinks.values().forEach(b -> b.link.close());
         nonMembers.values().forEach(s -> s.link.close());

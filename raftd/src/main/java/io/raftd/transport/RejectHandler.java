@@ -82,6 +82,11 @@ final class RejectHandler extends ChannelInboundHandlerAdapter {
                     message,
                     held == 0 ? "" : " (and " + held + " more)");
         }
+        send(channel, code, message);
+    }
+
+    /** Works like {@link #refuse}, but logs nothing. */
+    static void send(Channel channel, ErrorCode code, String message) {
         stopReading(channel.pipeline());
         Refused refused =
                 Refused.newBuilder().setCode(code.number()).setMessage(message).build();
@@ -93,11 +98,11 @@ final class RejectHandler extends ChannelInboundHandlerAdapter {
      * Removes the decoder and the later handlers that consume frames. Handlers that work on raw
      * bytes, such as TLS, must stay because the outgoing REFUSED frame passes through them.
      */
-    private void stopReading(ChannelPipeline pipeline) {
+    private static void stopReading(ChannelPipeline pipeline) {
         boolean reachedDecoder = false;
         for (ChannelHandler handler : pipeline.toMap().values()) {
             reachedDecoder |= handler instanceof FrameDecoder;
-            boolean sends = handler instanceof FrameEncoder || handler == this;
+            boolean sends = handler instanceof FrameEncoder || handler instanceof RejectHandler;
             if (handler instanceof ReadTimeoutHandler || reachedDecoder && !sends) {
                 pipeline.remove(handler);
             }

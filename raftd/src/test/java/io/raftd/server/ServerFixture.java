@@ -20,6 +20,7 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.Get;
+import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.JournalEvent;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Put;
@@ -205,6 +206,11 @@ final class ServerFixture {
         @Override
         public TlsStatus tls() {
             return TlsStatus.newBuilder().setValidUntilMs(Long.MAX_VALUE).build();
+        }
+
+        @Override
+        public List<Joiner> joiners() {
+            return List.of();
         }
 
         @Override

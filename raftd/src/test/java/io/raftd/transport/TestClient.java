@@ -9,6 +9,7 @@ import io.raftd.protocol.wire.Refused;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -71,6 +72,11 @@ final class TestClient implements AutoCloseable {
             unread.write(in.array(), in.position(), in.remaining());
         }
         return frame;
+    }
+
+    /** Reads until the connection closes, and returns the number of bytes. */
+    long countRest() throws IOException {
+        return unread.size() + socket.getInputStream().transferTo(OutputStream.nullOutputStream());
     }
 
     /** Reads a REFUSED frame and checks that the node then closes the connection. */

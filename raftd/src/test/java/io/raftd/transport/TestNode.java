@@ -13,6 +13,7 @@ import io.raftd.node.port.Input;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameLimits;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
@@ -59,6 +60,7 @@ final class TestNode implements AutoCloseable {
     final ReplicaId self;
     private final AtomicReference<@Nullable UUID> cluster = new AtomicReference<>();
     private volatile int featureLevel = 1;
+    private volatile @Nullable Configuration configuration;
     private volatile Removal removal = new Removal(1, List.of());
     private final ExecutorService background = Executors.newSingleThreadExecutor();
     final Listener listener;
@@ -140,7 +142,16 @@ final class TestNode implements AutoCloseable {
         return input instanceof Input.Receiving r ? receiving.add(r.from()) : received.add(input);
     }
 
+    /** Replaces the sample configuration. The node opens no links to these members. */
+    void configure(Configuration members) {
+        configuration = members;
+    }
+
     private NodeStatus status() {
+        Configuration configured = configuration;
+        if (configured != null) {
+            return SampleMessages.status(self, SampleMessages.CLUSTER, configured);
+        }
         Removal r = removal;
         return SampleMessages.status(
                 self, announced, cluster.get(), r.index, r.removed, featureLevel);

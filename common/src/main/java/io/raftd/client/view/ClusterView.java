@@ -1,8 +1,16 @@
 package io.raftd.client.view;
 
+import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.Joiner;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +96,32 @@ public record ClusterView(
                 : Health.DEGRADED;
     }
 
+    /** Returns the one word that sums up this view. */
+    public Verdict verdict() {
+        if (!isAnswered()) {
+            return Verdict.NO_ANSWER;
+        }
+        if (isDiverged()) {
+            return Verdict.DIVERGED;
+        }
+        return switch (health()) {
+            case HEALTHY -> Verdict.HEALTHY;
+            case DEGRADED -> Verdict.DEGRADED;
+            case UNAVAILABLE -> Verdict.UNAVAILABLE;
+        };
+    }
+
+    /** Returns whether one of the reasons has this code. */
+    public boolean has(Reason.Code code) {
+        return reasons.stream().anyMatch(reason -> reason.code() == code);
+    }
+
+    /** Returns the number of voters that are {@linkplain NodeView#isUp up}. */
+    public int votersUp() {
+        return (int)
+                nodes.stream().filter(node -> node.isVoter() && node.isUp()).count();
+    }
+
     /** Returns a copy with one more reason why the cluster is unhealthy. */
     public ClusterView with(Reason reason) {
         List<Reason> more = new ArrayList<>(reasons);
@@ -113,7 +147,7 @@ public record ClusterView(
     }
 
     public boolean isDiverged() {
-        return reasons.stream().anyMatch(reason -> reason.code() == Reason.Code.DIVERGED);
+        return has(Reason.Code.DIVERGED);
     }
 
     public List<NodeView> members() {
@@ -142,6 +176,33 @@ public record ClusterView(
         return members().stream().filter(node -> node.isCalled(name)).toList();
     }
 
+    /** Returns the nodes that have connected to a member, and wait to be added to the cluster. */
+    public List<Joiner> joiners() {
+        Set<String> known = new HashSet<>();
+        members().forEach(member -> known.add(member.diskId()));
+        removed.forEach(gone -> known.add(gone.diskId()));
+        return members().stream()
+                .flatMap(member -> Stream.ofNullable(member.status()))
+                .flatMap(status -> status.getJoinersList().stream())
+                .filter(joiner -> joiner.getDisk().size() == Uuids.BYTES
+                        && !known.contains(Uuids.uuid(joiner.getDisk()).toString()))
+                .distinct()
+                .sorted(Comparator.comparing(Joiner::getNode))
+                .toList();
+    }
+
+    /** Returns the ids of the members that answered, by their version of raftd. */
+    public SortedMap<String, List<String>> versions() {
+        SortedMap<String, List<String>> versions = new TreeMap<>();
+        for (NodeView member : members()) {
+            if (member.status() != null) {
+                versions.computeIfAbsent(member.status().getVersion(), unused -> new ArrayList<>())
+                        .add(member.name());
+            }
+        }
+        return versions;
+    }
+
     /** Returns the leader if it answered, otherwise null. */
     public @Nullable NodeView leaderNode() {
         NodeView node = leader == null ? null : member(leader);
@@ -160,7 +221,8 @@ public record ClusterView(
             if (node.isVoter()) {
                 voters++;
                 NodeView.Progress progress = node.progress();
-                boolean holds = isUsable(node)
+                boolean holds = node.isReachable()
+                        && isUsable(node)
                         && progress != null
                         && progress.reachable()
                         && progress.lagEntries() <= maxLag;
@@ -179,8 +241,8 @@ public record ClusterView(
     }
 
     /**
-     * Returns the voters that can acknowledge a write. This excludes a voter that is unreachable,
-     * cut off from the leader, rebuilding its log, diverged, or out of disk space.
+     * Returns the voters that can acknowledge a write. This excludes a voter that is down, cut off
+     * from the leader, rebuilding its log, diverged, or out of disk space.
      */
     public List<NodeView> usableVoters() {
         return nodes.stream().filter(node -> node.isVoter() && isUsable(node)).toList();
@@ -192,7 +254,6 @@ public record ClusterView(
                 return false;
             }
         }
-        boolean cutOff = node.progress() != null && !node.progress().reachable();
-        return node.isReachable() && !node.isRebuilding() && !cutOff;
+        return node.isUp() && !node.isRebuilding();
     }
 }

@@ -1,6 +1,7 @@
 package io.raftd.client.view;
 
 import com.google.protobuf.ByteString;
+import io.raftd.client.Contact;
 import io.raftd.client.view.NodeView.Membership;
 import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.NodeView.Transfer;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +72,8 @@ final class ClusterViewBuilder {
         Status newest = own.stream()
                 .max(Comparator.comparingLong(Status::getConfigIndex))
                 .orElse(Status.getDefaultInstance());
-        claim = confirmedClaim(newest.getVotersList());
+        Claim confirmed = confirmedClaim(newest.getVotersList());
+        claim = confirmed != null ? confirmed : reportedClaim(newest.getVotersList());
         leader = own.stream().filter(this::isLeader).findFirst().orElse(null);
         configuration = leader == null ? newest : leader;
     }
@@ -139,6 +142,55 @@ final class ClusterViewBuilder {
                 .orElse(null);
     }
 
+    /**
+     * Returns the leader that the answering nodes follow, or null. Their word counts only if too
+     * few voters answer this machine, and the voters with a witness make up the quorum.
+     */
+    private @Nullable Claim reportedClaim(List<MemberInfo> voters) {
+        Status newest =
+                own.stream().max(Comparator.comparingLong(Status::getTerm)).orElse(null);
+        int needed = new Quorum(voters.size(), 0).needed();
+        long answered = voters.stream().filter(voter -> answer(voter) != null).count();
+        long witnessed = voters.stream().filter(voter -> witness(voter) != null).count();
+        return newest == null
+                        || newest.getLeader().isEmpty()
+                        || answered >= needed
+                        || answered + witnessed < needed
+                ? null
+                : new Claim(newest.getTerm(), newest.getLeader());
+    }
+
+    /** Returns a node that is connected to a member which only this machine fails to reach. */
+    private @Nullable String witness(MemberInfo member) {
+        Sighting attempt = sightingAt(member);
+        if (answer(member) != null || attempt == null || !attempt.contact().local()) {
+            return null;
+        }
+        return own.stream()
+                .filter(status -> isConnected(status, member))
+                .map(Status::getNode)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** A node lists the members to which it has no connection, each as "ID: cause". */
+    private static boolean isConnected(Status node, MemberInfo member) {
+        PeerStatus peer = peer(node, member);
+        return !node.getLeader().isEmpty()
+                && (peer == null || peer.getRecentlyActive())
+                && Stream.concat(node.getVotersList().stream(), node.getLearnersList().stream())
+                        .anyMatch(listed -> listed.getDisk().equals(member.getDisk()))
+                && node.getProblemsList().stream()
+                        .noneMatch(problem -> problem.startsWith(member.getNode() + ": "));
+    }
+
+    private @Nullable Sighting sightingAt(MemberInfo member) {
+        return sightings.stream()
+                .filter(sighting -> sighting.address().equals(member.getAddress()))
+                .findFirst()
+                .orElse(null);
+    }
+
     private @Nullable Status answer(MemberInfo member) {
         Sighting sighting = answers.get(new Replica(member.getNode(), member.getDisk()));
         Status status = sighting == null ? null : sighting.status();
@@ -177,7 +229,9 @@ final class ClusterViewBuilder {
     private void addMembers(List<MemberInfo> members, Membership membership) {
         for (MemberInfo member : members) {
             Status status = answer(member);
-            Sighting sighting = answers.get(new Replica(member.getNode(), member.getDisk()));
+            Sighting sighting = status == null
+                    ? sightingAt(member)
+                    : answers.get(new Replica(member.getNode(), member.getDisk()));
             nodes.add(new NodeView(
                     member.getNode(),
                     member.getAddress(),
@@ -187,7 +241,9 @@ final class ClusterViewBuilder {
                     status == null ? unreachableReason(member) : null,
                     progress(member),
                     transfer(member, status),
-                    status == null || sighting == null ? null : sighting.clockOffsetMs()));
+                    status == null || sighting == null ? null : sighting.clockOffsetMs(),
+                    sighting == null ? Contact.FAILED : sighting.contact(),
+                    witness(member)));
         }
     }
 
@@ -226,14 +282,11 @@ final class ClusterViewBuilder {
 
     /** Returns the reason why the member did not answer. */
     private String unreachableReason(MemberInfo member) {
-        for (Sighting s : sightings) {
-            if (s.address().equals(member.getAddress())) {
-                return s.status() == null
-                        ? String.valueOf(s.error())
-                        : otherReplica(member, s.status());
-            }
+        Sighting s = sightingAt(member);
+        if (s == null) {
+            return "was not asked";
         }
-        return "was not asked";
+        return s.status() == null ? String.valueOf(s.error()) : otherReplica(member, s.status());
     }
 
     /** Explains that a different node or data directory answered at a member's address. */
@@ -290,7 +343,9 @@ final class ClusterViewBuilder {
                         nonMemberProblem(status),
                         null,
                         status.hasTransfer() ? transfer(status.getTransfer()) : null,
-                        s.clockOffsetMs()));
+                        s.clockOffsetMs(),
+                        s.contact(),
+                        null));
             }
         }
         if (cluster.isEmpty()) {
@@ -305,6 +360,8 @@ final class ClusterViewBuilder {
                             s.error(),
                             null,
                             null,
+                            null,
+                            s.contact(),
                             null));
                 }
             }
@@ -346,7 +403,7 @@ final class ClusterViewBuilder {
     private void check(@Nullable Quorum quorum, List<ClusterView.Alarm> alarms) {
         if (quorum == null) {
             add(Code.NOT_FORMED, null, "no reachable node belongs to a cluster yet");
-        } else if (!quorum.isThere()) {
+        } else if (!quorum.isThere() && claim == null) {
             add(
                     Code.NO_QUORUM,
                     null,
@@ -381,7 +438,8 @@ final class ClusterViewBuilder {
                 .map(ClusterView.Alarm::node)
                 .toList();
         long withSpace = nodes.stream()
-                .filter(node -> node.isVoter() && node.isReachable() && !full.contains(node.id()))
+                .filter(node -> node.isVoter() && !full.contains(node.id()))
+                .filter(node -> node.isReachable() || node.witness() != null)
                 .count();
         if (withSpace < quorum.needed() || full.contains(leading)) {
             add(
@@ -434,7 +492,13 @@ final class ClusterViewBuilder {
     private void check(NodeView node) {
         Progress progress = node.progress();
         Long lag = progress == null ? null : progress.lag();
-        if (!node.isReachable()) {
+        if (node.witness() != null) {
+            add(
+                    Code.UNREACHABLE,
+                    node.id(),
+                    node.name() + " is up according to " + node.witness()
+                            + ", but this machine cannot reach it: " + node.error());
+        } else if (!node.isReachable()) {
             add(Code.UNREACHABLE, node.id(), node.name() + " is unreachable: " + node.error());
         } else if (progress != null && !progress.reachable()) {
             String hint = node.status() == null ? "" : node.status().getHint();

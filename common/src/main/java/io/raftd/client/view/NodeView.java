@@ -1,7 +1,7 @@
 package io.raftd.client.view;
 
+import io.raftd.client.Contact;
 import io.raftd.protocol.wire.Status;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param error the reason why the node is unreachable, or another problem with the node
  * @param progress the replication progress, or null if no leader answered
  * @param transfer the snapshot transfer to the node, or null if none is in progress
+ * @param witness a member that is connected to the node although this machine is not, or null
  */
 public record NodeView(
         @Nullable String id,
@@ -23,8 +24,35 @@ public record NodeView(
         @Nullable String error,
         @Nullable Progress progress,
         @Nullable Transfer transfer,
-        @Nullable Long clockOffsetMs) {
+        @Nullable Long clockOffsetMs,
+        Contact contact,
+        @Nullable String witness) {
     private static final int SHOWN_DISK = 8;
+
+    /** Creates a view without details of the contact. */
+    public NodeView(
+            @Nullable String id,
+            String address,
+            @Nullable String diskId,
+            Membership membership,
+            @Nullable Status status,
+            @Nullable String error,
+            @Nullable Progress progress,
+            @Nullable Transfer transfer,
+            @Nullable Long clockOffsetMs) {
+        this(
+                id,
+                address,
+                diskId,
+                membership,
+                status,
+                error,
+                progress,
+                transfer,
+                clockOffsetMs,
+                status == null ? Contact.FAILED : Contact.DIRECT,
+                null);
+    }
 
     /** A node's role in the configuration. */
     public enum Membership {
@@ -60,6 +88,11 @@ public record NodeView(
 
     public boolean isReachable() {
         return status != null;
+    }
+
+    /** Returns whether the node runs, by its own word or a witness's, and is not cut off. */
+    public boolean isUp() {
+        return (status != null || witness != null) && (progress == null || progress.reachable());
     }
 
     public boolean isVoter() {

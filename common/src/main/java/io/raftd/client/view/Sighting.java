@@ -1,7 +1,7 @@
 package io.raftd.client.view;
 
+import io.raftd.client.Contact;
 import io.raftd.protocol.wire.Status;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,12 +13,35 @@ public record Sighting(
         String address,
         @Nullable Status status,
         @Nullable String error,
-        @Nullable Long clockOffsetMs) {
+        @Nullable Long clockOffsetMs,
+        Contact contact) {
+    /** Creates a sighting without details of the contact. */
+    public Sighting(
+            String address,
+            @Nullable Status status,
+            @Nullable String error,
+            @Nullable Long clockOffsetMs) {
+        this(
+                address,
+                status,
+                error,
+                clockOffsetMs,
+                status == null ? Contact.FAILED : Contact.DIRECT);
+    }
+
     public static Sighting answered(String address, Status status, long clockOffsetMs) {
         return new Sighting(address, status, null, clockOffsetMs);
     }
 
     public static Sighting failed(String address, String error) {
         return new Sighting(address, null, error, null);
+    }
+
+    public Sighting with(Contact how) {
+        return new Sighting(address, status, error, clockOffsetMs, how);
+    }
+
+    public Sighting withoutClockOffset() {
+        return new Sighting(address, status, error, null, contact);
     }
 }
