@@ -65,6 +65,7 @@ _raftctl_takes() {
     'read-lease on:--max-drift') values='' ;;
     'read-lease on:--if-config') values='' ;;
     'read-lease off:--if-config') values='' ;;
+    'feature-level raise:--if-config') values='' ;;
     'wait:--node') values='@members' ;;
     'kv put:--file') values='@files' ;;
     'kv put:--ttl') values='' ;;
@@ -231,7 +232,7 @@ _raftctl_place() {
     verbs='' options='-e --endpoints --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key -h --help' arguments=() rest=''
     case $1 in
     '')
-        verbs='status health doctor dashboard events elections log trace debug member leader read-lease wait kv tls lock elect once locks snapshot recover import playground drill bench context shell completion version help'
+        verbs='status health doctor dashboard events elections log trace debug member leader read-lease feature-level wait kv tls lock elect once locks snapshot recover import playground drill bench context shell completion version help'
         ;;
     'status')
         options+=' --watch --interval'
@@ -344,6 +345,12 @@ _raftctl_place() {
         options+=' --duration --max-drift --if-config --dry-run --force'
         ;;
     'read-lease off')
+        options+=' --if-config --dry-run --force'
+        ;;
+    'feature-level')
+        verbs='raise'
+        ;;
+    'feature-level raise')
         options+=' --if-config --dry-run --force'
         ;;
     'wait')
@@ -607,7 +614,7 @@ _raftctl_place() {
         arguments=('bash zsh fish')
         ;;
     'help')
-        verbs='status health doctor dashboard events elections log trace debug member leader read-lease wait kv tls lock elect once locks snapshot recover import playground drill bench context shell completion version help exit-codes recovery'
+        verbs='status health doctor dashboard events elections log trace debug member leader read-lease feature-level wait kv tls lock elect once locks snapshot recover import playground drill bench context shell completion version help exit-codes recovery'
         ;;
     'help elections')
         verbs='history watch'
@@ -629,6 +636,9 @@ _raftctl_place() {
         ;;
     'help read-lease')
         verbs='show on off'
+        ;;
+    'help feature-level')
+        verbs='raise'
         ;;
     'help kv')
         verbs='put get del cas scan incr txn watch history compact export import'

@@ -23,6 +23,7 @@ import io.raftctl.lock.LockCommand;
 import io.raftctl.lock.LocksCommand;
 import io.raftctl.lock.OnceCommand;
 import io.raftctl.log.LogCommand;
+import io.raftctl.member.FeatureLevelCommand;
 import io.raftctl.member.MemberCommand;
 import io.raftctl.playground.PlaygroundCommand;
 import io.raftctl.readlease.ReadLeaseCommand;
@@ -61,6 +62,7 @@ public final class Raftctl extends VerbGroup {
         // The help omits this alias. In other systems "lease" means an expiring key, so the short
         // name could mislead users.
         if (name.isAlias("lease")) return new ReadLeaseCommand();
+        if (name.is("feature-level")) return new FeatureLevelCommand();
         if (name.is("wait")) return new WaitCommand();
         if (name.is("kv")) return new KvCommand();
         if (name.is("tls")) return new TlsCommand();

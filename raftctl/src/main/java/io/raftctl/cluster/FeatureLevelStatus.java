@@ -18,18 +18,26 @@ import org.jspecify.annotations.Nullable;
  *
  * @param node the status to report from, or null if no reachable node supports feature levels
  */
-record FeatureLevelStatus(@Nullable Status node) {
+public record FeatureLevelStatus(@Nullable Status node) {
     /**
      * Uses the leader's status if it includes a feature level, and otherwise another member's
      * status. During an upgrade, the leader may still run an older raftd that reports no level.
      */
-    static FeatureLevelStatus of(ClusterView view) {
+    public static FeatureLevelStatus of(ClusterView view) {
         return new FeatureLevelStatus(
                 Stream.concat(Stream.ofNullable(view.leaderNode()), view.members().stream())
                         .map(NodeView::status)
                         .filter(status -> status != null && status.getFeatureLevel() > 0)
                         .findFirst()
                         .orElse(null));
+    }
+
+    /** Returns whether all members support a level that only an operator can turn on. */
+    public boolean awaitsOperator() {
+        return node != null
+                && node.getAutomaticFeatureLevel() > 0
+                && node.getMaxFeatureLevel()
+                        > Math.max(node.getFeatureLevel(), node.getAutomaticFeatureLevel());
     }
 
     /** Returns a phrase such as "feature level 1 (max 1, held back by n2)", or null if unknown. */
@@ -51,6 +59,9 @@ record FeatureLevelStatus(@Nullable Status node) {
     void details(TextPage page) {
         if (node == null) {
             return;
+        }
+        if (awaitsOperator()) {
+            page.line("to make the upgrade final: raftctl feature-level raise");
         }
         for (Laggard by : node.getHeldBackByList()) {
             int level = by.getFeatureLevel();

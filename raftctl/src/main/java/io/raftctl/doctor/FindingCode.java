@@ -83,6 +83,8 @@ enum FindingCode {
     /** Part of a node's event journal is unreadable. */
     JOURNAL_FLAWED(WARNING),
 
+    /** The cluster was upgraded, and its feature level waits to be raised. */
+    FEATURE_LEVEL(NOTE),
     EVEN_VOTERS(NOTE),
     SINGLE_VOTER(NOTE),
     SHARED_HOST(NOTE),

@@ -1,19 +1,23 @@
 package io.raftctl.doctor;
 
+import io.raftctl.cluster.FeatureLevelStatus;
+import io.raftctl.doctor.ClusterFacts.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /**
  * A check of {@code raftctl doctor} that reports members that run different versions of raftd. Such
- * a mix indicates an unfinished upgrade.
+ * a mix indicates an unfinished upgrade, and so does a feature level that waits to be raised.
  */
 final class VersionCheck implements DoctorCheck {
     @Override
     public List<Finding> examine(ClusterFacts facts) {
         Map<String, List<String>> byVersion = facts.now().versions();
         if (byVersion.size() < 2) {
-            return List.of();
+            return FeatureLevelStatus.of(facts.now()).awaitsOperator()
+                    ? List.of(reversible())
+                    : List.of();
         }
         List<String> words = new ArrayList<>();
         byVersion.forEach(
@@ -26,5 +30,14 @@ final class VersionCheck implements DoctorCheck {
                 .first("finish the upgrade, one node at a time")
                 .explained(String.join("; ", words))
                 .with("versions", words));
+    }
+
+    private static Finding reversible() {
+        return Finding.of(
+                        FindingCode.FEATURE_LEVEL,
+                        List.of(),
+                        "all members support a higher feature level than the cluster uses",
+                        "feature-level raise")
+                .explained("Until you raise it, you can go back to the older release.");
     }
 }

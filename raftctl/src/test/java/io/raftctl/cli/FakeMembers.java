@@ -145,7 +145,7 @@ final class FakeMembers {
                 lease = change.getSetLease().hasLease() ? change.getSetLease().getLease() : null;
                 yield null;
             }
-            case CHANGE_NOT_SET -> Answer.failed(ErrorCode.INVALID, "no change");
+            case RAISE_LEVEL, CHANGE_NOT_SET -> Answer.failed(ErrorCode.INVALID, "no change");
         };
     }
 

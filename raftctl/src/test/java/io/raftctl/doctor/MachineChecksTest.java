@@ -78,6 +78,21 @@ class MachineChecksTest {
     }
 
     @Test
+    void notesAFeatureLevelThatOnlyTheOperatorRaises() {
+        FactsFixture fixture = new FactsFixture()
+                .all(status -> status.setFeatureLevel(2)
+                        .setMaxFeatureLevel(3)
+                        .setAutomaticFeatureLevel(2));
+        assertThat(fixture.finding(FindingCode.FEATURE_LEVEL).next())
+                .isEqualTo("feature-level raise");
+        FactsFixture founded = new FactsFixture()
+                .all(status -> status.setFeatureLevel(2)
+                        .setMaxFeatureLevel(3)
+                        .setAutomaticFeatureLevel(3));
+        assertThat(founded.codes()).isEmpty();
+    }
+
+    @Test
     void notesEnabledFaultInjection() {
         FactsFixture fixture =
                 new FactsFixture().all(status -> status.setFaults(Faults.getDefaultInstance()));

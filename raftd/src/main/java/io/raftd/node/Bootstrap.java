@@ -152,7 +152,8 @@ final class Bootstrap {
                 && heard.values().stream().allMatch(g -> g.heard().equals(all));
     }
 
-    private Target formCluster(long wallMillis, UUID cluster) {
+    private Target formCluster(long wallMillis, UUID random) {
+        UUID cluster = ClusterIds.founded(random, options.capabilities().featureLevel());
         List<Member> members = new ArrayList<>();
         for (Listed l : options.bootstrap()) {
             ReplicaId replica = l.node().equals(self.node())

@@ -11,25 +11,36 @@ import io.raftd.raft.model.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Raises the cluster's feature level when a command needs a higher level. The feature level
- * determines which kinds of entry the cluster may write. The level is raised only on demand,
- * because raising it prevents a rollback to an older version of raftd.
+ * Raises the cluster's feature level when a command needs a higher one. It does so only on demand,
+ * because a raise prevents a rollback to an older release.
  *
- * <p>A command that needs a higher level waits here until that level is committed. The level can be
- * raised only if every member has reported that it supports the new level. This includes learners
- * and members that are down. If any member has not reported such support, the command is refused.
+ * <p>The command waits here until the level is committed. It is refused unless every member has
+ * reported that it supports the level, including learners and members that are down.
  */
 final class FeatureLevelRaiser {
     private final Raft raft;
     private final MemberCapabilities capabilities;
+    private final int automatic;
     private List<Input.Propose> waiting = new ArrayList<>();
     private int committed = Configuration.FIRST_LEVEL;
 
-    FeatureLevelRaiser(Raft raft, MemberCapabilities capabilities) {
+    /** {@code automatic} is the highest level that needs no operator. */
+    FeatureLevelRaiser(Raft raft, MemberCapabilities capabilities, int automatic) {
         this.raft = raft;
         this.capabilities = capabilities;
+        this.automatic = automatic;
+    }
+
+    /**
+     * Returns the highest level that a command may ask for without fear of a refusal. Features
+     * beyond level 2 check this first, and make do with less if it is too low.
+     */
+    int usableLevel() {
+        return Math.max(
+                raft.configuration().featureLevel(), Math.min(automatic, capabilities.common()));
     }
 
     /** Returns whether the level must be raised before the command can be proposed. */
@@ -84,11 +95,10 @@ final class FeatureLevelRaiser {
             return;
         }
         if (raft.configuration().featureLevel() < level) {
-            for (Member m : raft.configuration().members()) {
-                if (!capabilities.supports(m.replica(), level)) {
-                    request.reply().refused(heldBack(m, level));
-                    return;
-                }
+            Refusal heldBack = heldBack(level);
+            if (heldBack != null) {
+                request.reply().refused(heldBack);
+                return;
             }
             Configuration c = raft.configuration();
             ChangeOutcome change = raft.changeMembership(c.current(), c.lease(), level);
@@ -98,6 +108,17 @@ final class FeatureLevelRaiser {
             }
         }
         waiting.add(request);
+    }
+
+    /** Returns why the cluster cannot rise to the level, or null if it can. */
+    @Nullable
+    Refusal heldBack(int level) {
+        for (Member m : raft.configuration().members()) {
+            if (!capabilities.supports(m.replica(), level)) {
+                return heldBack(m, level);
+            }
+        }
+        return null;
     }
 
     private Refusal heldBack(Member m, int level) {

@@ -26,6 +26,7 @@ final class MemberCapabilities {
     private Configuration configuration;
     private Map<ReplicaId, PeerCapabilities> known = Map.of();
     private long maxStateBytes;
+    private int common;
 
     MemberCapabilities(ReplicaId self, PeerCapabilities own, Configuration configuration) {
         this.self = self;
@@ -39,6 +40,11 @@ final class MemberCapabilities {
         return maxStateBytes;
     }
 
+    /** Returns the highest feature level that all members have reported. */
+    int common() {
+        return common;
+    }
+
     /** Sets the current configuration. */
     void use(Configuration next) {
         configuration = next;
@@ -50,6 +56,11 @@ final class MemberCapabilities {
                 members.put(m.replica(), capabilities);
             }
         }
+        common = next.members().stream()
+                .map(m -> reported.get(m.replica()))
+                .mapToInt(each -> each == null ? Configuration.FIRST_LEVEL : each.featureLevel())
+                .min()
+                .orElse(Configuration.FIRST_LEVEL);
         known = Collections.unmodifiableMap(members);
         maxStateBytes = members.values().stream()
                 .mapToLong(PeerCapabilities::maxStateBytes)

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,15 +36,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class MembershipChanges {
     private final Raft raft;
+    private final IntFunction<@Nullable Refusal> levelRefusal;
     private final Supplier<Refusal> notLeader;
     private final List<Input.ChangeMembers> confirmed = new ArrayList<>();
     private @Nullable Started started;
 
     private record Started(Input.ChangeMembers request, Next plan, long term) {}
 
-    /** {@code notLeader} supplies the refusal to send if this node cannot act as leader. */
-    MembershipChanges(Raft raft, Supplier<Refusal> notLeader) {
+    /**
+     * {@code levelRefusal} says why the cluster cannot rise to a feature level, if it cannot.
+     * {@code notLeader} supplies the refusal to send if this node cannot act as leader.
+     */
+    MembershipChanges(
+            Raft raft, IntFunction<@Nullable Refusal> levelRefusal, Supplier<Refusal> notLeader) {
         this.raft = raft;
+        this.levelRefusal = levelRefusal;
         this.notLeader = notLeader;
     }
 
@@ -113,13 +120,21 @@ final class MembershipChanges {
 
     private void execute(Input.ChangeMembers request, Next plan) {
         Configuration c = raft.configuration();
+        Refusal heldBack = plan.featureLevel() > c.featureLevel()
+                ? levelRefusal.apply(plan.featureLevel())
+                : null;
+        if (heldBack != null) {
+            request.reply().refused(heldBack);
+            return;
+        }
         if (request.dryRun()) {
             Configuration planned = new Configuration(
-                    plan.group(), null, c.removed(), plan.lease(), c.featureLevel());
+                    plan.group(), null, c.removed(), plan.lease(), plan.featureLevel());
             request.reply().done(outcome(planned, plan));
             return;
         }
-        ChangeOutcome change = raft.changeMembership(plan.group(), plan.lease(), c.featureLevel());
+        ChangeOutcome change =
+                raft.changeMembership(plan.group(), plan.lease(), plan.featureLevel());
         if (change == ChangeOutcome.STARTED) {
             started = new Started(request, plan, raft.term());
         } else {
@@ -168,6 +183,7 @@ final class MembershipChanges {
         return !c.isJoint()
                 && raft.configurationIndex() <= raft.commit()
                 && c.current().equals(plan.group())
+                && c.featureLevel() >= plan.featureLevel()
                 && Objects.equals(c.lease(), plan.lease());
     }
 

@@ -18,14 +18,15 @@ sealed interface MembershipPlan {
     /**
      * The configuration to propose.
      *
-     * @param half the new voters and learners. They form the new half of the joint configuration if
-     *     the set of voters changes.
+     * @param group the new voters and learners. They form the new half of the joint configuration
+     *     if the set of voters changes.
      * @param lease the read lease after the change, or null for none
      * @param checks one sentence for each safety check that passed
      */
     record Next(
             Group group,
             @Nullable ReadLease lease,
+            int featureLevel,
             Quorum before,
             Quorum after,
             List<String> checks)

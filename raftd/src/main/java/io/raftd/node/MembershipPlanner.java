@@ -9,6 +9,7 @@ import io.raftd.node.port.MembershipChange.AddLearner;
 import io.raftd.node.port.MembershipChange.Demote;
 import io.raftd.node.port.MembershipChange.Name;
 import io.raftd.node.port.MembershipChange.Promote;
+import io.raftd.node.port.MembershipChange.RaiseLevel;
 import io.raftd.node.port.MembershipChange.Reconfigure;
 import io.raftd.node.port.MembershipChange.Remove;
 import io.raftd.node.port.MembershipChange.Replace;
@@ -65,6 +66,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     private final Group current;
     private final List<String> checks = new ArrayList<>();
     private final Set<ReplicaId> moved = new HashSet<>();
+    private int featureLevel;
 
     /**
      * The leader's view of the cluster at planning time.
@@ -83,6 +85,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         this.view = view;
         this.force = force;
         this.current = view.configuration().current();
+        this.featureLevel = view.configuration().featureLevel();
     }
 
     /** Plans a change. {@code force} skips only the check that a quorum is reachable. */
@@ -373,6 +376,15 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                 : next(current, change.lease(), "this");
     }
 
+    @Override
+    public MembershipPlan raiseLevel(RaiseLevel change) {
+        if (change.level() <= featureLevel) {
+            return new Unchanged();
+        }
+        featureLevel = change.level();
+        return next(current.voters(), current.learners(), "this");
+    }
+
     /**
      * Returns a refusal if the list is empty, is too long or has duplicates. Otherwise returns
      * null.
@@ -437,7 +449,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                             : "no quorum: " + describe(before) + startFirst(current.voters()));
         }
         checks.add("the change leaves " + describe(after) + (live ? "" : "; forced"));
-        return new Next(group, lease, before, after, checks);
+        return new Next(group, lease, featureLevel, before, after, checks);
     }
 
     /** Returns the advice to start the voters that would be unreachable. */

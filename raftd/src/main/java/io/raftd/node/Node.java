@@ -112,6 +112,7 @@ public final class Node {
         final Raft raft;
         final AppliedState machine;
         final StateLimit limit;
+        final FeatureLevelRaiser levelRaiser;
         final Upkeep upkeep;
         final PendingRequests requests;
         final SnapshotCoordinator snapshots;
@@ -137,8 +138,8 @@ public final class Node {
             capabilities = new MemberCapabilities(
                     raft.self(), options.capabilities(), raft.configuration());
             limit = new StateLimit(raft, machine, options.state(), capabilities::maxStateBytes);
+            levelRaiser = new FeatureLevelRaiser(raft, capabilities, ClusterIds.automaticLevel(id));
             upkeep = new Upkeep(raft, machine, limit);
-            FeatureLevelRaiser levelRaiser = new FeatureLevelRaiser(raft, capabilities);
             requests = new PendingRequests(raft, machine, options.inboxBytes(), limit, levelRaiser);
             snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
         }
@@ -483,6 +484,11 @@ public final class Node {
     /** Returns the current term, or 0 without a cluster. This is cheaper than {@link #status}. */
     public long term() {
         return cluster == null ? 0 : cluster.raft.term();
+    }
+
+    /** Returns the highest feature level that the cluster has, or would rise to by itself. */
+    public int usableLevel() {
+        return cluster == null ? Configuration.FIRST_LEVEL : cluster.levelRaiser.usableLevel();
     }
 
     /** Returns the leader, or null if none is known. This is cheaper than {@link #status}. */

@@ -76,7 +76,7 @@ final class PendingRequests {
         this.maxUndurableBytes = maxUndurableBytes;
         this.limit = limit;
         this.levelRaiser = levelRaiser;
-        this.changes = new MembershipChanges(raft, this::notLeader);
+        this.changes = new MembershipChanges(raft, levelRaiser::heldBack, this::notLeader);
     }
 
     /** Returns the total size of the accepted but unanswered commands, measured as log entries. */

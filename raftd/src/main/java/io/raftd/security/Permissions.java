@@ -210,6 +210,7 @@ public final class Permissions {
                         .map(seat -> seat.getMember().getNode())
                         .collect(Collectors.joining(",", "member reconfigure ", ""));
             case SET_LEASE -> change.getSetLease().hasLease() ? "read-lease on" : "read-lease off";
+            case RAISE_LEVEL -> "feature-level raise " + change.getRaiseLevel();
             case CHANGE_NOT_SET -> "member";
         };
     }

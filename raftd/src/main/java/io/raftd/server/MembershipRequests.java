@@ -96,6 +96,7 @@ final class MembershipRequests {
             case SET_LEASE ->
                 new MembershipChange.SetLease(
                         wire.getSetLease().hasLease() ? lease(wire.getSetLease()) : null);
+            case RAISE_LEVEL -> new MembershipChange.RaiseLevel(wire.getRaiseLevel());
             case CHANGE_NOT_SET ->
                 throw new IllegalArgumentException(
                         "this raftd does not support that member change; next: upgrade raftd");

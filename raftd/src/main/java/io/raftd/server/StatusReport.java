@@ -1,5 +1,6 @@
 package io.raftd.server;
 
+import io.raftd.node.ClusterIds;
 import io.raftd.node.FeatureLevelSupport;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.PeerCapabilities;
@@ -223,6 +224,9 @@ public final class StatusReport {
         }
         FeatureLevelSupport support = FeatureLevelSupport.of(c, now.membership().capabilities());
         status.setFeatureLevel(c.featureLevel()).setMaxFeatureLevel(support.highest());
+        if (now.cluster() != null) {
+            status.setAutomaticFeatureLevel(ClusterIds.automaticLevel(now.cluster()));
+        }
         for (FeatureLevelSupport.Laggard by : support.heldBackBy()) {
             status.addHeldBackByBuilder().setNode(by.node()).setFeatureLevel(by.featureLevel());
         }

@@ -80,7 +80,7 @@ class MembershipChangesTest {
         Settings settings = Settings.of(ELECTION_TIMEOUT, ELECTION_TIMEOUT / 10);
         raft = new Raft(N1, settings, bound -> 0, stored, 0);
         changes = new MembershipChanges(
-                raft, () -> new Refusal(Reason.NOT_LEADER, "n2 leads", SECOND));
+                raft, level -> null, () -> new Refusal(Reason.NOT_LEADER, "n2 leads", SECOND));
     }
 
     private void elect() {

@@ -13,6 +13,8 @@ import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.Proposal;
 import io.raftd.node.port.Input;
+import io.raftd.node.port.MembershipChange;
+import io.raftd.node.port.MembershipOutcome;
 import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.model.Message;
@@ -74,8 +76,8 @@ class ReleaseScenarioTest {
         assertWriteSucceeds();
         cluster.run(LONGEST_TIMEOUT);
         assertThat(lastIndex(cluster.leader())).isEqualTo(before + 2);
-        assertThat(levels()).containsExactly(2, 2, 2);
-        assertThat(formats()).containsExactly(2, 2, 2);
+        assertThat(levels()).containsExactly(3, 3, 3);
+        assertThat(formats()).containsExactly(3, 3, 3);
         SimNode other = cluster.followers().get(0);
         other.install(MixedReleases.OLD);
         assertThat(other.release())
@@ -112,6 +114,29 @@ class ReleaseScenarioTest {
         older.install(MixedReleases.NEW);
         cluster.run(LONGEST_TIMEOUT);
         assertWriteSucceeds();
+    }
+
+    private CapturedReply<MembershipOutcome> raise() {
+        CapturedReply<MembershipOutcome> reply = new CapturedReply<>();
+        MembershipChange raise = new MembershipChange.RaiseLevel(MixedReleases.NEW);
+        cluster.leader().offer(new Input.ChangeMembers(raise, null, false, false, reply));
+        cluster.await("the raise is answered", SECOND, reply::isAnswered);
+        return reply;
+    }
+
+    @Case("S33/level")
+    @Test
+    void anOperatorRaisesTheLevelOnceAllMembersSupportIt() {
+        SimNode older = cluster.followers().get(0);
+        older.install(MixedReleases.OLD);
+        cluster.run(LONGEST_TIMEOUT);
+        assertThat(raise().refusal()).isEqualTo(Reason.UNSAFE);
+        older.install(MixedReleases.NEW);
+        cluster.run(LONGEST_TIMEOUT);
+        assertThat(requireNonNull(raise().value()).unchanged()).isFalse();
+        cluster.run(LONGEST_TIMEOUT);
+        assertThat(formats()).containsExactly(3, 3, 3);
+        assertThat(requireNonNull(raise().value()).unchanged()).isTrue();
     }
 
     @Case("S33/level")

@@ -122,6 +122,14 @@ public sealed interface MembershipChange {
         }
     }
 
+    /** Raises the feature level to at least {@code level}. */
+    record RaiseLevel(int level) implements MembershipChange {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.raiseLevel(this);
+        }
+    }
+
     /** A visitor with one method for each kind of change. */
     interface Handler<R> {
         R addLearner(AddLearner change);
@@ -139,5 +147,7 @@ public sealed interface MembershipChange {
         R reconfigure(Reconfigure change);
 
         R setLease(SetLease change);
+
+        R raiseLevel(RaiseLevel change);
     }
 }

@@ -1,0 +1,56 @@
+package io.raftctl.member;
+
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftd.protocol.wire.ChangeMembers;
+import io.raftd.protocol.wire.MembersChanged;
+import io.raftd.raft.model.Configuration;
+import java.util.concurrent.Callable;
+
+/** {@code raftctl feature-level raise} takes an upgraded cluster to the newest feature level. */
+final class FeatureLevelRaiseCommand extends Verb implements Callable<Integer> {
+    private static final int LEVEL = Configuration.NEWEST_LEVEL;
+    private static final String FINAL = "Releases that do not support it can never join again.";
+
+    private final ChangeOptions options = new ChangeOptions();
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Raise the feature level, which cannot be undone",
+                "Level 3 lets the history grow beyond 64 MiB, and gives leases an owner. Every"
+                        + " member must support it. " + FINAL,
+                "Only an upgraded cluster needs this command. A cluster that this release founded"
+                        + " rises by itself when a feature needs it.");
+        options.describe(syntax);
+        syntax.examples("raftctl feature-level raise --dry-run", "raftctl feature-level raise");
+    }
+
+    @Override
+    public Integer call() {
+        ChangeMembers.Builder change = ChangeMembers.newBuilder().setRaiseLevel(LEVEL);
+        try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
+            MembersChanged result = changes.plan(change);
+            if (!result.getUnchanged() && !changes.isDryRun()) {
+                globals().confirm("Raise the feature level to " + LEVEL + "?", FINAL);
+                result = changes.request(change);
+            }
+            print(result, changes.isDryRun());
+        }
+        return 0;
+    }
+
+    private void print(MembersChanged result, boolean dryRun) {
+        String done = dryRun
+                ? "The feature level would rise to " + LEVEL
+                : "The feature level is " + LEVEL;
+        globals()
+                .output()
+                .print(
+                        result.getUnchanged() ? "unchanged" : done,
+                        json -> json.put("changed", !result.getUnchanged() && !dryRun)
+                                .put("dryRun", dryRun)
+                                .put("featureLevel", LEVEL)
+                                .put("configIndex", result.getConfigIndex()));
+    }
+}
