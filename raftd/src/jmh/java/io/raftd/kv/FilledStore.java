@@ -88,9 +88,9 @@ public class FilledStore {
     /** Checks that every put took effect and that the number of keys is unchanged. */
     @TearDown(Level.Iteration)
     public void check() {
-        if (store.items().revision() != puts || store.items().cells().size() != keys) {
+        if (store.keys().revision() != puts || store.keys().table().size() != keys) {
             throw new IllegalStateException(puts + " puts made revision "
-                    + store.items().revision() + " of " + store.items().cells().size() + " keys");
+                    + store.keys().revision() + " of " + store.keys().table().size() + " keys");
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.raftd.kv;
 
+import io.raftd.kv.command.CommandResult;
+import io.raftd.kv.command.SessionStamp;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -34,7 +36,7 @@ public class PutChecksBench {
     /** Measures hashing an item's key, value and revisions for the digest. */
     @Benchmark
     public long digest() {
-        return Items.Cell.of(key, value, 1, 2, 2, 0).hash();
+        return Cell.of(key, value, 1, 2, 2, 0).hash();
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.raftd.kv;
 
+import static java.util.Objects.requireNonNull;
+
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
@@ -8,17 +10,13 @@ import io.raftd.kv.command.CommandResult.Nothing;
 import io.raftd.kv.command.CoordinationCommand;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.Query;
-import io.raftd.kv.command.Query.Changes;
-import io.raftd.kv.command.Query.Get;
-import io.raftd.kv.command.Query.Leases;
-import io.raftd.kv.command.Query.ReadOnly;
-import io.raftd.kv.command.Query.Scan;
-import io.raftd.kv.command.Query.Totals;
+import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
+import io.raftd.work.Quota;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.Consumer;
@@ -35,31 +33,37 @@ public final class KeyValueStore implements StateMachine {
     /** How many revisions a new cluster skips by default. See {@link #forNewCluster()}. */
     public static final long SKIPPED_REVISIONS = 1_000_000_000;
 
-    private final Items items;
+    private final KeySpace keys;
+    private final Restores restores;
     private final Sessions sessions;
-    private long appliedIndex;
-    private long clusterTimeMs;
+    private final CommandRunner runner;
+
+    /** The entry that has paused, or null between two entries. */
+    private @Nullable Task<CommandResult> applying;
 
     /** Creates an empty store. */
     public KeyValueStore() {
-        items = new Items();
-        sessions = new Sessions();
+        this(new KeySpace());
     }
 
-    /** Creates a store that has applied the log up to {@code appliedIndex}. */
-    KeyValueStore(Items items, Sessions sessions, long appliedIndex, long clusterTimeMs) {
-        this.items = items;
+    private KeyValueStore(KeySpace empty) {
+        this(empty, new Restores(empty, null, null), new Sessions());
+    }
+
+    KeyValueStore(KeySpace keys, Restores restores, Sessions sessions) {
+        this.keys = keys;
+        this.restores = restores;
         this.sessions = sessions;
-        this.appliedIndex = appliedIndex;
-        this.clusterTimeMs = clusterTimeMs;
+        runner = new CommandRunner(keys, restores);
     }
 
-    /**
-     * Returns an independent copy, whose cost does not depend on the number of keys. The copy may
-     * be handed to another thread.
-     */
+    /** Returns an independent copy in O(1). The copy may be handed to another thread. */
     public KeyValueStore fork() {
-        return new KeyValueStore(items.fork(), sessions.fork(), appliedIndex, clusterTimeMs);
+        if (applying != null) {
+            throw new IllegalStateException("entry " + keys.index() + " is only partly applied");
+        }
+        KeySpace forked = keys.fork();
+        return new KeyValueStore(forked, restores.fork(forked), sessions.fork());
     }
 
     /**
@@ -68,7 +72,7 @@ public final class KeyValueStore implements StateMachine {
      * {@link #read} returns has the same listener.
      */
     public KeyValueStore listen(Consumer<Change> listener) {
-        items.listen(listener);
+        keys.listen(listener);
         return this;
     }
 
@@ -86,12 +90,17 @@ public final class KeyValueStore implements StateMachine {
 
     KeyValueStore forNewCluster(long skippedRevisions) {
         KeyValueStore copy = fork();
-        copy.items.restart(skippedRevisions);
+        copy.keys.restart(skippedRevisions);
+        copy.restores.expire(Long.MAX_VALUE);
         return copy;
     }
 
-    Items items() {
-        return items;
+    KeySpace keys() {
+        return keys;
+    }
+
+    Restores restores() {
+        return restores;
     }
 
     Sessions sessions() {
@@ -100,56 +109,97 @@ public final class KeyValueStore implements StateMachine {
 
     /** Returns the index of the last applied entry, or 0 if there is none. */
     long appliedIndex() {
-        return appliedIndex;
+        return keys.index();
     }
 
     /** Returns the cluster time (the leader's timestamp) of the last applied entry. */
     long clusterTimeMs() {
-        return clusterTimeMs;
+        return keys.nowMs();
     }
 
     /**
-     * Applies the next log entry.
+     * Applies the next log entry to its end.
      *
      * @throws IllegalStateException if the entry is out of order or its command is malformed. The
      *     store must not be used afterwards.
      */
     @Override
-    public io.raftd.kv.command.CommandResult apply(Entry entry) {
-        if (entry.index() != appliedIndex + 1) {
-            throw new IllegalStateException(
-                    "index " + entry.index() + " does not follow appliedIndex " + appliedIndex);
+    public CommandResult apply(Entry entry) {
+        return requireNonNull(apply(entry, new Quota(Long.MAX_VALUE)));
+    }
+
+    @Override
+    public @Nullable CommandResult apply(Entry entry, Quota quota) {
+        Task<CommandResult> task = applying;
+        if (task == null) {
+            quota.spend(Quota.KEY + entry.payloadLength());
+            advanceTo(entry);
+            task = entry.type() == EntryType.COMMAND
+                    ? start(decode(entry))
+                    : new Applying(unused -> new Nothing(), null);
         }
-        if (entry.clusterTimeMs() < clusterTimeMs) {
+        CommandResult result = task.run(quota);
+        applying = result == null ? task : null;
+        return result;
+    }
+
+    /** Does what every entry does, whatever its type: it moves the clocks. */
+    private void advanceTo(Entry entry) {
+        if (entry.index() != appliedIndex() + 1) {
+            throw new IllegalStateException(
+                    "index " + entry.index() + " does not follow appliedIndex " + appliedIndex());
+        }
+        if (entry.clusterTimeMs() < clusterTimeMs()) {
             throw new IllegalStateException("entry " + entry
-                    + " would move the cluster time back from " + clusterTimeMs + " ms to "
+                    + " would move the cluster time back from " + clusterTimeMs() + " ms to "
                     + entry.clusterTimeMs() + " ms");
         }
-        items.leases().advance(entry.term(), entry.clusterTimeMs() - clusterTimeMs);
-        appliedIndex = entry.index();
-        clusterTimeMs = entry.clusterTimeMs();
-        sessions.sweep(clusterTimeMs);
-        items.advance(appliedIndex, clusterTimeMs);
+        keys.leases().advance(entry.term(), entry.clusterTimeMs() - clusterTimeMs());
+        keys.advance(entry.index(), entry.clusterTimeMs());
+        sessions.sweep(clusterTimeMs());
+        restores.expire(clusterTimeMs());
         if (raisesLevel(entry)) {
-            items.raiseLevel(entry.term());
+            keys.startHistory(entry.term());
         }
-        if (entry.type() != EntryType.COMMAND) {
-            return new Nothing();
+    }
+
+    private Task<CommandResult> start(Proposal proposal) {
+        SessionStamp stamp = proposal.hasSession() ? proposal.stamp() : null;
+        CommandResult known = stamp == null ? null : sessions.admit(stamp, clusterTimeMs());
+        return known == null
+                ? new Applying(proposal.command().accept(runner), stamp)
+                : new Applying(unused -> known, null);
+    }
+
+    /** Runs a command, caches its result in its session, and then tidies up. */
+    private final class Applying implements Task<CommandResult> {
+        private final Task<CommandResult> command;
+        private final @Nullable SessionStamp stamp;
+        private @Nullable CommandResult result;
+
+        Applying(Task<CommandResult> command, @Nullable SessionStamp stamp) {
+            this.command = command;
+            this.stamp = stamp;
         }
-        Proposal proposal = decode(entry);
-        CommandResult result = proposal.hasSession()
-                ? sessions.once(
-                        proposal.stamp(),
-                        clusterTimeMs,
-                        () -> proposal.command().accept(items))
-                : proposal.command().accept(items);
-        items.endRevision();
-        return result;
+
+        @Override
+        public @Nullable CommandResult run(Quota quota) {
+            if (result == null) {
+                result = command.run(quota);
+                if (result == null) {
+                    return null;
+                }
+                if (stamp != null) {
+                    sessions.record(stamp, result);
+                }
+            }
+            return keys.endRevision(quota) && keys.history().reclaim(quota) ? result : null;
+        }
     }
 
     private boolean raisesLevel(Entry entry) {
         return entry.type() == EntryType.CONFIGURATION
-                && !items.keepsHistory()
+                && !keys.keepsHistory()
                 && ConfigurationCodec.decode(entry.payload()).featureLevel()
                         >= CoordinationCommand.LEVEL;
     }
@@ -157,19 +207,19 @@ public final class KeyValueStore implements StateMachine {
     /**
      * Returns a maintenance command for the leader to propose, or null if none is needed. One such
      * command sets the size limit of the history to an eighth of {@code maxStateBytes}, but to at
-     * most {@link ChangeHistory#MAX_BYTES}. The other command advances the leases' clock and
-     * removes the expired leases.
+     * most {@link History#INITIAL_LIMIT}. The other command advances the leases' clock and removes
+     * the expired leases.
      */
     @Override
     public byte @Nullable [] upkeep(long nowMs, long maxStateBytes) {
-        if (!items.keepsHistory()) {
+        if (!keys.keepsHistory()) {
             return null;
         }
-        long limit = Math.max(1, Math.min(maxStateBytes / 8, ChangeHistory.MAX_BYTES));
-        if (limit != items.history().limit()) {
+        long limit = Math.max(1, Math.min(maxStateBytes / 8, History.INITIAL_LIMIT));
+        if (limit != keys.history().limit()) {
             return encode(new CoordinationCommand.LimitHistory(limit));
         }
-        return nowMs - clusterTimeMs >= items.leases().tickMs()
+        return nowMs - clusterTimeMs() >= keys.leases().tickMs()
                 ? encode(new CoordinationCommand.Expire())
                 : null;
     }
@@ -189,37 +239,37 @@ public final class KeyValueStore implements StateMachine {
     }
 
     /**
-     * Answers a query.
+     * Answers a {@link io.raftd.kv.command.Query} or {@link StoreReader#QUERY}.
      *
-     * @throws IllegalArgumentException if the argument is not an {@link io.raftd.kv.command.Query}
+     * @throws IllegalArgumentException for any other query
      */
     @Override
-    public io.raftd.kv.command.QueryResult query(Query query) {
-        if (query instanceof Get get) {
-            return items.get(get);
+    public Answer query(Query query) {
+        if (query instanceof io.raftd.kv.command.Query known) {
+            return query(known);
         }
-        if (query instanceof Scan scan) {
-            return items.scan(scan);
-        }
-        if (query instanceof ReadOnly read) {
-            return new TransactionRun(items).run(read.transaction());
-        }
-        if (query instanceof Changes changes) {
-            return new CoordinationQueries(items).changes(changes);
-        }
-        if (query instanceof Leases leases) {
-            return new CoordinationQueries(items)
-                    .leases(leases, leases.clusterTimeMs() - clusterTimeMs);
-        }
-        if (query instanceof Totals) {
-            return new CoordinationQueries(items).totals();
+        if (query.equals(StoreReader.QUERY)) {
+            return reader();
         }
         throw new IllegalArgumentException("not a query to this store: " + query);
     }
 
+    public QueryResult query(io.raftd.kv.command.Query query) {
+        return new Queries(keys.visible()).answer(query);
+    }
+
+    public StoreReader reader() {
+        return new StoreReader(keys);
+    }
+
+    @Override
+    public void discard() {
+        keys.discard();
+    }
+
     @Override
     public long heapBytes() {
-        return items.bytes() + items.leases().bytes() + sessions.bytes();
+        return keys.table().bytes() + keys.leases().bytes() + sessions.bytes();
     }
 
     @Override
@@ -240,7 +290,7 @@ public final class KeyValueStore implements StateMachine {
         Proposal proposal = CommandCodec.decode(command, 0, command.length);
         return proposal.hasSession() && sessions.has(proposal.stamp())
                 ? 0
-                : proposal.command().accept(new StateGrowth(items));
+                : proposal.command().accept(new StateGrowth(keys));
     }
 
     /**
@@ -255,12 +305,17 @@ public final class KeyValueStore implements StateMachine {
 
     @Override
     public StateMachine read(InputStream in) throws IOException {
-        return StateCodec.read(in).listen(items.listener());
+        KeyValueStore loaded = StateCodec.read(in);
+        loaded.keys.listen(keys.listener());
+        return loaded;
     }
 
     @Override
     public long digest() {
-        return items.digest() + sessions.digest() + hash(items.revision(), clusterTimeMs);
+        return keys.digest()
+                + restores.digest()
+                + sessions.digest()
+                + hash(keys.revision(), clusterTimeMs());
     }
 
     /** Returns the contribution of the revision and the cluster time to the digest. */

@@ -1,8 +1,7 @@
 package io.raftd.kv;
 
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +30,7 @@ final class LeaseTable {
     private OrderedMap<Granted> byDeadline = new OrderedMap<>();
 
     /** The keys that have a lease, ordered by lease id and then by key. */
-    private OrderedMap<byte[]> keys = new OrderedMap<>();
+    private OrderedMap<Boolean> keys = new OrderedMap<>();
 
     private long term;
     private long clockMs;
@@ -70,6 +69,7 @@ final class LeaseTable {
         fork.keys = keys.fork();
         fork.digest = digest;
         fork.linkBytes = linkBytes;
+        fork.expired = expired;
         return fork;
     }
 
@@ -87,10 +87,6 @@ final class LeaseTable {
 
     OrderedMap<Granted> byId() {
         return byId;
-    }
-
-    OrderedMap<byte[]> keys() {
-        return keys;
     }
 
     long bytes() {
@@ -133,26 +129,31 @@ final class LeaseTable {
         return first == null ? null : byDeadline.get(first);
     }
 
-    /**
-     * Removes and returns the expired lease with the earliest deadline. Returns null if no lease
-     * has expired. The lease's keys stay linked to its id, so that the caller can find and delete
-     * them.
-     */
+    /** Returns the expired lease with the earliest deadline, or null if no lease has expired. */
     @Nullable
-    Granted pollOverdue() {
+    Granted overdue() {
         Granted next = nextToExpire();
         // Timestamps are rounded down, so at the deadline itself a part of the ttl may be left.
         if (next == null || next.deadlineMs >= clockMs) {
             return null;
         }
-        remove(next.id);
-        expired++;
         return next;
+    }
+
+    void countExpiry() {
+        expired++;
     }
 
     @Nullable
     Granted get(long id) {
         return byId.get(encode(id));
+    }
+
+    /** Returns the lease with the next id in unsigned order, or null. */
+    @Nullable
+    Granted after(long id) {
+        byte[] next = byId.ceilingKey(join(id, new byte[1]));
+        return next == null ? null : byId.get(next);
     }
 
     /** Uses the seed to derive a positive id that is not in use. */
@@ -168,6 +169,13 @@ final class LeaseTable {
     void start(long id, long ttlMs, boolean implicit) {
         remove(id);
         add(new Granted(id, ttlMs, clockMs + ttlMs, implicit));
+    }
+
+    void renewAll() {
+        byId.fork().forEach((id, lease) -> {
+            start(lease.id(), lease.ttlMs(), lease.implicit());
+            return true;
+        });
     }
 
     void add(Granted lease) {
@@ -191,7 +199,7 @@ final class LeaseTable {
             linkBytes -= LINK_BYTES + key.length;
         }
         if (to != 0) {
-            keys.put(join(to, key), key);
+            keys.put(join(to, key), true);
             linkBytes += LINK_BYTES + key.length;
         }
     }
@@ -199,7 +207,7 @@ final class LeaseTable {
     /** Removes a lease if it is implicit and has no keys left. */
     void removeIfUnused(long id) {
         Granted lease = get(id);
-        if (lease != null && lease.implicit && keysOf(id, 1).isEmpty()) {
+        if (lease != null && lease.implicit && countKeys(id, 1) == 0) {
             remove(id);
         }
     }
@@ -207,21 +215,34 @@ final class LeaseTable {
     /** Returns whether a lease is implicit and has only one key left. */
     boolean endsWithNextKey(long id) {
         Granted lease = get(id);
-        return lease != null && lease.implicit && keysOf(id, 2).size() == 1;
+        return lease != null && lease.implicit && countKeys(id, 2) == 1;
     }
 
-    /** Returns the keys of a lease in ascending order. */
-    List<byte[]> keysOf(long id) {
-        return keysOf(id, Integer.MAX_VALUE);
-    }
-
-    private List<byte[]> keysOf(long id, int limit) {
-        List<byte[]> found = new ArrayList<>();
+    /** Counts the keys of a lease, but stops at {@code limit}. */
+    int countKeys(long id, int limit) {
+        int[] found = {0};
         keys.forEachFrom(
-                encode(id),
-                (link, key) ->
-                        ByteWords.at(link, 0) == id && found.add(key) && found.size() < limit);
-        return found;
+                encode(id), (link, unused) -> ByteWords.at(link, 0) == id && ++found[0] < limit);
+        return found[0];
+    }
+
+    /** Returns a lease's next key in ascending order, or null. Start with an empty key. */
+    byte @Nullable [] keyAfter(long id, byte[] key) {
+        Link next = linkAfter(id, key);
+        return next == null || next.lease != id ? null : next.key;
+    }
+
+    /** A key and its lease. */
+    record Link(long lease, byte[] key) {}
+
+    /** Returns the next link, in the order of lease ids and then of keys, or null. */
+    @Nullable
+    Link linkAfter(long id, byte[] key) {
+        byte[] next = keys.ceilingKey(join(id, Arrays.copyOf(key, key.length + 1)));
+        return next == null
+                ? null
+                : new Link(
+                        ByteWords.at(next, 0), Arrays.copyOfRange(next, Long.BYTES, next.length));
     }
 
     private static byte[] encode(long number) {

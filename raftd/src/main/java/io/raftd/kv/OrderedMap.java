@@ -147,6 +147,16 @@ final class OrderedMap<V> {
         return node.count == 0 ? null : node.keys[0];
     }
 
+    /** Returns the smallest key at or after {@code from}, or null if there is none. */
+    byte @Nullable [] ceilingKey(byte[] from) {
+        byte[][] found = {null};
+        forEachFrom(from, (key, value) -> {
+            found[0] = key;
+            return false;
+        });
+        return found[0];
+    }
+
     /** Visits the mappings at or after {@code from} in order, until the visitor returns false. */
     <X extends Exception> void forEachFrom(byte[] from, Visitor<? super V, X> visitor) throws X {
         visit(root, from, visitor);

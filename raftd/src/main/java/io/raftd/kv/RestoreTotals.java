@@ -1,6 +1,5 @@
 package io.raftd.kv;
 
-import io.raftd.kv.Items.Cell;
 import io.raftd.kv.command.RestoreStep;
 import java.util.UUID;
 

@@ -7,7 +7,7 @@ import io.raftd.kv.command.CommandResult.Rejected;
 import io.raftd.kv.command.SessionStamp;
 import java.nio.ByteBuffer;
 import java.util.UUID;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The table of client sessions, which ensures that a retried write is executed at most once. A
@@ -41,6 +41,9 @@ final class Sessions {
 
     private long digest;
     private long bytes;
+
+    /** The session of the write that is being executed. */
+    private @Nullable SessionState admitted;
 
     Sessions() {
         this(new OrderedMap<>(), new OrderedMap<>());
@@ -97,11 +100,12 @@ final class Sessions {
     }
 
     /**
-     * Executes the command and returns its result. A repeated command gets the cached result. The
-     * command is rejected if its session has expired, or if the client has already confirmed
-     * receiving the result.
+     * Opens or extends the session of a write. Returns null if the write must be executed, and then
+     * passed to {@link #record}. Otherwise returns its result: the cached one if it is a retry, or
+     * a rejection if its session has expired or the client has confirmed receiving the result.
      */
-    CommandResult once(SessionStamp stamp, long nowMs, Supplier<CommandResult> command) {
+    @Nullable
+    CommandResult admit(SessionStamp stamp, long nowMs) {
         byte[] id = idOf(stamp);
         SessionState known = byId.get(id);
         boolean live = known == null
@@ -116,9 +120,20 @@ final class Sessions {
         discount(session);
         extend(session, nowMs + LIFETIME_MS);
         session.completeBefore(stamp.firstIncomplete());
-        CommandResult result = answer(session, stamp.sequence(), command);
         count(session);
-        return result;
+        admitted = session;
+        if (stamp.sequence() < session.firstIncomplete()) {
+            return Rejected.STALE;
+        }
+        return session.answer(stamp.sequence());
+    }
+
+    /** Caches the result of the write that was admitted last. */
+    void record(SessionStamp stamp, CommandResult result) {
+        SessionState session = requireNonNull(admitted);
+        discount(session);
+        session.keep(stamp.sequence(), result);
+        count(session);
     }
 
     /** Returns whether a result is cached for this stamp. */
@@ -127,20 +142,6 @@ final class Sessions {
         return known != null
                 && stamp.sequence() >= known.firstIncomplete()
                 && known.answer(stamp.sequence()) != null;
-    }
-
-    private static CommandResult answer(
-            SessionState session, long sequence, Supplier<CommandResult> command) {
-        if (sequence < session.firstIncomplete()) {
-            return Rejected.STALE;
-        }
-        CommandResult kept = session.answer(sequence);
-        if (kept != null) {
-            return kept;
-        }
-        CommandResult result = command.get();
-        session.keep(sequence, result);
-        return result;
     }
 
     private SessionState open(byte[] id, long expiresMs) {

@@ -1,6 +1,5 @@
 package io.raftd.kv;
 
-import io.raftd.kv.Items.Cell;
 import io.raftd.kv.command.CommandResult.NotRestored;
 import io.raftd.kv.command.RestoreStep.Batch;
 import io.raftd.kv.command.RestoreStep.Begin;
@@ -24,7 +23,7 @@ final class StagedRestore {
     private static final long STAGING_TAG = 0x73746167696e67L;
 
     private final Begin begin;
-    private final OrderedMap<Cell> cells;
+    private final KeyTable table;
     private Mark mark;
 
     /**
@@ -40,26 +39,26 @@ final class StagedRestore {
 
     /** Starts a restore with no items staged. */
     StagedRestore(Begin begin, long nowMs) {
-        this(begin, new OrderedMap<>(), new Mark(0, 0, 0, new byte[0], nowMs + LIFETIME_MS));
+        this(begin, new KeyTable(), new Mark(0, 0, 0, new byte[0], nowMs + LIFETIME_MS));
     }
 
-    StagedRestore(Begin begin, OrderedMap<Cell> cells, Mark mark) {
+    StagedRestore(Begin begin, KeyTable table, Mark mark) {
         this.begin = begin;
-        this.cells = cells;
+        this.table = table;
         this.mark = mark;
     }
 
     /** Returns an independent copy in O(1). */
     StagedRestore fork() {
-        return new StagedRestore(begin, cells.fork(), mark);
+        return new StagedRestore(begin, table.fork(), mark);
     }
 
     Begin begin() {
         return begin;
     }
 
-    OrderedMap<Cell> cells() {
-        return cells;
+    KeyTable table() {
+        return table;
     }
 
     Mark mark() {
@@ -86,7 +85,7 @@ final class StagedRestore {
             last = pair.key();
             bytes += pair.bytes();
         }
-        return bytes > begin.bytes() || cells.size() + batch.pairs().size() > begin.items()
+        return bytes > begin.bytes() || table.size() + batch.pairs().size() > begin.items()
                 ? NotRestored.TOO_LARGE
                 : null;
     }
@@ -101,7 +100,7 @@ final class StagedRestore {
         long digest = mark.digest;
         for (Pair pair : batch.pairs()) {
             Cell cell = Cell.restored(pair.key(), pair.value());
-            cells.put(pair.key(), cell);
+            table.put(pair.key(), cell);
             last = pair.key();
             bytes += pair.bytes();
             digest += cell.hash();
@@ -113,7 +112,7 @@ final class StagedRestore {
      * Returns whether the staged items match the count, size and digest announced in {@link Begin}.
      */
     boolean isComplete() {
-        return cells.size() == begin.items()
+        return table.size() == begin.items()
                 && mark.bytes == begin.bytes()
                 && mark.digest == begin.digest();
     }

@@ -1,7 +1,6 @@
 package io.raftd.kv;
 
-import io.raftd.kv.Items.Cell;
-import io.raftd.kv.Items.Restored;
+import io.raftd.kv.Restores.Restored;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CommandResult.CompareFailed;
 import io.raftd.kv.command.CommandResult.NotRestored;
@@ -87,13 +86,12 @@ public final class StateCodec {
      * Writes the store, which must not change meanwhile. Flushes the stream but does not close it.
      */
     static void write(KeyValueStore store, OutputStream to) throws IOException {
-        Items items = store.items();
+        KeySpace keys = store.keys();
         write(store, to, out -> {
-            out.writeLong(items.cells().size());
-            items.cells().forEach((key, cell) -> {
-                write(key, cell, items.keepsHistory(), out);
-                return true;
-            });
+            out.writeLong(keys.table().size());
+            for (TreeCursor at = keys.table().tree().cursor(); at.isValid(); at.next()) {
+                write(at.key(), at.cell().unpack(), keys.keepsHistory(), out);
+            }
         });
     }
 
@@ -105,20 +103,21 @@ public final class StateCodec {
     private static void write(KeyValueStore store, OutputStream to, Section cells)
             throws IOException {
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(to, BUFFER_BYTES));
-        Items items = store.items();
+        KeySpace keys = store.keys();
+        Restores restores = store.restores();
         Sessions sessions = store.sessions();
         boolean plain =
-                !items.keepsHistory() && items.restored() == null && items.staging() == null;
-        out.writeByte(plain ? PLAIN : items.keepsHistory() ? WITH_HISTORY : WITH_RESTORES);
+                !keys.keepsHistory() && restores.last() == null && restores.staging() == null;
+        out.writeByte(plain ? PLAIN : keys.keepsHistory() ? WITH_HISTORY : WITH_RESTORES);
         out.writeLong(store.appliedIndex());
         out.writeLong(store.clusterTimeMs());
         if (!plain) {
-            write(items.restored(), out);
+            write(restores.last(), out);
         }
-        out.writeLong(items.revisionSinceRestore());
-        if (items.keepsHistory()) {
-            write(items.leases(), out);
-            write(items.history(), out);
+        out.writeLong(keys.revision() - keys.base());
+        if (keys.keepsHistory()) {
+            write(keys.leases(), out);
+            write(keys.history(), out);
         }
         cells.writeTo(out);
         out.writeLong(sessions.byId().size());
@@ -127,7 +126,7 @@ public final class StateCodec {
             return true;
         });
         if (!plain) {
-            write(items.staging(), out);
+            write(restores.staging(), out);
         }
         out.writeLong(store.digest());
         out.writeLong(store.appliedIndex());
@@ -155,11 +154,10 @@ public final class StateCodec {
         out.writeLong(staging.begin().digest());
         out.writeLong(staging.mark().next());
         out.writeLong(staging.mark().expiresMs());
-        out.writeLong(staging.cells().size());
-        staging.cells().forEach((key, cell) -> {
-            write(key, cell.value(), out);
-            return true;
-        });
+        out.writeLong(staging.table().size());
+        for (TreeCursor at = staging.table().tree().cursor(); at.isValid(); at.next()) {
+            write(at.key(), at.cell().unpack().value(), out);
+        }
     }
 
     private static void write(UUID id, DataOutputStream out) throws IOException {
@@ -193,10 +191,10 @@ public final class StateCodec {
         }
     }
 
-    private static void write(@Nullable Cell cell, DataOutputStream out) throws IOException {
+    private static void write(@Nullable PackedCell cell, DataOutputStream out) throws IOException {
         out.writeBoolean(cell != null);
         if (cell != null) {
-            write(cell, true, out);
+            write(cell.unpack(), true, out);
         }
     }
 
@@ -213,17 +211,18 @@ public final class StateCodec {
         });
     }
 
-    private static void write(ChangeHistory history, DataOutputStream out) throws IOException {
+    private static void write(History history, DataOutputStream out) throws IOException {
         out.writeLong(history.limit());
         out.writeLong(history.oldest());
-        out.writeLong(history.size());
-        for (int i = 0; i < history.size(); i++) {
-            ChangeHistory.Kept change = history.get(i);
-            out.writeShort(change.key().length);
-            out.write(change.key());
-            out.writeLong(change.revision());
-            write(change.before(), out);
-            write(change.after(), out);
+        out.writeLong(history.end() - history.first());
+        for (long position = history.first(); position < history.end(); position++) {
+            HistoryChunk chunk = history.chunk(position);
+            byte[] key = chunk.key(position);
+            out.writeShort(key.length);
+            out.write(key);
+            out.writeLong(history.revision(position));
+            write(chunk.before(position), out);
+            write(chunk.after(position), out);
         }
     }
 
@@ -314,7 +313,7 @@ public final class StateCodec {
         write(store, to, out -> {
             out.writeLong(summary.items());
             StateReader.Sink copy =
-                    (key, cell) -> write(key, cell, store.items().keepsHistory(), out);
+                    (key, cell) -> write(key, cell, store.keys().keepsHistory(), out);
             if (!new StateReader(source.open(), copy).read().equals(summary)) {
                 throw new IOException("the state changed while it was being copied");
             }

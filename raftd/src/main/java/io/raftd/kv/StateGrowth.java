@@ -1,6 +1,5 @@
 package io.raftd.kv;
 
-import io.raftd.kv.Items.Cell;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.Command.CompareAndSet;
 import io.raftd.kv.command.Command.Delete;
@@ -23,7 +22,7 @@ import java.util.function.ToLongFunction;
  * needs memory for its <i>link</i> to that lease. A put with a time to live (TTL) creates an
  * <i>implicit</i> lease, which is removed when it has no keys left.
  */
-record StateGrowth(Items items) implements Command.Handler<Long> {
+record StateGrowth(KeySpace keys) implements Command.Handler<Long> {
     @Override
     public Long put(Put c) {
         return Pair.bytes(c.key(), c.value()) - bytes(c.key());
@@ -104,12 +103,12 @@ record StateGrowth(Items items) implements Command.Handler<Long> {
      * key, the put's new implicit lease also takes the place of the old lease.
      */
     private long reusedLeaseBytes(TransactionOp.Put put) {
-        Cell old = items.cells().get(put.key());
+        PackedCell old = keys.table().tree().find(put.key());
         if (old == null || old.lease() == 0) {
             return 0;
         }
         boolean addsLease = put.expiry() == TransactionOp.Expiry.TTL
-                && !items.leases().endsWithNextKey(old.lease());
+                && !keys.leases().endsWithNextKey(old.lease());
         return leaseBytes(put) - (addsLease ? LeaseTable.LEASE_BYTES : 0);
     }
 
@@ -122,7 +121,7 @@ record StateGrowth(Items items) implements Command.Handler<Long> {
     private long keptLeaseBytes(TransactionOp op) {
         return op instanceof TransactionOp.Put put
                         && put.expiry() == TransactionOp.Expiry.LEASE
-                        && items.leases().endsWithNextKey(put.operand())
+                        && keys.leases().endsWithNextKey(put.operand())
                 ? LeaseTable.LEASE_BYTES
                 : 0;
     }
@@ -165,7 +164,7 @@ record StateGrowth(Items items) implements Command.Handler<Long> {
     }
 
     private long bytes(byte[] key) {
-        Cell cell = items.cells().get(key);
-        return cell == null ? 0 : Pair.bytes(key, cell.value());
+        PackedCell cell = keys.table().tree().find(key);
+        return cell == null ? 0 : (long) Pair.OVERHEAD + key.length + cell.valueLength();
     }
 }

@@ -1,29 +1,25 @@
 package io.raftd.kv;
 
-import io.raftd.kv.ChangeHistory.Kept;
-import io.raftd.kv.Items.Cell;
-import io.raftd.kv.Items.Restored;
-import io.raftd.kv.Items.Sums;
 import io.raftd.kv.LeaseTable.Granted;
+import io.raftd.kv.Restores.Restored;
 import io.raftd.kv.StagedRestore.Mark;
 import io.raftd.kv.command.RestoreStep.Begin;
-import io.raftd.kv.command.RestoreStep.Pair;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Builds a {@link KeyValueStore} from a snapshot. A {@link StateReader} parses the snapshot and
- * passes each part, such as an item, a lease or a session, to this loader.
- */
+/** Builds a {@link KeyValueStore} from the parts that a {@link StateReader} finds in a snapshot. */
 final class StateLoader implements StateReader.Sink {
     private final boolean withData;
-    private final OrderedMap.Builder<Cell> cells = new OrderedMap.Builder<>();
+    private final KeyTable table = new KeyTable();
     private final Sessions sessions = new Sessions();
-    private final OrderedMap.Builder<Cell> staged = new OrderedMap.Builder<>();
+    private final KeyTable staged = new KeyTable();
+
+    /** Points from each key to its last change so far. Snapshots do not store these links. */
+    private final KeyTree lastChanges = new KeyTree();
+
     private LeaseTable leases = new LeaseTable(0, 0);
-    private ChangeHistory history = new ChangeHistory(0, 0);
-    private long itemsDigest;
-    private long itemsBytes;
+    private History history = new History(0, 0);
+    private long clusterTimeMs;
     private @Nullable Restored restored;
     private @Nullable StagedRestore staging;
 
@@ -39,6 +35,11 @@ final class StateLoader implements StateReader.Sink {
     }
 
     @Override
+    public void clusterTime(long ms) {
+        clusterTimeMs = ms;
+    }
+
+    @Override
     public void restored(Restored last) {
         restored = last;
     }
@@ -49,7 +50,7 @@ final class StateLoader implements StateReader.Sink {
     }
 
     @Override
-    public void history(ChangeHistory empty) {
+    public void history(History empty) {
         history = empty;
     }
 
@@ -59,9 +60,14 @@ final class StateLoader implements StateReader.Sink {
     }
 
     @Override
-    public void change(Kept change) {
+    public void change(byte[] key, long revision, @Nullable Cell before, @Nullable Cell after) {
         if (withData) {
-            history.add(change);
+            lastChanges.update(key, last -> {
+                Cell pointer = Cell.pointer(revision, history.end());
+                Cell linked = before == null || last == null ? before : before.at(last.position());
+                history.add(key, revision, clusterTimeMs, linked, after);
+                return after == null ? null : pointer;
+            });
         }
     }
 
@@ -72,11 +78,12 @@ final class StateLoader implements StateReader.Sink {
                     "state: a key has the unknown lease " + Long.toHexString(cell.lease()));
         }
         if (withData) {
-            cells.add(key, cell);
+            PackedCell last = lastChanges.find(key);
+            table.put(key, last == null ? cell : cell.at(last.position()));
             leases.move(key, 0, cell.lease());
+        } else {
+            table.account(key, cell, 1);
         }
-        itemsDigest += cell.hash();
-        itemsBytes += Pair.bytes(key, cell.value());
     }
 
     @Override
@@ -87,21 +94,21 @@ final class StateLoader implements StateReader.Sink {
     @Override
     public void staged(byte[] key, Cell cell) {
         if (withData) {
-            staged.add(key, cell);
+            staged.put(key, cell);
         }
     }
 
     @Override
     public void staging(Begin begin, Mark mark) {
-        staging = new StagedRestore(begin, staged.build(), mark);
+        staging = new StagedRestore(begin, staged, mark);
     }
 
     /** Returns the loaded store. {@code read} is the result of {@link StateReader#read}. */
     KeyValueStore store(StateSummary read) {
-        long revision = read.revision() - (restored == null ? 0 : restored.before());
-        Items items = new Items(
-                cells.build(), revision, new Sums(itemsDigest, itemsBytes), restored, staging);
-        return new KeyValueStore(
-                items.with(leases, history), sessions, read.appliedIndex(), read.clusterTimeMs());
+        history.loaded();
+        KeySpace keys = new KeySpace(
+                table, leases, history, restored == null ? 0 : restored.before(), read.revision());
+        keys.advance(read.appliedIndex(), read.clusterTimeMs());
+        return new KeyValueStore(keys, new Restores(keys, restored, staging), sessions);
     }
 }

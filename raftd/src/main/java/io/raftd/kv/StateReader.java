@@ -1,7 +1,6 @@
 package io.raftd.kv;
 
-import io.raftd.kv.Items.Cell;
-import io.raftd.kv.Items.Restored;
+import io.raftd.kv.Restores.Restored;
 import io.raftd.kv.StagedRestore.Mark;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
@@ -34,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 final class StateReader {
     /** Receives the parts of the state in the order in which they are stored. */
     interface Sink {
+        default void clusterTime(long ms) {}
+
         /** Receives the last committed restore. */
         default void restored(Restored restored) {}
 
@@ -43,9 +44,10 @@ final class StateReader {
         default void lease(LeaseTable.Granted lease) {}
 
         /** Receives an empty history. Its changes then arrive through {@link #change}. */
-        default void history(ChangeHistory empty) {}
+        default void history(History empty) {}
 
-        default void change(ChangeHistory.Kept change) {}
+        default void change(
+                byte[] key, long revision, @Nullable Cell before, @Nullable Cell after) {}
 
         void item(byte[] key, Cell cell) throws IOException;
 
@@ -97,6 +99,7 @@ final class StateReader {
         }
         long appliedIndex = natural("applied index");
         clusterTimeMs = natural("cluster time");
+        sink.clusterTime(clusterTimeMs);
         if (format >= StateCodec.WITH_RESTORES && flag("restored")) {
             restored();
         }
@@ -161,7 +164,7 @@ final class StateReader {
     }
 
     private void history() throws IOException {
-        ChangeHistory history = new ChangeHistory(
+        History history = new History(
                 atLeastOne("history limit"), within(0, fullRevision + 1, "oldest revision"));
         digest += history.digest();
         sink.history(history);
@@ -170,13 +173,10 @@ final class StateReader {
             byte[] key = key();
             last = LEAST;
             changed = within(changed, fullRevision, "revision of a change");
-            ChangeHistory.Kept change = new ChangeHistory.Kept(
-                    key,
-                    changed,
-                    flag("before") ? cell(key) : null,
-                    flag("after") ? cell(key) : null);
-            digest += change.hash();
-            sink.change(change);
+            Cell before = flag("before") ? cell(key) : null;
+            Cell after = flag("after") ? cell(key) : null;
+            digest += History.hash(changed, before, after);
+            sink.change(key, changed, before, after);
         }
     }
 

@@ -58,7 +58,7 @@ class CoordinationModelTest {
     private CommandResult last = new CommandResult.Nothing();
     private final NaiveCoordination model = new NaiveCoordination(
             () -> ((Written) last).value(),
-            key -> requireNonNull(store.items().item(key)).lease());
+            key -> requireNonNull(store.keys().get(key)).lease());
     private StateMachine.View frozen = store.view();
     private byte[] frozenBytes = {};
 
@@ -208,7 +208,7 @@ class CoordinationModelTest {
                 store.query(new Query.Leases(0, ALL, log.timeMs)),
                 new QueryResult.Leases(model.leases(), false, model.revision()));
         assertThat(store.heapBytes() - store.sessionBytes()).isEqualTo(model.heapBytes());
-        assertThat(store.items().history().bytes()).isEqualTo(model.historyBytes());
+        assertThat(store.keys().history().bytes()).isEqualTo(model.historyBytes());
     }
 
     private void compareReads(RandomCoordination draw) {

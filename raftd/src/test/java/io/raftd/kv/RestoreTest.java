@@ -91,9 +91,9 @@ class RestoreTest {
 
     /** Asserts that the step is rejected and changes neither the items nor the staged restore. */
     private void assertRefused(RestoreStep step, NotRestored why) {
-        long items = store.items().digest();
+        long items = itemsDigest();
         assertThat(apply(step)).isEqualTo(why);
-        assertThat(store.items().digest()).isEqualTo(items);
+        assertThat(itemsDigest()).isEqualTo(items);
     }
 
     @Test
@@ -147,11 +147,11 @@ class RestoreTest {
         apply(new Commit(ID));
         long sum = 0;
         for (Pair pair : PAIRS) {
-            Items one = new Items();
-            one.put(new Put(pair.key(), pair.value()));
+            KeySpace one = new KeySpace();
+            one.put(pair.key(), pair.value(), 0);
             sum += one.digest();
         }
-        assertThat(store.items().digest() - new Items.Restored(ID, 0).hash()).isEqualTo(sum);
+        assertThat(itemsDigest() - new Restores.Restored(ID, 0).hash()).isEqualTo(sum);
     }
 
     @Test
@@ -245,10 +245,10 @@ class RestoreTest {
     @Test
     void abortDiscardsStagedItems() {
         put("a", "old");
-        long before = store.items().digest();
+        long before = itemsDigest();
         stage();
         assertThat(apply(new Abort(ID))).isEqualTo(new Written(1, true, 0));
-        assertThat(store.items().digest()).isEqualTo(before);
+        assertThat(itemsDigest()).isEqualTo(before);
         assertRefused(new Commit(ID), NotRestored.NO_STAGING);
         assertRefused(batch(0), NotRestored.NO_STAGING);
     }
@@ -262,7 +262,7 @@ class RestoreTest {
         assertThat(apply(batch(1))).isInstanceOf(Written.class);
         log.timeMs += StagedRestore.LIFETIME_MS;
         store.apply(log.noop());
-        assertThat(store.items().digest()).isZero();
+        assertThat(itemsDigest()).isZero();
         sequence = 0;
         SessionStamp later = new SessionStamp(session(2), 1, 1, log.timeMs);
         assertThat(store.apply(log.command(later, batch(2)))).isEqualTo(NotRestored.NO_STAGING);
@@ -356,5 +356,9 @@ class RestoreTest {
         assertThat(StateCodecTest.written(store.view())[0]).isEqualTo((byte) 2);
         apply(new Abort(ID));
         assertThat(StateCodecTest.written(store.view())[0]).isEqualTo((byte) 1);
+    }
+
+    private long itemsDigest() {
+        return store.keys().digest() + store.restores().digest();
     }
 }

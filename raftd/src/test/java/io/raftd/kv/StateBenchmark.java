@@ -44,7 +44,7 @@ final class StateBenchmark {
                 });
                 time("read", () -> {
                     try (InputStream in = Files.newInputStream(file)) {
-                        return StateCodec.read(in).items().cells().size();
+                        return StateCodec.read(in).keys().table().size();
                     }
                 });
             }

@@ -207,7 +207,7 @@ class StateCodecTest {
     void equalStatesWriteEqualBytes(long seed) throws IOException {
         KeyValueStore one = withPast(new SplittableRandom(31));
         KeyValueStore another = withPast(new SplittableRandom(seed));
-        assertThat(one.items().cells().size()).isEqualTo(300);
+        assertThat(one.keys().table().size()).isEqualTo(300);
         assertThat(one.sessions().byId().size()).isEqualTo(300);
         assertSame(another, one);
     }

@@ -26,11 +26,11 @@ class StateGrowthTest {
 
     private void assertGrowth(long expected, Command command) {
         SessionStamp stamp = new SessionStamp(session(1), ++sequence, sequence, 0);
-        long before = store.items().bytes();
+        long before = store.keys().table().bytes();
         byte[] encoded = CommandCodec.encode(new Proposal(stamp, command));
         assertThat(store.growth(encoded)).isEqualTo(expected);
         store.apply(log.command(stamp, command));
-        assertThat(store.items().bytes() - before).isEqualTo(expected);
+        assertThat(store.keys().table().bytes() - before).isEqualTo(expected);
         assertThat(store.growth(encoded))
                 .as("growth from a command that has already been executed")
                 .isZero();

@@ -1,6 +1,7 @@
 package io.raftd.node.port;
 
 import io.raftd.raft.model.Entry;
+import io.raftd.work.Quota;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -27,7 +28,19 @@ public interface StateMachine {
      */
     Result apply(Entry entry);
 
+    /**
+     * Applies the next committed entry as far as the quota goes. Returns null if the entry is not
+     * finished; the caller then passes the same entry again. Meanwhile, queries see no half-done
+     * write, and {@link #digest} and {@link #view} must not be called.
+     */
+    default @Nullable Result apply(Entry entry, Quota quota) {
+        return apply(entry);
+    }
+
     Answer query(Query query);
+
+    /** Tells this machine that a snapshot has replaced it. It is not used again. */
+    default void discard() {}
 
     /**
      * Returns a hash of the whole state, including client sessions. Nodes that have applied the
@@ -75,9 +88,8 @@ public interface StateMachine {
     }
 
     /**
-     * Captures the current state. This is cheap, but not O(1), because the view copies the
-     * references to the changes in the history. Another thread may serialize the view while this
-     * machine applies more entries.
+     * Captures the current state in O(1). Another thread may serialize the view while this machine
+     * applies more entries.
      */
     View view();
 

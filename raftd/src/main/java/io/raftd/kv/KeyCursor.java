@@ -1,0 +1,96 @@
+package io.raftd.kv;
+
+import static java.util.Objects.requireNonNull;
+
+import io.raftd.kv.command.Item;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Walks the keys of a range in ascending order, as they were at one revision. The cursor starts
+ * before the first key. Each step is short, so a reader can stop after any step and continue in a
+ * later turn.
+ *
+ * <p>At an old revision, a step can land on a key that did not exist then. The methods that
+ * describe the value may be called only if {@link #exists}.
+ */
+public final class KeyCursor {
+    private final TreeCursor live;
+    private final long base;
+    private final @Nullable Past past;
+    private @Nullable TreeCursor current;
+    private @Nullable PackedCell cell;
+
+    /** What is needed to undo the changes from position {@code since} on. */
+    record Past(History history, long since, TreeCursor deleted) {}
+
+    KeyCursor(TreeCursor live, long base, @Nullable Past past) {
+        this.live = live;
+        this.base = base;
+        this.past = past;
+    }
+
+    /** Moves to the next key. Returns false at the end of the range. */
+    public boolean advance() {
+        if (current != null) {
+            current.next();
+        }
+        current = live.isValid() ? live : null;
+        if (past != null
+                && past.deleted.isValid()
+                && (current == null || live.compareTo(past.deleted.key()) > 0)) {
+            current = past.deleted;
+        }
+        cell = current == null ? null : cellAt(current);
+        return current != null;
+    }
+
+    private @Nullable PackedCell cellAt(TreeCursor at) {
+        PackedCell newest = at.cell();
+        if (past != null && newest.position() >= past.since) {
+            return past.history.cellBefore(at.key(), newest.position(), past.since);
+        }
+        return existsNow() ? newest : null;
+    }
+
+    /** Returns whether the key existed at the cursor's revision. */
+    public boolean exists() {
+        return cell != null;
+    }
+
+    /** Returns whether the key exists at the newest revision. */
+    boolean existsNow() {
+        return current == live;
+    }
+
+    public byte[] key() {
+        return requireNonNull(current).key();
+    }
+
+    public int keyLength() {
+        return requireNonNull(current).keyLength();
+    }
+
+    public Item item() {
+        return requireNonNull(cell).unpack().item(key(), base);
+    }
+
+    public int valueLength() {
+        return requireNonNull(cell).valueLength();
+    }
+
+    public long createRevision() {
+        return base + requireNonNull(cell).createRevision();
+    }
+
+    public long modRevision() {
+        return base + requireNonNull(cell).modRevision();
+    }
+
+    public long version() {
+        return requireNonNull(cell).version();
+    }
+
+    public long lease() {
+        return requireNonNull(cell).lease();
+    }
+}

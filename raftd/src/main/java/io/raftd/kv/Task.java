@@ -1,0 +1,19 @@
+package io.raftd.kv;
+
+import static java.util.Objects.requireNonNull;
+
+import io.raftd.work.Quota;
+import org.jspecify.annotations.Nullable;
+
+/** A computation that can pause when its quota is used up, and continue later. */
+@FunctionalInterface
+interface Task<R> {
+    /** Returns the result, or null if the task has paused and must be run again. */
+    @Nullable
+    R run(Quota quota);
+
+    /** Runs the task to its end. */
+    default R finish() {
+        return requireNonNull(run(new Quota(Long.MAX_VALUE)));
+    }
+}
