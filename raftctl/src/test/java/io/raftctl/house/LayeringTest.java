@@ -123,11 +123,11 @@ class LayeringTest {
             Map.entry(RAFT, Set.of()),
             Map.entry(METRICS, Set.of(PROTOCOL)),
             Map.entry(MONITORING, Set.of(NODE, METRICS, PROTOCOL, CLIENT)),
-            Map.entry(NODE, Set.of(RAFT, METRICS, FILES)),
+            Map.entry(NODE, Set.of(RAFT, WORK, METRICS, FILES)),
             Map.entry(STORAGE, Set.of(RAFT, NODE, METRICS, FILES)),
             Map.entry(TRACE, Set.of(RAFT, NODE, PROTOCOL)),
             Map.entry(TRANSPORT, Set.of(TRACE, SECURITY, TLS, RAFT, NODE, METRICS, PROTOCOL)),
-            Map.entry(KV, Set.of(RAFT, NODE)),
+            Map.entry(KV, Set.of(RAFT, NODE, WORK)),
             Map.entry(
                     SERVER,
                     Set.of(WATCH, WORK, SECURITY, TLS, RAFT, NODE, KV, METRICS, FILES, PROTOCOL)),

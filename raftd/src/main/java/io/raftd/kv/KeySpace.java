@@ -185,9 +185,11 @@ final class KeySpace {
         history = history.successor(revision + 1);
     }
 
-    /** Charges the open views for the keys and the history, which the store no longer uses. */
+    /** Lets go of all data. What the open views hold is charged to them. */
     void discard() {
         table.tree().discard(table.bytes());
+        table = new KeyTable();
+        leases = new LeaseTable(0, 0);
         history = history.successor(history.oldest());
     }
 

@@ -5,10 +5,22 @@ import io.raftd.node.port.StateMachine.Answer;
 import io.raftd.node.port.StateMachine.Query;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.model.Entry;
+import io.raftd.work.Quota;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the node's state machine, and tracks the last log entry applied to it. */
+/**
+ * Holds the node's state machine, and applies the committed entries to it. A turn applies only a
+ * slice of them, or a part of a large one, so that heartbeats and replication go on.
+ */
 final class AppliedState {
+    private final ArrayDeque<Entry> committed = new ArrayDeque<>();
+
+    /** Whether the machine has begun the first committed entry, and has not finished it. */
+    private boolean withinEntry;
+
     private StateMachine machine;
     private long applied;
     private @Nullable Entry last;
@@ -52,16 +64,36 @@ final class AppliedState {
         return digestIndex;
     }
 
-    Result apply(Entry e) {
-        if (e.index() != applied + 1) {
-            throw new IllegalStateException(
-                    "cannot apply entry " + e + ", because the last applied index is " + applied);
+    /** Returns whether committed entries wait for the next turn. */
+    boolean hasBacklog() {
+        return !committed.isEmpty();
+    }
+
+    /** Returns whether an entry is partly applied. No snapshot can be taken until it ends. */
+    boolean isWithinEntry() {
+        return withinEntry;
+    }
+
+    /** Queues more committed entries, and applies the oldest ones as far as the quota goes. */
+    void apply(List<Entry> more, Quota quota, BiConsumer<Entry, Result> finished) {
+        committed.addAll(more);
+        while (!committed.isEmpty() && !quota.isUsedUp()) {
+            Entry e = committed.element();
+            if (e.index() != applied + 1) {
+                throw new IllegalStateException("cannot apply entry " + e
+                        + ", because the last applied index is " + applied);
+            }
+            Result result = machine.apply(e, quota);
+            withinEntry = result == null;
+            if (result == null) {
+                return;
+            }
+            committed.remove();
+            applied = e.index();
+            last = e;
+            digest();
+            finished.accept(e, result);
         }
-        Result result = machine.apply(e);
-        applied = e.index();
-        last = e;
-        digest();
-        return result;
     }
 
     Answer query(Query query) {
@@ -70,6 +102,9 @@ final class AppliedState {
 
     /** Switches to a state machine that has applied all entries up to {@code index}. */
     void replace(StateMachine replacement, long index) {
+        machine.discard();
+        committed.clear();
+        withinEntry = false;
         machine = replacement;
         applied = index;
         last = null;

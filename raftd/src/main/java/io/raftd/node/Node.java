@@ -29,6 +29,7 @@ import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.StoredState;
+import io.raftd.work.Quota;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,9 @@ public final class Node {
      * Nodes thus record digests at the same indexes, so their states can be compared.
      */
     public static final int DIGEST_EVERY = 256;
+
+    /** The {@link Quota} of one turn for applying entries. It is a few milliseconds of work. */
+    public static final long APPLIED_PER_TURN = 8192L * Quota.KEY;
 
     /**
      * How long the disk must be idle, in ns, before the node records in the log that the last write
@@ -254,7 +258,7 @@ public final class Node {
         }
         c.upkeep.addTo(c.requests);
         c.requests.submit();
-        Ready ready = c.raft.ready();
+        Ready ready = c.raft.ready(!c.machine.hasBacklog());
         long leaderTerm = c.raft.roleName() == RoleName.LEADER ? c.raft.term() : 0;
         observer.beforeReady(ready, leaderTerm, c.raft.configuration());
         execute(c, ready);
@@ -315,7 +319,9 @@ public final class Node {
             return now + IDLE_TURN_INTERVAL;
         }
         if (cluster != null
-                && (cluster.raft.hasMoreToApply() || cluster.requests.hasMoreToSubmit())) {
+                && (cluster.raft.hasMoreToApply()
+                        || cluster.machine.hasBacklog()
+                        || cluster.requests.hasMoreToSubmit())) {
             return now;
         }
         if (cluster == null && forming) {
@@ -438,10 +444,10 @@ public final class Node {
         ready.fetches()
                 .forEach(f ->
                         disk.read(f.from(), f.maxBytes(), entries -> c.raft.fetched(f, entries)));
-        for (Entry e : ready.committed()) {
-            c.requests.applied(e, c.machine.apply(e));
+        c.machine.apply(ready.committed(), new Quota(APPLIED_PER_TURN), (e, result) -> {
+            c.requests.applied(e, result);
             c.snapshots.applied(e);
-        }
+        });
         c.snapshots.execute(ready, now);
         ready.reads().forEach(c.requests::granted);
         for (Event e : ready.events()) {

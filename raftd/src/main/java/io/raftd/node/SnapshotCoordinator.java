@@ -57,6 +57,10 @@ final class SnapshotCoordinator {
     private List<Snapshot> kept = List.of();
     private @Nullable View next;
     private boolean taking;
+
+    /** Whether a snapshot is due, and waits for the end of a partly applied entry. */
+    private boolean postponed;
+
     private long bytes;
     private long entries;
     private @Nullable Incoming incoming;
@@ -116,6 +120,9 @@ final class SnapshotCoordinator {
     void applied(Entry e) {
         entries++;
         bytes += e.length();
+        if (postponed) {
+            captureIfDue();
+        }
     }
 
     /** Queues a request for a snapshot. The newest snapshot is reused if it is still up to date. */
@@ -211,13 +218,20 @@ final class SnapshotCoordinator {
                     failure -> kept = List.of());
         }
         settle();
-        boolean due = entries >= policy.entries() || bytes >= policy.logBytes();
-        if (!taking && next == null && (due || !waiting.isEmpty())) {
-            next = view();
-        }
+        captureIfDue();
         if (next != null && next.point.index() <= raft.durableIndex()) {
             write(next);
             next = null;
+        }
+    }
+
+    private void captureIfDue() {
+        Snapshot newest = raft.snapshot();
+        boolean due = policy.isDue(entries, bytes, newest == null ? 0 : newest.bytes());
+        boolean wanted = !taking && next == null && (due || !waiting.isEmpty());
+        postponed = wanted && machine.isWithinEntry();
+        if (wanted && !postponed) {
+            next = view();
         }
     }
 

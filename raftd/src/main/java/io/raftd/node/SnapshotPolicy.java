@@ -4,11 +4,16 @@ package io.raftd.node;
  * The thresholds for automatic snapshots. A node counts the entries that it has applied since its
  * last snapshot. It takes a new snapshot when either threshold is reached.
  *
+ * <p>Once a snapshot is larger than 256 MiB, both thresholds grow in proportion to its size.
+ * Writing snapshots thus stays a fixed share of the work.
+ *
  * @param logBytes the threshold for the total size of those entries
  * @param entries the threshold for the number of those entries
  */
 public record SnapshotPolicy(long logBytes, long entries) {
     public static final SnapshotPolicy DEFAULT = new SnapshotPolicy(256L << 20, 1_000_000);
+
+    private static final long LARGE_SNAPSHOT_BYTES = 256L << 20;
 
     public SnapshotPolicy {
         if (logBytes < 1 || entries < 1) {
@@ -16,5 +21,11 @@ public record SnapshotPolicy(long logBytes, long entries) {
                     "both snapshot thresholds must be positive, but they are " + logBytes
                             + " bytes and " + entries + " entries");
         }
+    }
+
+    /** Returns whether a snapshot is due after the given entries since the newest snapshot. */
+    public boolean isDue(long appliedEntries, long appliedBytes, long snapshotBytes) {
+        double stretch = Math.max(1, (double) snapshotBytes / LARGE_SNAPSHOT_BYTES);
+        return appliedEntries >= entries * stretch || appliedBytes >= logBytes * stretch;
     }
 }

@@ -318,6 +318,11 @@ public final class Raft {
 
     /** Ends the turn. Fires the timers that are due and returns the work for the caller. */
     public Ready ready() {
+        return ready(true);
+    }
+
+    /** Like {@link #ready()}, but hands out committed entries only if {@code apply} is set. */
+    public Ready ready(boolean apply) {
         if (role instanceof Leader l) {
             l.tick();
             l.flush();
@@ -329,7 +334,7 @@ public final class Raft {
         if (role instanceof Follower f) {
             replication.flush(f);
         }
-        List<Entry> committed = applyQueue.next(outbox);
+        List<Entry> committed = apply ? applyQueue.next(outbox) : List.of();
         log.trim(applyQueue.handedOut());
         return outbox.take(log, committed, now);
     }

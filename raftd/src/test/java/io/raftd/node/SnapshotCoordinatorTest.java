@@ -28,6 +28,7 @@ import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.raft.model.StoredState;
 import io.raftd.raft.model.VoteReason;
 import io.raftd.raft.model.Write;
+import io.raftd.work.Quota;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -160,7 +161,7 @@ class SnapshotCoordinatorTest {
             unwritten = ready.write() == null ? unwritten : ready.write();
             ready.fetches().forEach(f -> n1.fetched(f, List.of(GENESIS)));
             for (Entry e : ready.committed()) {
-                machine.apply(e);
+                machine.apply(List.of(e), new Quota(1), (applied, result) -> {});
                 coordinator.applied(e);
             }
             coordinator.execute(ready, time);

@@ -3,6 +3,7 @@ package io.raftd.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
+import io.raftd.kv.command.Query;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
@@ -17,6 +18,7 @@ import io.raftd.raft.model.LogSummary;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.StoredState;
+import io.raftd.work.Quota;
 import java.io.InputStream;
 import java.util.List;
 import java.util.UUID;
@@ -96,7 +98,7 @@ class StateLimitTest {
         state.heapBytes = heapBytes;
         state.growth = growth;
         if (machine.applied() == 0) {
-            machine.apply(GENESIS);
+            machine.apply(List.of(GENESIS), new Quota(1), (applied, result) -> {});
         }
         StateBudget budget = new StateBudget(MAX, chosen, MAX, () -> grace);
         Refusal refusal = new StateLimit(raft, machine, budget, () -> others)

@@ -1,8 +1,13 @@
 package io.raftd.sim;
 
+import static java.util.Objects.requireNonNull;
+
 import io.raftd.kv.KeyValueStore;
+import io.raftd.kv.command.CommandResult;
+import io.raftd.kv.command.Query;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Entry;
+import io.raftd.work.Quota;
 import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
@@ -36,15 +41,27 @@ final class WatchedStore implements StateMachine {
     }
 
     @Override
-    public io.raftd.kv.command.CommandResult apply(Entry entry) {
+    public CommandResult apply(Entry entry) {
+        return requireNonNull(apply(entry, new Quota(Long.MAX_VALUE)));
+    }
+
+    @Override
+    public @Nullable CommandResult apply(Entry entry, Quota quota) {
         if (fresh) {
             fresh = false;
             watched.restored(entry.index() - 1, store.digest());
         }
-        io.raftd.kv.command.CommandResult result = store.apply(entry);
-        watched.applied(entry, result, store.digest());
-        coordination.applied(entry);
+        CommandResult result = store.apply(entry, quota);
+        if (result != null) {
+            watched.applied(entry, result, store.digest());
+            coordination.applied(entry);
+        }
         return result;
+    }
+
+    @Override
+    public void discard() {
+        store.discard();
     }
 
     @Override
