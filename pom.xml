@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.raftd</groupId>
   <artifactId>raftd-parent</artifactId>
-  <version>0.1.0</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>raftd-parent</name>
   <description>A Raft node daemon and its command line</description>
@@ -51,8 +51,14 @@
     <test.jvm.compilers/>
     <!-- A test that hangs fails with a stack trace. -->
     <test.parameters>junit.jupiter.execution.timeout.default=5m</test.parameters>
-    <!-- The tags of long-running tests, which run only in their own profiles. -->
-    <long.proofs>etcd,gate,monitoring,packages,soak,upgrade</long.proofs>
+    <!-- The tags of the proofs that have profiles of their own. -->
+    <long.proofs>etcd | gate | monitoring | packages | soak | storm | upgrade</long.proofs>
+    <!-- mvn verify runs the unit tests (*Test) without the tag "slow", and the tests with real processes (*IT) that
+         have the tag "smoke". The profile "slow" runs the others. -->
+    <unit.tags>!(slow | ${long.proofs})</unit.tags>
+    <process.tags>smoke &amp; !(${long.proofs})</process.tags>
+    <!-- The profile "coverage" puts its agent here. -->
+    <argLine/>
     <!-- Reasons for the disabled checks:
          OperatorPrecedence: every reader knows that && binds more tightly than ||.
          ArrayRecordComponent: records only pass byte arrays along, and never compare them.
@@ -254,8 +260,8 @@
           <version>3.6.1</version>
           <configuration>
             <forkCount>${test.forks}</forkCount>
-            <excludedGroups>${long.proofs}</excludedGroups>
-            <argLine>${test.jvm.flags} ${test.jvm.compilers}</argLine>
+            <groups>${unit.tags}</groups>
+            <argLine>@{argLine} ${test.jvm.flags} ${test.jvm.compilers}</argLine>
             <properties>
               <configurationParameters>${test.parameters}</configurationParameters>
             </properties>
@@ -267,8 +273,8 @@
           <configuration>
             <!-- These tests mostly wait for their child processes. -->
             <forkCount>${test.forks}</forkCount>
-            <excludedGroups>${long.proofs}</excludedGroups>
-            <argLine>${test.jvm.flags} ${test.jvm.compilers}</argLine>
+            <groups>${process.tags}</groups>
+            <argLine>@{argLine} ${test.jvm.flags} ${test.jvm.compilers}</argLine>
             <properties>
               <configurationParameters>${test.parameters}</configurationParameters>
             </properties>
@@ -296,15 +302,7 @@
 
   <profiles>
     <profile>
-      <!-- mvn verify -Pmonitoring, as root, gives a real cluster the fault of each alert, and measures a scrape. -->
-      <id>monitoring</id>
-      <properties>
-        <groups>monitoring</groups>
-        <long.proofs>gate,soak</long.proofs>
-        <test.forks>1</test.forks>
-      </properties>
-    </profile>
-    <profile>
+      <!-- -DskipChecks leaves out the linters, and all tests but those that are named or that a profile selects. -->
       <id>programs-only</id>
       <activation>
         <property>
@@ -316,23 +314,109 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn verify -Petcd -Detcd.binary=FILE compares raftd with etcd 3.5.16, and skips all other tests. -->
-      <id>etcd</id>
+      <!-- mvn test -DskipChecks -Dtest=CLASS compiles only the changed files, and runs one class of unit tests. -->
+      <id>named-unit-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
       <properties>
-        <groups>etcd</groups>
-        <long.proofs>gate,soak</long.proofs>
+        <maven.test.skip>false</maven.test.skip>
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <unit.tags>!(${long.proofs})</unit.tags>
       </properties>
     </profile>
     <profile>
-      <!-- mvn verify -Pupgrade tests this version together with a released version, and skips all other tests. See
+      <!-- mvn verify -DskipChecks -Dit.test=CLASS runs one class of tests with real processes. -->
+      <id>named-process-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>false</maven.test.skip>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+        <unit.tags>any() &amp; none()</unit.tags>
+        <process.tags>!(${long.proofs})</process.tags>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn verify -Pslow runs the tests that mvn verify leaves out, except the long proofs. -->
+      <id>slow</id>
+      <properties>
+        <unit.tags>slow &amp; !(${long.proofs})</unit.tags>
+        <process.tags>!(smoke | ${long.proofs})</process.tags>
+        <maven.test.skip>false</maven.test.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn verify -Pstorm throws the largest legal requests at a cluster that is nearly full. -->
+      <id>storm</id>
+      <properties>
+        <unit.tags>storm</unit.tags>
+        <process.tags>storm</process.tags>
+        <maven.test.skip>false</maven.test.skip>
+        <test.parameters>junit.jupiter.execution.timeout.default=60m</test.parameters>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn verify -Pcoverage writes a report on each module to target/site/jacoco. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.14</version>
+            <configuration>
+              <excludes>
+                <exclude>**/wire/*</exclude>
+              </excludes>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- mvn verify -Pmonitoring, as root, gives a real cluster the fault of each alert, and measures a scrape. -->
+      <id>monitoring</id>
+      <properties>
+        <unit.tags>monitoring</unit.tags>
+        <process.tags>monitoring</process.tags>
+        <maven.test.skip>false</maven.test.skip>
+        <test.forks>1</test.forks>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn verify -Petcd -Detcd.binary=FILE compares raftd with etcd 3.5.16, and skips all other tests. -->
+      <id>etcd</id>
+      <properties>
+        <unit.tags>etcd</unit.tags>
+        <process.tags>etcd</process.tags>
+        <maven.test.skip>false</maven.test.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn verify -Pupgrade tests this version together with the released ones, and skips all other tests. See
            raftd/docs/testing.md. -->
       <id>upgrade</id>
       <properties>
-        <upgrade.commit>dac5d5c</upgrade.commit>
-        <upgrade.from>${maven.multiModuleProjectDirectory}/target/released/${upgrade.commit}</upgrade.from>
-        <upgrade.client>${upgrade.from}/raftctl/target/stage/lib/common-0.1.0.jar</upgrade.client>
-        <groups>upgrade</groups>
-        <long.proofs>gate,soak</long.proofs>
+        <upgrade.first>${maven.multiModuleProjectDirectory}/target/released/dac5d5c</upgrade.first>
+        <upgrade.from>${maven.multiModuleProjectDirectory}/target/released/62c5fe66</upgrade.from>
+        <unit.tags>upgrade</unit.tags>
+        <process.tags>upgrade</process.tags>
+        <maven.test.skip>false</maven.test.skip>
       </properties>
       <build>
         <plugins>
@@ -350,7 +434,8 @@
                 <configuration>
                   <executable>${maven.multiModuleProjectDirectory}/raftctl/src/build/released</executable>
                   <arguments>
-                    <argument>${upgrade.commit}</argument>
+                    <argument>dac5d5c</argument>
+                    <argument>62c5fe66</argument>
                   </arguments>
                 </configuration>
               </execution>
@@ -364,8 +449,9 @@
            raftd/docs/testing.md. -->
       <id>packages</id>
       <properties>
-        <groups>packages</groups>
-        <long.proofs>gate,soak</long.proofs>
+        <unit.tags>packages</unit.tags>
+        <process.tags>packages</process.tags>
+        <maven.test.skip>false</maven.test.skip>
         <test.parameters>junit.jupiter.execution.timeout.default=30m</test.parameters>
       </properties>
     </profile>
@@ -383,6 +469,30 @@
       </properties>
       <build>
         <plugins>
+          <plugin>
+            <!-- The linters run in the compiler, so they would not see classes that -DskipChecks has left. -->
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unchecked-classes</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets combine.self="override">
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>*classes/**</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
@@ -442,7 +552,7 @@
             <configuration>
               <java>
                 <includes>
-                  <include>src/*/java/**/*.java</include>
+                  <include>src/**/*.java</include>
                 </includes>
                 <palantirJavaFormat>
                   <version>${palantir.version}</version>

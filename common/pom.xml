@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.raftd</groupId>
     <artifactId>raftd-parent</artifactId>
-    <version>0.1.0</version>
+    <version>1.0.0</version>
   </parent>
   <artifactId>common</artifactId>
   <name>common</name>
@@ -85,11 +85,6 @@
             <artifactId>japicmp-maven-plugin</artifactId>
             <version>0.27.0</version>
             <configuration>
-              <oldVersion>
-                <file>
-                  <path>${upgrade.client}</path>
-                </file>
-              </oldVersion>
               <newVersion>
                 <file>
                   <path>${project.build.directory}/${project.build.finalName}.jar</path>
@@ -104,12 +99,17 @@
             </configuration>
             <executions>
               <execution>
-                <id>client</id>
+                <id>client-dac5d5c</id>
                 <phase>verify</phase>
                 <goals>
                   <goal>cmp</goal>
                 </goals>
                 <configuration>
+                  <oldVersion>
+                    <file>
+                      <path>${upgrade.first}/raftctl/target/stage/lib/common-0.1.0.jar</path>
+                    </file>
+                  </oldVersion>
                   <parameter>
                     <includes>
                       <include>io.raftd.client</include>
@@ -131,12 +131,60 @@
               <execution>
                 <!-- In the generated messages, each new field adds a method to an interface. That is compatible,
                      because only generated classes implement those interfaces. -->
-                <id>messages</id>
+                <id>messages-dac5d5c</id>
                 <phase>verify</phase>
                 <goals>
                   <goal>cmp</goal>
                 </goals>
                 <configuration>
+                  <oldVersion>
+                    <file>
+                      <path>${upgrade.first}/raftctl/target/stage/lib/common-0.1.0.jar</path>
+                    </file>
+                  </oldVersion>
+                  <parameter>
+                    <includes>
+                      <include>io.raftd.protocol.wire</include>
+                    </includes>
+                  </parameter>
+                </configuration>
+              </execution>
+              <execution>
+                <id>client-62c5fe66</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersion>
+                    <file>
+                      <path>${upgrade.from}/raftctl/target/stage/lib/common-0.1.0.jar</path>
+                    </file>
+                  </oldVersion>
+                  <parameter>
+                    <includes>
+                      <include>io.raftd.client</include>
+                      <include>io.raftd.protocol</include>
+                    </includes>
+                    <excludes>
+                      <exclude>io.raftd.protocol.wire</exclude>
+                    </excludes>
+                    <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+                  </parameter>
+                </configuration>
+              </execution>
+              <execution>
+                <id>messages-62c5fe66</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersion>
+                    <file>
+                      <path>${upgrade.from}/raftctl/target/stage/lib/common-0.1.0.jar</path>
+                    </file>
+                  </oldVersion>
                   <parameter>
                     <includes>
                       <include>io.raftd.protocol.wire</include>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.raftd</groupId>
     <artifactId>raftd-parent</artifactId>
-    <version>0.1.0</version>
+    <version>1.0.0</version>
   </parent>
   <artifactId>raftd</artifactId>
   <name>raftd</name>
@@ -117,7 +117,6 @@
                 <configuration>
                   <forkCount>1</forkCount>
                   <groups>gate</groups>
-                  <excludedGroups>none</excludedGroups>
                 </configuration>
               </execution>
             </executions>
@@ -125,7 +124,7 @@
           <plugin>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
-              <excludedGroups>etcd,soak</excludedGroups>
+              <groups>!(etcd | soak | storm | upgrade)</groups>
               <systemPropertyVariables>
                 <hostile.seconds>600</hostile.seconds>
               </systemPropertyVariables>
@@ -151,7 +150,6 @@
                 <configuration>
                   <forkCount>1</forkCount>
                   <groups>soak</groups>
-                  <excludedGroups>none</excludedGroups>
                 </configuration>
               </execution>
             </executions>

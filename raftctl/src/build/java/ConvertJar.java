@@ -20,6 +20,7 @@ import org.objectweb.asm.Opcodes;
  *
  * <p>Usage: {@code java -cp ASM_JAR ConvertJar.java IN.jar OUT.jar}.
  */
+@SuppressWarnings("DefaultPackage") // java runs this file as a script
 final class ConvertJar {
     /** The position of the major version in a class file. */
     private static final int MAJOR_VERSION = 6;

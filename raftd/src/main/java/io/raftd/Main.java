@@ -6,6 +6,7 @@ import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
 import io.raftd.config.Flags;
 import io.raftd.config.SettingValues;
+import io.raftd.files.Build;
 import io.raftd.logging.LogWriter;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.text.Advice;
@@ -51,7 +52,7 @@ public final class Main {
         SettingValues options;
         List<String> warnings = List.of();
         try {
-            invocation = new Flags(version).parse(args);
+            invocation = new Flags(Build.describe(version)).parse(args);
             if (invocation.text() != null) {
                 System.out.print(invocation.text());
                 return ExitCode.STOPPED;

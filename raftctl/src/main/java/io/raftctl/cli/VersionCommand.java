@@ -1,5 +1,6 @@
 package io.raftctl.cli;
 
+import io.raftd.files.Build;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +19,10 @@ public final class VersionCommand extends Verb implements Callable<Integer> {
         globals()
                 .output()
                 .print(
-                        "raftctl " + version,
-                        json -> json.put("version", version).put("java", java));
+                        "raftctl " + Build.describe(version),
+                        json -> json.put("version", version)
+                                .put("commit", Build.commit())
+                                .put("java", java));
         return 0;
     }
 

@@ -89,7 +89,7 @@ class GlobalsTest {
     void versionIsOneLine() {
         assertThat(new Cli().run("version").out()).matches("raftctl \\S+\n");
         assertThat(new Cli().run("version", "-o", "json").json().keySet())
-                .containsExactly("schema", "version", "java");
+                .containsExactly("schema", "version", "commit", "java");
     }
 
     @ParameterizedTest

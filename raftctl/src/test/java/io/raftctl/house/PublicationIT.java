@@ -1,12 +1,15 @@
 package io.raftctl.house;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.raftctl.house.Checkout.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +51,17 @@ class PublicationIT {
         String options = program.toUpperCase(Locale.ROOT) + "_JAVA_OPTS=-Xlog:class+load";
         assertThat(run("env", options, program + "/bin/" + program, "--help").out())
                 .contains("io." + program + ".Main source: shared objects file");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raftctl", "raftd"})
+    void versionNamesTheCommit(String program) throws Exception {
+        assumeTrue(Files.exists(Sources.ROOT.resolve(".git")), "the sources are not a checkout");
+        Matcher version = Pattern.compile(program + " [0-9.]+ \\(commit ([0-9a-f]+)(-dirty)?\\)\n")
+                .matcher(run(program + "/bin/" + program, "--version").out());
+
+        assertThat(version.matches()).as("%s", version).isTrue();
+        assertThat(run("git", "cat-file", "-t", version.group(1)).out()).isEqualTo("commit\n");
     }
 
     private Outcome run(String... command) throws IOException, InterruptedException {

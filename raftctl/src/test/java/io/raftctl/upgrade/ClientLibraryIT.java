@@ -21,7 +21,7 @@ class ClientLibraryIT {
     private Path directory;
 
     @RegisterExtension
-    final LaunchedDaemons before = new LaunchedDaemons(Release.PREVIOUS.checkout());
+    final LaunchedDaemons before = new LaunchedDaemons(Release.FIRST.checkout());
 
     @RegisterExtension
     final LaunchedDaemons today = new LaunchedDaemons(Release.CURRENT.checkout());
@@ -32,9 +32,9 @@ class ClientLibraryIT {
             nodes.bootstrap(3);
             nodes.awaitHealthy();
         }
-        List<String> expected = run(Release.PREVIOUS, before);
+        List<String> expected = run(Release.FIRST, before);
         assertThat(expected).hasSizeGreaterThan(20).doesNotHaveDuplicates();
-        assertThat(run(Release.PREVIOUS, today)).isEqualTo(expected);
+        assertThat(run(Release.FIRST, today)).isEqualTo(expected);
         assertThat(run(Release.CURRENT, before)).isEqualTo(expected);
         assertThat(run(Release.CURRENT, today)).isEqualTo(expected);
     }

@@ -59,7 +59,7 @@ final class ClientProgram implements AutoCloseable {
                 null,
                 "-proc:none",
                 "-cp",
-                Release.PREVIOUS.classPath(),
+                Release.FIRST.classPath(),
                 "-d",
                 classes.toString(),
                 SOURCES.resolve(main.getSimpleName() + ".java").toString());

@@ -28,19 +28,19 @@ class JoinIT {
     private static final String[] OPTIONS = {"--snapshot-entries=500", "--segment-size=64KiB"};
 
     @RegisterExtension
-    final LaunchedDaemons before = new LaunchedDaemons(Release.PREVIOUS.checkout(), OPTIONS);
+    final LaunchedDaemons before = new LaunchedDaemons(Release.FIRST.checkout(), OPTIONS);
 
     @RegisterExtension
     final LaunchedDaemons today = new LaunchedDaemons(Release.CURRENT.checkout(), OPTIONS);
 
     @Test
     void newNodeJoinsOldCluster() {
-        join(before, Release.PREVIOUS, Release.CURRENT);
+        join(before, Release.FIRST, Release.CURRENT);
     }
 
     @Test
     void oldNodeJoinsNewCluster() {
-        join(today, Release.CURRENT, Release.PREVIOUS);
+        join(today, Release.CURRENT, Release.FIRST);
     }
 
     private static void join(LaunchedDaemons cluster, Release members, Release joining) {
@@ -64,7 +64,7 @@ class JoinIT {
 
     private static void add(LaunchedDaemons cluster, String id, Release release) {
         LaunchedDaemon joined = cluster.join(id, release.checkout());
-        for (Release ctl : List.of(release, Release.PREVIOUS)) {
+        for (Release ctl : List.of(release, Release.FIRST)) {
             assertThat(ctl.ctl(cluster, "member", "add", id, joined.address()).exit())
                     .as("exit code of 'member add %s', run with the raftctl of %s", id, ctl)
                     .isZero();

@@ -29,7 +29,7 @@ class MixedJavaClientIT {
     private static final String ADVICE = "n3 must be upgraded first";
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons(Release.PREVIOUS.checkout());
+    final LaunchedDaemons daemons = new LaunchedDaemons(Release.FIRST.checkout());
 
     @Test
     void newCallsNameTheOldNodeWhetherItLeadsOrNot() throws Exception {

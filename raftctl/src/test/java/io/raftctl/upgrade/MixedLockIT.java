@@ -23,7 +23,7 @@ class MixedLockIT {
                 "member",
                 "add",
                 "n3",
-                daemons.join("n3", Release.PREVIOUS.checkout()).address());
+                daemons.join("n3", Release.FIRST.checkout()).address());
         for (String leader : List.of("n1", "n3")) {
             daemons.look("leader", "transfer", leader);
             for (String verb : List.of("lock a", "elect a", "once a --per 1h")) {

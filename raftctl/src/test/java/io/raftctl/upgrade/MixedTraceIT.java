@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("upgrade")
 class MixedTraceIT {
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons(Release.PREVIOUS.checkout());
+    final LaunchedDaemons daemons = new LaunchedDaemons(Release.FIRST.checkout());
 
     @Test
     void stepsOfAnOlderNodeAreUnknown() {

@@ -32,7 +32,7 @@ class OldNodeIT {
             "once job --per 1h -- true");
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons(Release.PREVIOUS.checkout());
+    final LaunchedDaemons daemons = new LaunchedDaemons(Release.FIRST.checkout());
 
     @Test
     void newVerbsNameTheNodeToUpgrade() {
@@ -50,7 +50,7 @@ class OldNodeIT {
         assertThat(daemons.look("kv", "get", "k").get("revision").getAsLong()).isEqualTo(2);
         upgrade("n3");
         daemons.look("kv", "put", "k", "3", "--ttl", "1h");
-        Ended read = Release.PREVIOUS.ctl(daemons, "kv", "get", "k");
+        Ended read = Release.FIRST.ctl(daemons, "kv", "get", "k");
         assertThat(read.out()).isEqualTo("3\n");
     }
 

@@ -3,7 +3,6 @@ package io.raftctl.upgrade;
 import io.raftctl.e2e.Launchers;
 import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.e2e.ProcessCluster;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,15 +19,20 @@ import java.util.stream.Stream;
 record Release(String name, Path checkout) {
     static final Release CURRENT = new Release("today", Launchers.ROOT);
 
-    /** The previous release, which the Maven profile {@code upgrade} builds. */
-    static final Release PREVIOUS = new Release(
-            "before", Path.of(System.getProperty("upgrade.from", "")).toAbsolutePath());
+    /** Commit dac5d5c, of feature level 1. The Maven profile {@code upgrade} builds it. */
+    static final Release FIRST = built("dac5d5c", "upgrade.first");
 
-    static {
-        if (!Files.exists(PREVIOUS.library())) {
+    /** Commit 62c5fe66, of feature level 2. The same profile builds it. */
+    static final Release PREVIOUS = built("62c5fe66", "upgrade.from");
+
+    private static Release built(String name, String property) {
+        Release release =
+                new Release(name, Path.of(System.getProperty(property, "")).toAbsolutePath());
+        if (!Files.exists(release.library())) {
             throw new IllegalStateException(
-                    "-Dupgrade.from names no build: there is no " + PREVIOUS.library());
+                    "-D" + property + " names no build: there is no " + release.library());
         }
+        return release;
     }
 
     private Path library() {

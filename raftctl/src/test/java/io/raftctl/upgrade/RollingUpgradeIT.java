@@ -41,7 +41,7 @@ class RollingUpgradeIT {
      */
     @RegisterExtension
     final LaunchedDaemons daemons = new LaunchedDaemons(
-            Release.PREVIOUS.checkout(), "--snapshot-entries=500", "--segment-size=64KiB");
+            Release.FIRST.checkout(), "--snapshot-entries=500", "--segment-size=64KiB");
 
     private final List<ClientProgram> loads = new ArrayList<>();
 
@@ -54,11 +54,11 @@ class RollingUpgradeIT {
         daemons.bootstrap(3);
         daemons.awaitHealthy();
         List<String> order = new ArrayList<>(List.of("n1", "n2", "n3"));
-        try (ClientProgram before = load(Release.PREVIOUS);
+        try (ClientProgram before = load(Release.FIRST);
                 ClientProgram today = load(Release.CURRENT)) {
             loads.addAll(List.of(before, today));
             for (int round = 1; round <= ROUNDS; round++) {
-                for (Release next : List.of(Release.CURRENT, Release.PREVIOUS)) {
+                for (Release next : List.of(Release.CURRENT, Release.FIRST)) {
                     for (String id : order) {
                         restart(daemons.get(id), next);
                     }
@@ -91,7 +91,7 @@ class RollingUpgradeIT {
         daemons.awaitAll("healthy", "caught-up=" + node.id());
         awaitMore();
         leased = !leased;
-        for (Release release : List.of(Release.PREVIOUS, Release.CURRENT)) {
+        for (Release release : List.of(Release.FIRST, Release.CURRENT)) {
             Path script = Files.writeString(directory.resolve("script"), """
                     leader transfer %s
                     lease %s

@@ -16,14 +16,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("upgrade")
 class SecuringIT {
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons(Release.PREVIOUS.checkout());
+    final LaunchedDaemons daemons = new LaunchedDaemons(Release.FIRST.checkout());
 
     @Test
     void upgradedClusterKeepsItsDataAndRefusesPlainClients(@TempDir Path directory)
             throws IOException {
         daemons.bootstrap(3);
         daemons.awaitHealthy();
-        assertThat(Release.PREVIOUS.ctl(daemons, "kv", "put", "old", "value").exit())
+        assertThat(Release.FIRST.ctl(daemons, "kv", "put", "old", "value").exit())
                 .isZero();
         SecuredCluster secured = SecuredCluster.prepare(daemons, directory);
         assertThat(secured.inside("status").err()).contains("does not use TLS");
@@ -37,6 +37,6 @@ class SecuringIT {
         secured.migrateFromPlain();
 
         assertThat(secured.succeed("kv", "get", "old").out()).isEqualTo("value\n");
-        assertThat(Release.PREVIOUS.ctl(daemons, "kv", "get", "old").exit()).isEqualTo(8);
+        assertThat(Release.FIRST.ctl(daemons, "kv", "get", "old").exit()).isEqualTo(8);
     }
 }

@@ -18,7 +18,7 @@ class StateLimitIT {
     private static final int VALUE_BYTES = 64 << 10;
 
     @RegisterExtension
-    final LaunchedDaemons old = new LaunchedDaemons(Release.PREVIOUS.checkout());
+    final LaunchedDaemons old = new LaunchedDaemons(Release.FIRST.checkout());
 
     @RegisterExtension
     final LaunchedDaemons small = new LaunchedDaemons("--max-state=1MiB");
@@ -48,7 +48,7 @@ class StateLimitIT {
         for (int i = 0; i < 15; i++) {
             keys.write(1);
         }
-        assertRefused(Release.PREVIOUS, "FAILED");
+        assertRefused(Release.FIRST, "FAILED");
         assertRefused(Release.CURRENT, "STATE_FULL");
     }
 

@@ -117,10 +117,10 @@ class VerbsIT {
     private Path directory;
 
     @RegisterExtension
-    final LaunchedDaemons before = new LaunchedDaemons(Release.PREVIOUS.checkout());
+    final LaunchedDaemons before = new LaunchedDaemons(Release.FIRST.checkout());
 
     @RegisterExtension
-    final LaunchedDaemons beforeForToday = new LaunchedDaemons(Release.PREVIOUS.checkout());
+    final LaunchedDaemons beforeForToday = new LaunchedDaemons(Release.FIRST.checkout());
 
     @RegisterExtension
     final LaunchedDaemons today = new LaunchedDaemons(Release.CURRENT.checkout());
@@ -139,8 +139,8 @@ class VerbsIT {
     @Timeout(1800)
     void commandsGiveTheSameResultsAcrossReleases() {
         List<Pair> pairs = List.of(
-                new Pair(Release.PREVIOUS, before),
-                new Pair(Release.PREVIOUS, today),
+                new Pair(Release.FIRST, before),
+                new Pair(Release.FIRST, today),
                 new Pair(Release.CURRENT, beforeForToday));
         for (Pair pair : pairs) {
             pair.nodes.bootstrap(3);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ class DiffTest {
             " }");
 
     @Test
+    @Tag("slow")
     void everyMutantAppliesAndCompilesAndItsTestsExist(@TempDir Path directory) {
         List<Mutant> mutants = Mutant.all();
         List<String> problems = new ArrayList<>();

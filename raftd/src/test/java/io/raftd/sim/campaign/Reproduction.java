@@ -79,8 +79,7 @@ record Reproduction(SimPlan drawn, SimPlan plan, Violation violation) {
         String faults = plan.faults().equals(drawn.faults())
                 ? ""
                 : " -Dsim.faults=" + plan.faults().stream().map(Fault::name).collect(joining(","));
-        return "mvn -pl raftd -am test -Dtest=SimulationTest"
-                + " -Dsurefire.failIfNoSpecifiedTests=false"
+        return "mvn test -DskipChecks -Dtest=SimulationTest#invariantsHoldUnderFaults"
                 + " -Dsim.seed=" + plan.seed() + faults;
     }
 

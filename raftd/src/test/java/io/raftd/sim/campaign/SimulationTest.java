@@ -8,16 +8,19 @@ import io.raftd.sim.SimPlan;
 import io.raftd.sim.Violation;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the simulator for a limited time, first with fixed seeds and then with random seeds. If
+ * Runs the simulator, briefly with fixed seeds and for longer with fresh ones. If
  * {@code -Dsim.seed} is set, runs only that seed.
  */
 class SimulationTest {
     static final int SECONDS = 110;
 
     private static final int FIXED = 100;
+    private static final int QUICK = 30;
 
     @Test
     void invariantsHoldUnderFaults() {
@@ -26,6 +29,14 @@ class SimulationTest {
             replay(SimPlan.random(seed));
             return;
         }
+        RunStatistics totals =
+                Campaign.run(LongStream.rangeClosed(1, QUICK).iterator(), 1, t -> false);
+        assertThat(totals.runs()).isEqualTo(QUICK);
+    }
+
+    @Test
+    @Tag("slow")
+    void invariantsHoldUnderEveryFaultWithFreshSeeds() {
         long start = System.nanoTime();
         long duration = Integer.getInteger("sim.seconds", SECONDS) * 1_000_000_000L;
         RunStatistics totals = Campaign.run(
