@@ -2,6 +2,7 @@ package io.raftd;
 
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
+import io.raftd.budget.Pools;
 import io.raftd.config.DaemonConfig;
 import io.raftd.config.ExitException;
 import io.raftd.disk.DiskThread;
@@ -106,7 +107,9 @@ final class Daemon {
     private final StoreServices services;
     private final EventJournal journal;
     private final Listener listener;
-    private final LazyRpcServer etcd = new LazyRpcServer(this::etcdApi);
+    private final OpenFiles files = OpenFiles.shared();
+    private final Pools pools = Pools.of(Runtime.getRuntime().maxMemory(), files.clients());
+    private final LazyRpcServer etcd = new LazyRpcServer(this::etcdApi, pools.requests());
     private final StatusReport report;
     private final DaemonMetrics metrics;
     private final RequestDispatcher requests;
@@ -208,7 +211,7 @@ final class Daemon {
         node.observe(tracer);
         nodeLoop = new NodeLoop(loop, node, this::afterTurn, this.fatal);
         report = new StatusReport(
-                this::status, metrics, housekeeping, faults, version, services::status);
+                this::status, metrics, housekeeping, faults, version, services::status, pools);
         requests = new RequestDispatcher(
                 nodeLoop,
                 report,
@@ -218,7 +221,8 @@ final class Daemon {
                 links::moved,
                 maxRequest,
                 metrics::markServed);
-        clients = new ClientService(loop, this::status, local::welcome, requests, this.fatal);
+        clients =
+                new ClientService(loop, this::status, local::welcome, requests, pools, this.fatal);
         Identity.Parent parent = storage.parent();
         AddressClaim claim = new AddressClaim(parent == null ? null : parent.cluster());
         listener = new Listener(sockets, local, links, nodeLoop, admission(config), claim);
@@ -247,7 +251,15 @@ final class Daemon {
     }
 
     private RpcApi etcdApi() {
-        return new EtcdApi(node, clients.local(), links, services, pages, loop, fatal);
+        return new EtcdApi(
+                node,
+                clients.local(),
+                links,
+                services,
+                pages,
+                new EtcdApi.Limits(config.limits().maxRequest(), pools.watches()),
+                loop,
+                fatal);
     }
 
     private StoreServices storeServices() {
@@ -299,11 +311,10 @@ final class Daemon {
     }
 
     private Listener.Admission admission(DaemonConfig config) {
-        OpenFiles share = OpenFiles.shared();
         return new Listener.Admission(
                 clients::connection,
-                share.clients(),
-                share.unidentified(),
+                pools.connections(),
+                files.unidentified(),
                 FrameLimits.request(config.limits().maxRequest()),
                 Math.max(5000, 4 * config.timing().electionTimeout().toMillis()));
     }

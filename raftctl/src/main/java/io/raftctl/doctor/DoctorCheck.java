@@ -17,6 +17,7 @@ interface DoctorCheck {
             Map.entry("strangers", new NonMemberCheck()),
             Map.entry("replication", new ReplicationCheck()),
             Map.entry("connections", new ConnectionCheck()),
+            Map.entry("limits", new BudgetCheck()),
             Map.entry("disks", new DiskCheck()),
             Map.entry("writes", new SlowWriteCheck()),
             Map.entry("clocks", new ClockCheck()),

@@ -66,6 +66,8 @@ enum FindingCode {
      * data.
      */
     STATE_SIZE(WARNING),
+    /** Clients use most of a node's connections, or of its memory for requests or watches. */
+    POOL_NEARLY_FULL(WARNING),
     SLOW_DISK(WARNING),
     STORAGE_FAULT(WARNING),
     /** A lagging member makes no progress. */

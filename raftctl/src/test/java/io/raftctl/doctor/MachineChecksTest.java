@@ -3,6 +3,7 @@ package io.raftctl.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.protocol.wire.Faults;
+import io.raftd.protocol.wire.PoolUsage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -90,6 +91,24 @@ class MachineChecksTest {
                         .setMaxFeatureLevel(3)
                         .setAutomaticFeatureLevel(3));
         assertThat(founded.codes()).isEmpty();
+    }
+
+    @Test
+    void namesWhoUsesUpAPool() {
+        PoolUsage.Builder pool = PoolUsage.newBuilder()
+                .setName("connections")
+                .setLimit(96)
+                .setLargest("certificate 'mon'")
+                .setLargestUsed(60);
+        assertThat(new FactsFixture()
+                        .node("n2", s -> s.addPools(pool.setUsed(64)))
+                        .codes())
+                .isEmpty();
+        Finding finding = new FactsFixture()
+                .node("n2", status -> status.addPools(pool.setUsed(80)))
+                .finding(FindingCode.POOL_NEARLY_FULL);
+        assertThat(finding.message()).isEqualTo("n2 uses 80 of its 96 connections");
+        assertThat(finding.advice()).contains("The largest part, 60, goes to certificate 'mon'.");
     }
 
     @Test

@@ -85,6 +85,7 @@ class LayeringTest {
     private static final String ETCD = "io.raftd.etcd";
     private static final String IMPORT = "io.raftctl.etcd";
     private static final String WATCH = "io.raftd.watch";
+    private static final String BUDGET = "io.raftd.budget";
     private static final String WORK = "io.raftd.work";
     private static final String TEXT = "io.raftd.text";
     private static final String TLS = "io.raftd.tls";
@@ -126,14 +127,18 @@ class LayeringTest {
             Map.entry(NODE, Set.of(RAFT, WORK, METRICS, FILES)),
             Map.entry(STORAGE, Set.of(RAFT, NODE, METRICS, FILES)),
             Map.entry(TRACE, Set.of(RAFT, NODE, PROTOCOL)),
-            Map.entry(TRANSPORT, Set.of(TRACE, SECURITY, TLS, RAFT, NODE, METRICS, PROTOCOL)),
+            Map.entry(
+                    TRANSPORT, Set.of(BUDGET, TRACE, SECURITY, TLS, RAFT, NODE, METRICS, PROTOCOL)),
             Map.entry(KV, Set.of(RAFT, NODE, WORK)),
             Map.entry(
                     SERVER,
-                    Set.of(WATCH, WORK, SECURITY, TLS, RAFT, NODE, KV, METRICS, FILES, PROTOCOL)),
+                    Set.of(
+                            BUDGET, WATCH, WORK, SECURITY, TLS, RAFT, NODE, KV, METRICS, FILES,
+                            PROTOCOL)),
             Map.entry(
                     DAEMON,
                     Set.of(
+                            BUDGET,
                             CONFIG,
                             LOGGING,
                             HOST,
@@ -164,11 +169,13 @@ class LayeringTest {
             Map.entry(DISK, Set.of(RAFT, NODE, METRICS, LOGGING)),
             Map.entry(TEXT, Set.of()),
             Map.entry(KEYS, Set.of()),
+            Map.entry(BUDGET, Set.of(SECURITY, TLS, PROTOCOL)),
             Map.entry(WORK, Set.of()),
             Map.entry(WATCH, Set.of(KV, WORK)),
             Map.entry(
                     ETCD,
                     Set.of(
+                            BUDGET,
                             SERVER,
                             WATCH,
                             WORK,
@@ -232,7 +239,16 @@ class LayeringTest {
     private static final Map<String, DescribedPredicate<JavaClass>> LIBRARIES = Map.of(
             "io.netty", in(CONFIG, ETCD, SECURITY, TRANSPORT, SERVER, MONITORING, DAEMON),
             "com.google.protobuf",
-                    in(ETCD, SECURITY, PROTOCOL, CLIENT, TRANSPORT, TRACE, SERVER, MONITORING)
+                    in(
+                                    BUDGET,
+                                    ETCD,
+                                    SECURITY,
+                                    PROTOCOL,
+                                    CLIENT,
+                                    TRANSPORT,
+                                    TRACE,
+                                    SERVER,
+                                    MONITORING)
                             .or(VERBS),
             "picocli",
                     in(

@@ -15,10 +15,14 @@ import java.util.UUID;
 final class Backend {
     private static final long MAX_RESULT_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
+    /** etcd's default limit for a write. Below it, the store applies {@code --max-request}. */
+    private static final int ETCD_WRITE_BYTES = 1536 << 10;
+
     private final Node node;
     private final RequestRouter router;
     private final StoreServices services;
     private final EventLoop loop;
+    private final int maxWriteBytes;
     private final long memberId;
     private long clusterId;
     private boolean keepsHistory;
@@ -31,7 +35,13 @@ final class Backend {
      */
     private long announced;
 
-    Backend(Node node, RequestRouter router, StoreServices services, EventLoop loop) {
+    Backend(
+            Node node,
+            RequestRouter router,
+            StoreServices services,
+            int maxRequest,
+            EventLoop loop) {
+        maxWriteBytes = Math.max(ETCD_WRITE_BYTES, maxRequest);
         this.node = node;
         this.router = router;
         this.services = services;
@@ -43,6 +53,10 @@ final class Backend {
     static long id(UUID uuid) {
         return ((uuid.getMostSignificantBits() ^ uuid.getLeastSignificantBits()) >>> 2)
                 | (1L << 62);
+    }
+
+    int maxWriteBytes() {
+        return maxWriteBytes;
     }
 
     NodeStatus status() {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.Message;
 import io.netty.channel.EventLoop;
+import io.raftd.budget.Pool;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.rpc.RpcCall;
 import io.raftd.etcd.rpc.RpcListener;
@@ -67,7 +68,18 @@ public final class EtcdApi implements RpcApi {
      */
     private static final int MAX_LEADERLESS_TICKS = 30;
 
+    /** As in etcd, a message may be this much larger than the largest write. */
+    private static final int MESSAGE_OVERHEAD = 512 << 10;
+
+    /**
+     * What the API's clients may use.
+     *
+     * @param maxRequest the setting {@code --max-request}
+     */
+    public record Limits(int maxRequest, Pool watches) {}
+
     private final Backend backend;
+    private final Pool watchMemory;
     private final MonitoringPages pages;
     private final IdentityHashMap<RpcMethod, Function<EtcdCall, RpcListener>> services =
             new IdentityHashMap<>();
@@ -84,9 +96,12 @@ public final class EtcdApi implements RpcApi {
             PeerLinks links,
             StoreServices services,
             MonitoringPages pages,
+            Limits limits,
             EventLoop loop,
             Consumer<Throwable> fatal) {
-        backend = new Backend(node, new RequestRouter(node, local, links, loop), services, loop);
+        watchMemory = limits.watches;
+        RequestRouter router = new RequestRouter(node, local, links, loop);
+        backend = new Backend(node, router, services, limits.maxRequest, loop);
         this.pages = pages;
         addKeys();
         addLeases();
@@ -283,6 +298,11 @@ public final class EtcdApi implements RpcApi {
     }
 
     @Override
+    public int maxRequestBytes() {
+        return backend.maxWriteBytes() + MESSAGE_OVERHEAD;
+    }
+
+    @Override
     public RpcStatus unknownMethod(String path) {
         return EtcdErrors.unimplemented(path);
     }
@@ -294,7 +314,8 @@ public final class EtcdApi implements RpcApi {
 
     @Override
     public RpcService connect(Caller caller) {
-        return rpc -> start(new EtcdCall(backend, caller, rpc, rpc::close));
+        Pool.Account account = watchMemory.account(caller);
+        return rpc -> start(new EtcdCall(backend, caller, account, rpc, rpc::close));
     }
 
     private RpcListener start(EtcdCall call) {

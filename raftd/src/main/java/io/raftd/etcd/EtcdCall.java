@@ -1,7 +1,7 @@
 package io.raftd.etcd;
 
 import com.google.protobuf.Message;
-
+import io.raftd.budget.Pool;
 import io.raftd.etcd.rpc.RpcCall;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.etcd.wire.ResponseHeader;
@@ -13,16 +13,21 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.security.Caller;
 import io.raftd.security.Permissions;
 import io.raftd.server.LocalRequests;
-
 import java.util.function.Consumer;
 
 /**
  * A call of etcd's API that this node is serving. To serve the call, a service uses this record to
  * send requests in raftd's own protocol. Those requests run with the access rights of the caller.
  *
+ * @param watchMemory pays for the watches of the call's connection
  * @param onError receives the error of a request that fails
  */
-record EtcdCall(Backend backend, Caller caller, RpcCall rpc, Consumer<RpcStatus> onError) {
+record EtcdCall(
+        Backend backend,
+        Caller caller,
+        Pool.Account watchMemory,
+        RpcCall rpc,
+        Consumer<RpcStatus> onError) {
     static final Request BARRIER =
             Request.newBuilder().setBarrier(Barrier.getDefaultInstance()).build();
     private static final Request ENABLE_HISTORY = Request.newBuilder()
@@ -31,7 +36,7 @@ record EtcdCall(Backend backend, Caller caller, RpcCall rpc, Consumer<RpcStatus>
 
     /** Returns a copy of this call that passes its errors to {@code handler}. */
     EtcdCall catching(Consumer<RpcStatus> handler) {
-        return new EtcdCall(backend, caller, rpc, handler);
+        return new EtcdCall(backend, caller, watchMemory, rpc, handler);
     }
 
     void fail(RpcStatus error) {
@@ -95,6 +100,7 @@ record EtcdCall(Backend backend, Caller caller, RpcCall rpc, Consumer<RpcStatus>
     }
 
     private void send(Request request, LocalRequests.Receiver then) {
+        Runnable answered = rpc.holdMemory();
         backend.router().send(caller, request, rpc::isOpen, (response, body) -> {
             if (response.getCode() == ErrorCode.OK.number()) {
                 then.receive(response, body);
@@ -102,6 +108,7 @@ record EtcdCall(Backend backend, Caller caller, RpcCall rpc, Consumer<RpcStatus>
                 Permissions.auditAnswer(caller, response);
                 fail(EtcdErrors.of(response));
             }
+            answered.run();
         });
     }
 }

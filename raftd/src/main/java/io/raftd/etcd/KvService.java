@@ -30,8 +30,6 @@ import org.jspecify.annotations.Nullable;
  * raftd's own protocol.
  */
 final class KvService {
-    private static final int MAX_WRITE_BYTES = 1536 << 10;
-
     /**
      * The key that health checks read. Reading any other key makes the cluster enable its history
      * of changes, which prevents a downgrade. A health check must not have that effect.
@@ -163,7 +161,7 @@ final class KvService {
     private static boolean admitWrite(EtcdCall call, Message request) {
         return admit(
                 call,
-                request.getSerializedSize() > MAX_WRITE_BYTES
+                request.getSerializedSize() > call.backend().maxWriteBytes()
                         ? EtcdErrors.REQUEST_TOO_LARGE
                         : null);
     }

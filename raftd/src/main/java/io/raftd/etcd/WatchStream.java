@@ -2,8 +2,8 @@ package io.raftd.etcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-
 import io.netty.util.concurrent.Future;
+import io.raftd.budget.Pools;
 import io.raftd.etcd.rpc.RpcListener;
 import io.raftd.etcd.wire.WatchCreateRequest;
 import io.raftd.etcd.wire.WatchRequest;
@@ -13,12 +13,13 @@ import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Request;
-
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves one call of etcd's Watch service, in which a client creates and cancels any number of
@@ -33,6 +34,7 @@ final class WatchStream implements RpcListener {
     private final EtcdCall call;
     private final Backend backend;
     private final Map<Long, StreamedWatch> watches = new HashMap<>();
+    private final Map<Long, Long> charges = new HashMap<>();
 
     /**
      * The ids of the latest watches that a compaction has ended. If the client cancels such a
@@ -101,22 +103,33 @@ final class WatchStream implements RpcListener {
             refuse("mvcc: duplicate watch ID provided on the WatchStream");
         } else {
             long id = request.getWatchId() == 0 ? unusedId() : request.getWatchId();
+            long bytes = Pools.watchBytes(span);
             StreamedWatch watch = new StreamedWatch(call, id, request, () -> ended(id));
-            if (watch.open(keys)) {
+            if (!call.watchMemory().take(bytes)) {
+                refuse("raftd: " + call.watchMemory().refusal());
+            } else if (watch.open(keys)) {
+                charges.put(id, bytes);
                 watches.put(id, watch);
                 call.rpc().send(response(id).setCreated(true).build());
             } else {
+                call.watchMemory().release(bytes);
                 refuse(EtcdErrors.BUSY.message());
             }
         }
     }
 
     private void ended(long id) {
-        watches.remove(id);
+        forget(id);
         compacted.add(id);
         if (compacted.size() > MAX_COMPACTED) {
             compacted.remove(compacted.iterator().next());
         }
+    }
+
+    private @Nullable StreamedWatch forget(long id) {
+        call.watchMemory().release(charges.getOrDefault(id, 0L));
+        charges.remove(id);
+        return watches.remove(id);
     }
 
     private long unusedId() {
@@ -136,7 +149,7 @@ final class WatchStream implements RpcListener {
     }
 
     private void cancel(long id) {
-        StreamedWatch watch = watches.remove(id);
+        StreamedWatch watch = forget(id);
         if (watch != null) {
             watch.close();
         }
@@ -194,6 +207,6 @@ final class WatchStream implements RpcListener {
     public void onCancel() {
         ticking.cancel(false);
         watches.values().forEach(StreamedWatch::close);
-        watches.clear();
+        List.copyOf(watches.keySet()).forEach(this::forget);
     }
 }

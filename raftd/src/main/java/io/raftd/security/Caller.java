@@ -29,6 +29,11 @@ public record Caller(
     public static final Caller ANYONE =
             new Caller(null, AccessRole.ADMIN, ByteString.EMPTY, "", null);
 
+    /** Returns a caller like {@link #ANYONE} that knows its host. */
+    public static Caller plain(Channel channel) {
+        return new Caller(null, AccessRole.ADMIN, ByteString.EMPTY, hostOf(channel), null);
+    }
+
     /** Returns the IP address at the other end of a channel. */
     public static String hostOf(Channel channel) {
         return channel.remoteAddress() instanceof InetSocketAddress remote

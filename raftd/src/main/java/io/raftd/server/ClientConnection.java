@@ -2,11 +2,13 @@ package io.raftd.server;
 
 import static java.util.Objects.requireNonNull;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.util.collection.LongObjectHashMap;
 import io.netty.util.collection.LongObjectMap;
+import io.raftd.budget.Pool;
+import io.raftd.budget.Pools;
+import io.raftd.budget.RequestFields;
 import io.raftd.node.NodeStatus;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -18,6 +20,7 @@ import io.raftd.security.Permissions;
 import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.tls.AccessRole;
 import io.raftd.work.Lane;
+import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +43,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     private final ClientService service;
     private final Caller caller;
+    private final Pool.Account account;
     private final ClientWatches watches;
     private final Lane lane;
 
@@ -59,12 +63,13 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     private boolean full;
     private boolean dirty;
 
-    ClientConnection(ClientService service, Caller caller) {
+    ClientConnection(ClientService service, Caller caller, Pools pools) {
+        this.account = pools.requests().account(caller);
         this.service = service;
         this.caller = caller;
         StoreServices services = service.requests().services();
         lane = services.scheduler().lane(() -> unsent < MAX_STREAMED_BYTES);
-        watches = new ClientWatches(this, services);
+        watches = new ClientWatches(this, pools.watches().account(caller), services);
     }
 
     @Override
@@ -113,20 +118,33 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
             throw new FrameException(
                     ErrorCode.INVALID, "request id " + frame.id() + " is already in use");
         }
+        int fields;
         Request request;
         try {
-            request = Request.parseFrom(frame.header());
-        } catch (InvalidProtocolBufferException e) {
+            fields = RequestFields.count(frame.header(), Request.getDescriptor());
+            if (fields > RequestFields.MAX_FIELDS) {
+                answer(frame.id(), tooManyFields(fields));
+                return;
+            }
+            request = RequestFields.parse(frame.header(), Request.parser());
+        } catch (IOException e) {
             answer(
                     frame.id(),
                     ClientResponse.failed(ErrorCode.INVALID, "request: " + e.getMessage()));
             return;
         }
-        Arrival arrival = service.arrival(this, frame.id(), frame.prefix().rest(), request);
+        int bytes = frame.prefix().rest() + fields * RequestFields.FIELD_BYTES;
+        Arrival arrival = service.arrival(this, frame.id(), bytes, request);
         if (caller.audit() != null && !authorize(arrival, request)) {
             return;
         }
         service.requests().execute(arrival, request, frame.body());
+    }
+
+    private static ClientResponse tooManyFields(int fields) {
+        return ClientResponse.failed(
+                ErrorCode.TOO_LARGE,
+                "the request has " + fields + " fields; the limit is " + RequestFields.MAX_FIELDS);
     }
 
     /** Returns whether the caller may send the request. If not, refuses the request. */
@@ -155,20 +173,16 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     }
 
     @Override
-    public boolean await(ClientRequest<?> pending) {
-        if (!service.begin(pending.bytes())) {
-            return false;
-        }
+    public Pool.Account account() {
+        return account;
+    }
+
+    @Override
+    public void await(ClientRequest<?> pending) {
         checkBy(pending.deadline());
         waiting.put(pending.id(), pending);
         waitingBytes += pending.bytes();
         updateAutoRead();
-        return true;
-    }
-
-    @Override
-    public void ended(ClientRequest<?> pending) {
-        service.end(pending.bytes());
     }
 
     @Override

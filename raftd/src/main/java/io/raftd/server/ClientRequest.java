@@ -74,10 +74,19 @@ final class ClientRequest<T> implements Reply<T> {
     }
 
     /**
-     * Registers the request with its connection. Returns false if too many requests are pending.
+     * Charges the request and registers it with its connection, or refuses it and returns false.
+     * The charge lasts until the node has finished the request, even if the client has gone.
      */
     boolean await() {
-        return connection.await(this);
+        if (connection.account().take(bytes)) {
+            connection.await(this);
+            return true;
+        }
+        ClientResponse refused = ClientResponse.refused(
+                new Refusal(Refusal.Reason.BUSY, connection.account().refusal()));
+        count(refused);
+        connection.answer(id, refused);
+        return false;
     }
 
     /** Runs the query of a confirmed read when it is the client's turn. */
@@ -100,13 +109,6 @@ final class ClientRequest<T> implements Reply<T> {
 
     boolean isWrite() {
         return kind == Kind.WRITE;
-    }
-
-    /** Refuses a request that {@link #await} could not register. */
-    void reject(Refusal refusal) {
-        ClientResponse refused = ClientResponse.refused(refusal);
-        count(refused);
-        connection.answer(id, refused);
     }
 
     /**
@@ -133,7 +135,7 @@ final class ClientRequest<T> implements Reply<T> {
     private void end(ClientResponse outcome) {
         if (!ended) {
             ended = true;
-            connection.ended(this);
+            connection.account().release(bytes);
             connection.settle(this, outcome);
             count(outcome);
         }

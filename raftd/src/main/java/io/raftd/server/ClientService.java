@@ -3,6 +3,7 @@ package io.raftd.server;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
+import io.raftd.budget.Pools;
 import io.raftd.metrics.RequestMeter;
 import io.raftd.metrics.RequestType;
 import io.raftd.node.NodeStatus;
@@ -34,19 +35,14 @@ public final class ClientService implements AutoCloseable {
     private static final long SWEEP_MS = 50;
     private static final int SMALL_RESPONSE_BYTES = 4 << 10;
 
-    /**
-     * The memory budget in bytes for pending requests. Unsent responses have a separate budget of
-     * the same size.
-     */
+    /** The memory for unsent responses. */
     private static final long SHARE = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 7);
 
     private static final long MAX_UNSENT_PER_CLIENT = SHARE / 4;
     private static final long MAX_UNSENT_TOTAL = SHARE;
 
-    /** The maximum number of requests that may be pending in the node. */
-    static final int MAX_HELD = 100_000;
-
-    private static final long MAX_HELD_BYTES = SHARE;
+    /** The memory that a pending request takes besides its bytes and fields. */
+    static final int REQUEST_BYTES = 640;
 
     private final Supplier<NodeStatus> status;
     private final Supplier<Welcome> welcome;
@@ -58,12 +54,11 @@ public final class ClientService implements AutoCloseable {
      */
     private final TreeSet<Check> checks = new TreeSet<>();
 
+    private final Pools pools;
     private final LocalRequests local;
     private final Future<?> sweeping;
     private List<ClientConnection> dirty = new ArrayList<>();
     private long unsentTotal;
-    private int held;
-    private long heldBytes;
     private long announcedConfiguration;
     private long checkNumber;
 
@@ -91,12 +86,17 @@ public final class ClientService implements AutoCloseable {
             Supplier<NodeStatus> status,
             Supplier<Welcome> welcome,
             RequestDispatcher requests,
+            Pools pools,
             Consumer<Throwable> fatal) {
         this.status = status;
         this.welcome = welcome;
         this.announcedConfiguration = status.get().membership().index();
         this.requests = requests;
-        local = new LocalRequests(this, requests.services().scheduler().lane());
+        this.pools = pools;
+        local = new LocalRequests(
+                this,
+                requests.services().scheduler().lane(),
+                pools.requests().nodeAccount("the etcd API"));
         this.sweeping = loop.scheduleWithFixedDelay(
                         () -> sweep(System.nanoTime()), SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS)
                 .addListener(ended -> {
@@ -108,7 +108,7 @@ public final class ClientService implements AutoCloseable {
 
     /** Returns a handler for a new client connection. */
     public ChannelHandler connection(Caller caller) {
-        return new ClientConnection(this, caller);
+        return new ClientConnection(this, caller, pools);
     }
 
     /** Sends the responses that were written since the last flush. */
@@ -174,7 +174,12 @@ public final class ClientService implements AutoCloseable {
         long now = System.nanoTime();
         RequestMeter meter = Objects.requireNonNull(requests.meters().get(RequestType.of(request)));
         return new ClientRequest.Arrival(
-                origin, id, bytes, now, deadline(now, request.getTimeoutMs()), meter);
+                origin,
+                id,
+                REQUEST_BYTES + bytes,
+                now,
+                deadline(now, request.getTimeoutMs()),
+                meter);
     }
 
     void opened(ClientConnection connection) {
@@ -218,20 +223,5 @@ public final class ClientService implements AutoCloseable {
 
     void removeUnsent(long bytes) {
         unsentTotal -= bytes;
-    }
-
-    /** Counts a new pending request. Returns false if the request would exceed a limit. */
-    boolean begin(int bytes) {
-        if (held >= MAX_HELD || heldBytes + bytes > MAX_HELD_BYTES) {
-            return false;
-        }
-        held++;
-        heldBytes += bytes;
-        return true;
-    }
-
-    void end(int bytes) {
-        held--;
-        heldBytes -= bytes;
     }
 }

@@ -1,5 +1,7 @@
 package io.raftd.server;
 
+import io.raftd.budget.Pool;
+import io.raftd.budget.Pools;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.LocalStore;
 import io.raftd.kv.command.Declined;
@@ -14,8 +16,10 @@ import io.raftd.watch.Watch;
 import io.raftd.watch.Watcher;
 import io.raftd.watch.Watches;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Manages the watches of one client connection. A watch streams the changes to a range of keys to
@@ -24,14 +28,16 @@ import java.util.concurrent.TimeUnit;
  */
 final class ClientWatches {
     private final ClientConnection connection;
+    private final Pool.Account account;
     private final Watches watches;
     private final LocalStore store;
     private final Map<Long, Opened> open = new HashMap<>();
 
-    private record Opened(Watch watch, Sender sender) {}
+    private record Opened(Watch watch, Sender sender, long bytes) {}
 
-    ClientWatches(ClientConnection connection, StoreServices services) {
+    ClientWatches(ClientConnection connection, Pool.Account account, StoreServices services) {
         this.connection = connection;
+        this.account = account;
         watches = services.watches();
         store = services.store();
     }
@@ -46,19 +52,24 @@ final class ClientWatches {
         if (!store.totals().keepsHistory()) {
             return ClientResponse.failed(ErrorCode.BUSY, "this node keeps no history yet");
         }
+        long bytes = Pools.watchBytes(request.getKeys());
+        if (!account.take(bytes)) {
+            return ClientResponse.failed(ErrorCode.BUSY, account.refusal());
+        }
         Sender sender = new Sender(id, request);
         Watch watch = watches.open(keys, request.getFrom(), request.getPrevious(), sender);
         if (watch == null) {
+            account.release(bytes);
             return ClientResponse.failed(ErrorCode.BUSY, "this node has too many watches");
         }
-        open.put(id, new Opened(watch, sender));
+        open.put(id, new Opened(watch, sender, bytes));
         sender.scheduleProgress();
         return ClientResponse.of(Response.newBuilder().setChanges(progress(watch)));
     }
 
     /** Ends a watch if it is still open. Returns the response to the client's cancel request. */
     ClientResponse cancel(long id) {
-        Opened opened = open.remove(id);
+        Opened opened = forget(id);
         if (opened != null) {
             opened.sender.send(
                     Response.newBuilder().setChanges(progress(opened.watch).setCancelled(true)));
@@ -98,7 +109,15 @@ final class ClientWatches {
 
     void close() {
         open.values().forEach(opened -> watches.close(opened.watch));
-        open.clear();
+        List.copyOf(open.keySet()).forEach(this::forget);
+    }
+
+    private @Nullable Opened forget(long id) {
+        Opened opened = open.remove(id);
+        if (opened != null) {
+            account.release(opened.bytes);
+        }
+        return opened;
     }
 
     private final class Sender implements Watcher {
@@ -126,13 +145,13 @@ final class ClientWatches {
 
         @Override
         public void compacted(long oldest) {
-            open.remove(id);
+            forget(id);
             send(ResultEncoder.declined(new Declined(Declined.Cause.COMPACTED, oldest)));
         }
 
         @Override
         public void tooSlow() {
-            open.remove(id);
+            forget(id);
             send(ResultEncoder.rejected(
                     ErrorCode.FAILED,
                     Rejection.Cause.SLOW_READER,

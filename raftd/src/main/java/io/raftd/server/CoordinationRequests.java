@@ -91,8 +91,6 @@ record CoordinationRequests(
                 new ClientRequest<>(arrival, Kind.WRITE, ClientResponse::written);
         if (pending.await()) {
             services.renewals().renew(ids, pending);
-        } else {
-            pending.reject(RequestDispatcher.BUSY);
         }
     }
 

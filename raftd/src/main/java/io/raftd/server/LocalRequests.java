@@ -1,5 +1,6 @@
 package io.raftd.server;
 
+import io.raftd.budget.Pool;
 import io.raftd.metrics.RequestType;
 import io.raftd.node.NodeStatus;
 import io.raftd.protocol.ErrorCode;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class LocalRequests {
     private final ClientService service;
     private final Lane sharedLane;
+    private final Pool.Account account;
     private final Set<ClientRequest<?>> waiting = new LinkedHashSet<>();
 
     /**
@@ -37,7 +39,8 @@ public final class LocalRequests {
         }
     }
 
-    LocalRequests(ClientService service, Lane sharedLane) {
+    LocalRequests(ClientService service, Lane sharedLane, Pool.Account account) {
+        this.account = account;
         this.service = service;
         this.sharedLane = sharedLane;
     }
@@ -105,13 +108,13 @@ public final class LocalRequests {
         }
 
         @Override
-        public boolean await(ClientRequest<?> pending) {
-            return service.begin(pending.bytes()) && waiting.add(pending);
+        public Pool.Account account() {
+            return account;
         }
 
         @Override
-        public void ended(ClientRequest<?> pending) {
-            service.end(pending.bytes());
+        public void await(ClientRequest<?> pending) {
+            waiting.add(pending);
         }
 
         @Override

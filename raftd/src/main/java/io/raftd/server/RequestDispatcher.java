@@ -343,9 +343,7 @@ public final class RequestDispatcher {
         String self = report.node().self().node();
         ClientRequest<JournalPage> pending =
                 new ClientRequest<>(arrival, Kind.LOCAL, page -> EventRequests.page(page, self));
-        if (!pending.await()) {
-            pending.reject(BUSY);
-        } else {
+        if (pending.await()) {
             int maxPage = ClientResponse.pageBytes(wire.getMaxBytes());
             journal.read(EventRequests.after(wire, self), maxPage, pending);
         }
@@ -363,8 +361,6 @@ public final class RequestDispatcher {
                 found -> ClientResponse.of(Response.newBuilder().setDiagnostics(found)));
         if (pending.await()) {
             report.housekeeping().diagnose(pending::done);
-        } else {
-            pending.reject(BUSY);
         }
     }
 
@@ -381,9 +377,7 @@ public final class RequestDispatcher {
     }
 
     private void submit(ClientRequest<?> pending, Input input) {
-        if (!pending.await()) {
-            pending.reject(BUSY);
-        } else if (!inbox.offer(input)) {
+        if (pending.await() && !inbox.offer(input)) {
             pending.refused(BUSY);
         }
     }

@@ -1,5 +1,6 @@
 package io.raftd.server;
 
+import io.raftd.budget.Pool;
 import io.raftd.security.Caller;
 import io.raftd.work.Lane;
 
@@ -15,17 +16,11 @@ interface RequestOrigin {
     /** Returns the lane in which the reads run. It waits while their answers have no room. */
     Lane lane();
 
-    /**
-     * Registers a request that {@link #settle} will answer later. Returns false if the node has too
-     * many pending requests.
-     */
-    boolean await(ClientRequest<?> pending);
+    /** Returns the account that pays for pending requests. */
+    Pool.Account account();
 
-    /**
-     * Reports that the node has finished a request. This method is called even if the request has
-     * timed out or the client has disconnected.
-     */
-    void ended(ClientRequest<?> pending);
+    /** Registers a request that {@link #settle} will answer later. */
+    void await(ClientRequest<?> pending);
 
     /** Sends the response to a pending request. Later calls for the same request are ignored. */
     void settle(ClientRequest<?> pending, ClientResponse answer);

@@ -1,5 +1,6 @@
 package io.raftd.server;
 
+import io.raftd.budget.Pools;
 import io.raftd.node.ClusterIds;
 import io.raftd.node.FeatureLevelSupport;
 import io.raftd.node.NodeStatus;
@@ -37,6 +38,7 @@ public final class StatusReport {
     private final @Nullable FaultInjection faults;
     private final String version;
     private final Supplier<CoordinationStatus> store;
+    private final Pools pools;
     private final long startedAt = System.nanoTime();
 
     /** Creates the report. {@code faults} is null if fault injection is off. */
@@ -46,7 +48,9 @@ public final class StatusReport {
             Housekeeping housekeeping,
             @Nullable FaultInjection faults,
             String version,
-            Supplier<CoordinationStatus> store) {
+            Supplier<CoordinationStatus> store,
+            Pools pools) {
+        this.pools = pools;
         this.store = store;
         this.node = node;
         this.gauges = gauges;
@@ -102,6 +106,7 @@ public final class StatusReport {
         }
         addMembers(status, members.configuration());
         addLevel(status, now);
+        status.addAllPools(pools.usage());
         status.setCoordination(store.get());
         for (NodeStatus.Peer p : members.peers()) {
             status.addPeers(peer(p, members.capabilities().get(p.replica())));

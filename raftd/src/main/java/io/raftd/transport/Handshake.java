@@ -9,6 +9,7 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.ReadTimeoutHandler;
+import io.raftd.budget.Pool;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.protocol.Endpoint;
@@ -190,8 +191,12 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         if (claimed != null && !named) {
             throw mismatch(claimed);
         }
-        if (!listener.admitClient(ctx.channel(), named)) {
-            throw new FrameException(ErrorCode.BUSY, listener.tooManyClients());
+        Pool.Account account = hello.getNode().isEmpty()
+                ? admission.connections().account(client)
+                : admission.connections().nodeAccount("other nodes");
+        String full = listener.admitClient(ctx.channel(), account, named);
+        if (full != null) {
+            throw new FrameException(ErrorCode.BUSY, full);
         }
         if (hello.getPurpose() == Hello.Purpose.RELAY) {
             ctx.pipeline()

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.unix.Errors;
+import io.raftd.budget.Pool;
 import io.raftd.node.port.Inbox;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.FrameLimits;
@@ -49,7 +50,7 @@ public final class Listener {
      * The limits and handlers for accepted connections.
      *
      * @param clients creates the handler that reads and writes the frames of a client connection
-     * @param maxClients the maximum number of client connections
+     * @param connections limits the client connections
      * @param maxUnidentified the maximum number of unidentified connections
      * @param requestLimits the size limits for a client's frames
      * @param silenceMs the read timeout of a peer connection. The timeout should be much longer
@@ -57,7 +58,7 @@ public final class Listener {
      */
     public record Admission(
             Function<Caller, ChannelHandler> clients,
-            int maxClients,
+            Pool connections,
             int maxUnidentified,
             FrameLimits requestLimits,
             long silenceMs) {}
@@ -76,7 +77,6 @@ public final class Listener {
     private final UnidentifiedConnections unidentified;
     private @Nullable Channel channel;
     private @Nullable HttpClients http;
-    private int clients;
 
     /** The clients that sent no cluster id in their HELLO. */
     private final Set<Channel> clientsWithoutCluster = new LinkedHashSet<>();
@@ -102,7 +102,12 @@ public final class Listener {
         unidentified = new UnidentifiedConnections(admission.maxUnidentified());
         // A relayed connection takes a second file descriptor, from the node's reserve.
         relays = new Relays(
-                this, Math.max(1, Math.min(Relays.MAX_CONNECTIONS, admission.maxClients() / 8)));
+                this,
+                Math.max(
+                        1,
+                        Math.min(
+                                Relays.MAX_CONNECTIONS,
+                                (int) admission.connections().limit() / 8)));
     }
 
     /**
@@ -157,13 +162,11 @@ public final class Listener {
                 .addLast(rejectHandler);
     }
 
-    private @Nullable String admitHttpClient(Channel accepted) {
+    private @Nullable String admitHttpClient(Channel accepted, Caller caller) {
         String claimed = claim.refusal();
-        return claimed != null || admitClient(accepted, false) ? claimed : tooManyClients();
-    }
-
-    String tooManyClients() {
-        return "all " + admission.maxClients() + " client connections are in use";
+        return claimed != null
+                ? claimed
+                : admitClient(accepted, admission.connections().account(caller), false);
     }
 
     /** Records that the connection has finished its handshake. */
@@ -191,23 +194,22 @@ public final class Listener {
     }
 
     /**
-     * Adds a client connection to the count of open connections. Returns false instead if the limit
-     * is reached.
+     * Charges a client connection to the account. Returns null, or why there is no room for it.
      *
      * @param named whether the client's HELLO contained a cluster id
      */
-    boolean admitClient(Channel accepted, boolean named) {
-        if (clients >= admission.maxClients()) {
-            return false;
+    @Nullable
+    String admitClient(Channel accepted, Pool.Account account, boolean named) {
+        if (!account.take(1)) {
+            return account.refusal();
         }
-        clients++;
         if (!named) {
             clientsWithoutCluster.add(accepted);
         }
         accepted.closeFuture().addListener(closed -> {
-            clients--;
+            account.release(1);
             clientsWithoutCluster.remove(accepted);
         });
-        return true;
+        return null;
     }
 }

@@ -283,21 +283,20 @@ class ClientConnectionTest {
      */
     @Test
     void limitsPendingRequestsAcrossConnections() {
-        int connections = ClientService.MAX_HELD / 1000;
-        for (int c = 0; c < connections; c++) {
-            EmbeddedChannel visitor = server.client();
-            for (int id = 1; id <= 1000; id++) {
-                visitor.writeInbound(frame(id, get("k"), Frame.EMPTY));
-            }
-            visitor.close();
-        }
-        assertThat(server.inputs).hasSize(ClientService.MAX_HELD);
-        client.writeInbound(frame(1, get("k"), Frame.EMPTY));
-        expect(client, 1, ErrorCode.BUSY);
-        assertThat(server.inputs).hasSize(ClientService.MAX_HELD);
-        server.read(ServerFixture.got(VALUE));
-        client.writeInbound(frame(2, get("k"), Frame.EMPTY));
-        assertThat(server.inputs).hasSize(ClientService.MAX_HELD);
+        EmbeddedChannel visitor;
+        do {
+            visitor = server.client();
+            visitor.writeInbound(frame(1, put(1, "k"), new byte[ServerFixture.MAX_REQUEST / 2]));
+        } while (next(visitor) == null && visitor.close().isSuccess());
+        int accepted = server.inputs.size();
+        assertThat(server.pools.requests().used()).isBetween(56L << 20, 60L << 20);
+        client.writeInbound(frame(1, put(1, "k"), new byte[ServerFixture.MAX_REQUEST / 2]));
+        assertThat(expect(client, 1, ErrorCode.BUSY).getMessage())
+                .startsWith("too many requests: ")
+                .contains(" of 64 MiB are in use");
+        server.write(new CommandResult.Written(1, false, 0));
+        client.writeInbound(frame(2, put(1, "k"), new byte[ServerFixture.MAX_REQUEST / 2]));
+        assertThat(server.inputs).hasSize(accepted);
         assertThat(next(client)).isNull();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.raftd.budget.Pools;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
@@ -104,6 +105,8 @@ final class ServerFixture {
     final StoreServices services =
             new StoreServices(store::query, input -> !inboxFull && inputs.add(input), () -> {});
 
+    final Pools pools = Pools.of(448 << 20, 100);
+
     ServerFixture() {
         this(false);
     }
@@ -111,7 +114,13 @@ final class ServerFixture {
     ServerFixture(boolean takesFaults) {
         faults = takesFaults ? new RecordedFaults() : null;
         StatusReport report = new StatusReport(
-                this::status, new FixedGauges(), housekeeping(), faults, "1.2.3", services::status);
+                this::status,
+                new FixedGauges(),
+                housekeeping(),
+                faults,
+                "1.2.3",
+                services::status,
+                pools);
         RequestDispatcher requests = new RequestDispatcher(
                 input -> !inboxFull && inputs.add(input),
                 report,
@@ -122,7 +131,7 @@ final class ServerFixture {
                 MAX_REQUEST,
                 () -> served++);
         service = new ClientService(
-                loop.eventLoop(), this::status, () -> WELCOME, requests, failures::add);
+                loop.eventLoop(), this::status, () -> WELCOME, requests, pools, failures::add);
     }
 
     private final class RecordedFaults implements FaultInjection {

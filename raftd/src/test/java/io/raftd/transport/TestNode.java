@@ -8,6 +8,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
+import io.raftd.budget.Pool;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.PeerCapabilities;
@@ -122,7 +123,7 @@ final class TestNode implements AutoCloseable {
                 this::take,
                 new Listener.Admission(
                         caller -> new Echo(),
-                        MAX_CLIENTS,
+                        Pool.ofCount("connections", MAX_CLIENTS),
                         Listener.MAX_UNIDENTIFIED,
                         FrameLimits.request(1 << 20),
                         5 * electionTimeoutMs),

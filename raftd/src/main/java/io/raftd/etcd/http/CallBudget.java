@@ -1,9 +1,12 @@
 package io.raftd.etcd.http;
 
+import io.raftd.budget.Pool;
+import io.raftd.security.Caller;
+
 /**
- * Limits the memory that the gRPC and JSON calls on a node may use together. Requests and responses
- * are counted separately, and the same limit applies to each total. When other connections have
- * reached the limit, a connection that uses little memory can still make small calls.
+ * Limits the memory of the gRPC and JSON calls on a node. Their requests are charged to the node's
+ * pool. When other connections have reached the limit for responses, a connection that uses little
+ * memory still gets small ones.
  */
 final class CallBudget {
     /** The number of bytes counted for each open call, in addition to its headers and requests. */
@@ -15,15 +18,16 @@ final class CallBudget {
     private static final int STREAM_BYTES = 256 << 10;
 
     private final long limit;
-    private long requests;
+    private final Pool requests;
     private long responses;
 
-    CallBudget(long limit) {
-        this.limit = limit;
+    CallBudget(Pool requests) {
+        this.requests = requests;
+        limit = Math.min(64 << 20, requests.limit());
     }
 
     long used() {
-        return requests + responses;
+        return requests.used() + responses;
     }
 
     int maxResponseBytes() {
@@ -43,25 +47,16 @@ final class CallBudget {
      * are aborted.
      */
     boolean isShortForRequests() {
-        return requests > limit / 2;
+        return requests.used() > requests.limit() / 2;
     }
 
     /** Tracks the memory that one connection uses. */
     final class Account {
-        private long ownRequests;
+        final Pool.Account requests;
         private long ownResponses;
 
-        /**
-         * Reserves memory for requests if the limits allow it. A negative number releases memory.
-         */
-        boolean reserve(long bytes) {
-            long allowed = ownRequests + bytes <= SMALL_BYTES ? limit + limit / 4 : limit;
-            if (bytes > 0 && requests + bytes > allowed) {
-                return false;
-            }
-            ownRequests += bytes;
-            requests += bytes;
-            return true;
+        Account(Caller caller) {
+            requests = CallBudget.this.requests.account(caller);
         }
 
         /**

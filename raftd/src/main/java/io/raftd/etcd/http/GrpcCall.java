@@ -8,14 +8,15 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.AsciiString;
+import io.raftd.budget.RequestFields;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.grpc.GrpcFormat;
 import io.raftd.etcd.grpc.Http2Link;
 import io.raftd.etcd.grpc.LinkStream;
-import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcStatus;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -96,10 +97,14 @@ final class GrpcCall extends IncomingCall implements LinkStream.Receiver {
     @Override
     @Nullable
     Message decode(ByteBuf in) throws GrpcException {
-        return GrpcFormat.decode(
-                in,
-                body -> RequestFields.parse(body, method().request()),
-                RpcApi.MAX_REQUEST_BYTES);
+        return GrpcFormat.decode(in, this::parse, connection.server.api.maxRequestBytes());
+    }
+
+    private Message parse(byte[] body) throws IOException, GrpcException {
+        Message type = method().request();
+        fields = RequestFields.count(body, type.getDescriptorForType());
+        checkFields(fields);
+        return RequestFields.parse(body, type.getParserForType());
     }
 
     @Override

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.protobuf.Message;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.raftd.budget.RequestFields;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.grpc.GrpcFormat;
 import io.raftd.etcd.grpc.InputBuffer;
@@ -57,6 +58,8 @@ abstract class IncomingCall implements RpcCall {
 
     private long timeoutMillis;
     private long reserved;
+    private int holds;
+    private boolean released;
     private long progressAt = startedAt;
     private long transferred;
     private int roomWanted = NO_ROOM_WANTED;
@@ -64,6 +67,9 @@ abstract class IncomingCall implements RpcCall {
     private boolean paused;
     private boolean inputEnded;
     private boolean expectsInput;
+
+    /** The number of fields in the request that {@link #decode} has returned last. */
+    int fields;
 
     IncomingCall(RpcConnection connection) {
         this.connection = connection;
@@ -111,7 +117,7 @@ abstract class IncomingCall implements RpcCall {
             return;
         }
         transferred += data.readableBytes();
-        reserve(-input.capacity());
+        free(input.capacity());
         ByteBuf in = input.with(data);
         try {
             deliver(in);
@@ -150,7 +156,9 @@ abstract class IncomingCall implements RpcCall {
                 request = missingRequest(in.isReadable());
             }
             expectsInput = isBidirectional();
-            if (expectsInput || reserve(available - in.readableBytes())) {
+            if (expectsInput
+                    || reserve(
+                            available - in.readableBytes() + fields * RequestFields.FIELD_BYTES)) {
                 receiver.onRequest(request);
             }
         }
@@ -180,12 +188,38 @@ abstract class IncomingCall implements RpcCall {
      * Returns whether the call is still open.
      */
     private boolean reserve(int bytes) {
-        if (open && connection.account.reserve(bytes)) {
+        if (open && (bytes == 0 || connection.account.requests.take(bytes))) {
             reserved += bytes;
         } else {
             abort(TOO_MANY);
         }
         return open;
+    }
+
+    private void free(long bytes) {
+        connection.account.requests.release(bytes);
+        reserved -= bytes;
+    }
+
+    @Override
+    public final Runnable holdMemory() {
+        holds++;
+        return () -> {
+            holds--;
+            freeIfDone();
+        };
+    }
+
+    private void freeIfDone() {
+        if (released && holds == 0) {
+            free(reserved);
+        }
+    }
+
+    static void checkFields(int count) throws GrpcException {
+        if (count > RequestFields.MAX_FIELDS) {
+            throw new GrpcException(RpcCode.INVALID_ARGUMENT, "etcdserver: request is too large");
+        }
     }
 
     private void outputChanged(long bytes) {
@@ -248,8 +282,8 @@ abstract class IncomingCall implements RpcCall {
     final void release() {
         cancel();
         output.clear();
-        connection.account.reserve(-reserved);
-        reserved = 0;
+        released = true;
+        freeIfDone();
         connection.calls.remove(this);
     }
 

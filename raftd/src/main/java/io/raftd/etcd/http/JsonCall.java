@@ -15,7 +15,6 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.grpc.GrpcFormat;
-import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcStatus;
@@ -37,7 +36,7 @@ final class JsonCall extends IncomingCall {
 
     private final JsonConnection http;
     private final HttpRequest request;
-    private final JsonSplitter splitter = new JsonSplitter();
+    private final JsonSplitter splitter;
     private boolean streaming;
     private boolean responding;
 
@@ -45,6 +44,7 @@ final class JsonCall extends IncomingCall {
         super(http);
         this.http = http;
         this.request = request;
+        splitter = new JsonSplitter(http.server.api.maxRequestBytes());
         if (HttpUtil.is100ContinueExpected(request)) {
             queue("HTTP/1.1 100 Continue" + CRLF + CRLF);
         }
@@ -80,7 +80,8 @@ final class JsonCall extends IncomingCall {
             return null;
         }
         Message message = JsonCodec.parse(json, method().request());
-        GrpcFormat.checkSize(message.getSerializedSize(), RpcApi.MAX_REQUEST_BYTES);
+        GrpcFormat.checkSize(message.getSerializedSize(), http.server.api.maxRequestBytes());
+        fields = splitter.fields();
         return message;
     }
 

@@ -3,24 +3,28 @@ package io.raftd.etcd.http;
 import io.netty.buffer.ByteBuf;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.grpc.GrpcFormat;
-import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.rpc.RpcCode;
-
 import org.jspecify.annotations.Nullable;
 
 /** Finds the JSON objects in a request body that arrives in pieces. It looks at each byte once. */
 final class JsonSplitter {
-    /**
-     * The size limit of one JSON object. The largest request still fits when it is encoded in
-     * base64.
-     */
-    private static final int MAX_BYTES = 2 * RpcApi.MAX_REQUEST_BYTES;
+    private final int maxBytes;
 
     private int scanned;
     private int fields;
     private int depth;
     private boolean inString;
     private boolean escaped;
+
+    /** Twice {@code maxRequestBytes} leaves room for the largest request in base64. */
+    JsonSplitter(int maxRequestBytes) {
+        maxBytes = 2 * maxRequestBytes;
+    }
+
+    /** Returns about how many fields the object has that {@link #next} has just returned. */
+    int fields() {
+        return fields;
+    }
 
     /** Reads the next object. If it is incomplete, leaves it in the buffer and returns null. */
     @Nullable
@@ -34,7 +38,8 @@ final class JsonSplitter {
                 }
                 continue;
             }
-            GrpcFormat.checkSize(++scanned, MAX_BYTES);
+            fields = scanned == 0 ? 0 : fields;
+            GrpcFormat.checkSize(++scanned, maxBytes);
             if (inString) {
                 inString = escaped || next != '"';
                 escaped = !escaped && next == '\\';
@@ -42,13 +47,12 @@ final class JsonSplitter {
                 inString = true;
             } else if (next == '{') {
                 depth++;
-                RequestFields.checkCount(++fields);
+                IncomingCall.checkFields(++fields);
             } else if (next == ',') {
-                RequestFields.checkCount(++fields);
+                IncomingCall.checkFields(++fields);
             } else if (next == '}' && --depth == 0) {
                 ByteBuf object = in.readSlice(scanned);
                 scanned = 0;
-                fields = 0;
                 return object;
             }
         }

@@ -1,6 +1,7 @@
 package io.raftd.etcd.http;
 
 import io.netty.channel.Channel;
+import io.raftd.budget.Pool;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.security.Caller;
 import java.util.function.Supplier;
@@ -11,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  * node without such clients therefore loads none of the classes for HTTP and for etcd's messages.
  */
 public final class LazyRpcServer {
-    private static final long MEMORY = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 7);
-
     private final Supplier<RpcApi> api;
+    private final Pool requests;
     private @Nullable RpcServer server;
     private boolean draining;
 
-    public LazyRpcServer(Supplier<RpcApi> api) {
+    public LazyRpcServer(Supplier<RpcApi> api, Pool requests) {
+        this.requests = requests;
         this.api = api;
     }
 
@@ -28,7 +29,7 @@ public final class LazyRpcServer {
             return;
         }
         if (server == null) {
-            server = new RpcServer(channel.eventLoop(), api.get(), MEMORY);
+            server = new RpcServer(channel.eventLoop(), api.get(), requests);
         }
         server.serve(channel, caller, http2);
     }

@@ -61,7 +61,7 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
         this.server = server;
         this.channel = channel;
         service = server.api.connect(caller);
-        account = server.budget.new Account();
+        account = server.budget.new Account(caller);
     }
 
     /** Returns the handler that comes before this one in the pipeline. */

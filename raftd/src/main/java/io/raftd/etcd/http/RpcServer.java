@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.Future;
+import io.raftd.budget.Pool;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcMethod;
@@ -39,15 +40,12 @@ final class RpcServer {
     private final Set<RpcConnection> connections = new LinkedHashSet<>();
     private @Nullable Future<?> sweeping;
 
-    /**
-     * Creates a server. All requests together may use {@code memory} bytes, and all responses
-     * together may use the same amount.
-     */
-    RpcServer(EventLoop loop, RpcApi api, long memory) {
+    /** Creates a server. Unread responses may use as much memory as requests, up to 64 MiB. */
+    RpcServer(EventLoop loop, RpcApi api, Pool requests) {
         this.loop = loop;
         this.api = api;
         ownService = api.connect(Caller.ANYONE);
-        budget = new CallBudget(memory);
+        budget = new CallBudget(requests);
         for (RpcMethod method : api.methods()) {
             grpcMethods.put(AsciiString.of(method.path()), method);
             method.jsonPaths().forEach(path -> jsonMethods.put(path, method));

@@ -15,11 +15,8 @@ public interface RpcApi {
     /** The version of etcd whose behaviour the API reproduces. */
     String ETCD_VERSION = "3.5.16";
 
-    /**
-     * The size of the largest message that reaches a service. The service itself refuses a write of
-     * more than 1.5 MiB, as etcd does.
-     */
-    int MAX_REQUEST_BYTES = 2 << 20;
+    /** Returns the size of the largest message that reaches a service. */
+    int maxRequestBytes();
 
     /**
      * Lists the methods. {@code GET /health} is answered by calling {@code Maintenance/Alarm},

@@ -1,7 +1,6 @@
 package io.raftd.etcd.rpc;
 
 import com.google.protobuf.Message;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +37,12 @@ public interface RpcCall {
      * exceeded, the transport cancels calls.
      */
     void send(Message response);
+
+    /**
+     * Keeps the request charged to its client until the returned action runs, even if the call ends
+     * first. For work that refers to the request and cannot be cancelled.
+     */
+    Runnable holdMemory();
 
     /** Pauses or resumes the delivery of a bidirectional call's requests. */
     void pauseInput(boolean paused);

@@ -48,7 +48,7 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
          * connection counts towards the limit on clients.
          */
         @Nullable
-        String admit(Channel channel);
+        String admit(Channel channel, Caller caller);
     }
 
     private final @Nullable NodeTls tls;
@@ -98,7 +98,9 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
         try {
             return ctx.executor()
                     .newSucceededFuture(
-                            tls == null ? Caller.ANYONE : tls.acceptPlain(ctx.channel()));
+                            tls == null
+                                    ? Caller.plain(ctx.channel())
+                                    : tls.acceptPlain(ctx.channel()));
         } catch (TlsException e) {
             return ctx.executor().newFailedFuture(e);
         }
@@ -176,7 +178,7 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
                             + ", but has no HTTP pages");
             return;
         }
-        String refusal = gate.admit(ctx.channel());
+        String refusal = gate.admit(ctx.channel(), result.getNow());
         if (refusal != null) {
             refuse(ctx, HttpRefusal.Kind.UNAVAILABLE, http2, refusal);
             return;

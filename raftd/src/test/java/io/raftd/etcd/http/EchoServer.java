@@ -16,6 +16,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.raftd.budget.Pool;
 import io.raftd.etcd.grpc.GrpcClient;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.rpc.RpcCall;
@@ -46,6 +47,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class EchoServer implements RpcApi, AutoCloseable {
     static final int MEMORY = 8 << 20;
+    static final int MAX_REQUEST_BYTES = 2 << 20;
     static final Duration BOUND = Duration.ofSeconds(30);
 
     final AtomicInteger received = new AtomicInteger();
@@ -61,7 +63,7 @@ final class EchoServer implements RpcApi, AutoCloseable {
     private final Channel listener;
 
     EchoServer() {
-        rpc = new RpcServer(group.next(), this, MEMORY);
+        rpc = new RpcServer(group.next(), this, Pool.ofBytes("requests", MEMORY));
         listener = new ServerBootstrap()
                 .group(group)
                 .channel(NioServerSocketChannel.class)
@@ -72,7 +74,8 @@ final class EchoServer implements RpcApi, AutoCloseable {
                         channel.pipeline()
                                 .addLast(
                                         new Cutter(),
-                                        new ProtocolDetector(null, true, rpc::serve, any -> null));
+                                        new ProtocolDetector(
+                                                null, true, rpc::serve, (any, who) -> null));
                     }
                 })
                 .bind("127.0.0.1", 0)
@@ -114,6 +117,11 @@ final class EchoServer implements RpcApi, AutoCloseable {
             rpc.sweep(System.nanoTime());
             rpc.sweep(System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds));
         });
+    }
+
+    @Override
+    public int maxRequestBytes() {
+        return MAX_REQUEST_BYTES;
     }
 
     @Override

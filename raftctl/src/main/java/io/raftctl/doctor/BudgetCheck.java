@@ -1,0 +1,52 @@
+package io.raftctl.doctor;
+
+import io.raftctl.doctor.ClusterFacts.Answer;
+import io.raftd.protocol.wire.PoolUsage;
+import io.raftd.text.Phrases;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A check of {@code raftctl doctor} that names who uses up what a node has for its clients. */
+final class BudgetCheck implements DoctorCheck {
+    /** A single connection is refused from about here on. */
+    private static final double NEARLY_FULL = 2 / 3.0;
+
+    @Override
+    public List<Finding> examine(ClusterFacts facts) {
+        List<Finding> findings = new ArrayList<>();
+        for (Answer member : facts.members()) {
+            for (PoolUsage pool : member.status().getPoolsList()) {
+                if (pool.getUsed() > NEARLY_FULL * pool.getLimit()) {
+                    findings.add(nearlyFull(member.name(), pool));
+                }
+            }
+        }
+        return findings;
+    }
+
+    private static Finding nearlyFull(String node, PoolUsage pool) {
+        String more = pool.getInBytes()
+                ? "give " + node + " more heap"
+                : "raise the limit on open files for " + node;
+        return Finding.of(
+                        FindingCode.POOL_NEARLY_FULL,
+                        node,
+                        node + " uses " + amount(pool, pool.getUsed()) + " of its "
+                                + amount(pool, pool.getLimit())
+                                + (pool.getInBytes() ? " for " : " ") + pool.getName(),
+                        "doctor")
+                .first("look there for a leak, or " + more)
+                .explained("The largest part, " + amount(pool, pool.getLargestUsed()) + ", goes to "
+                        + pool.getLargest() + ".")
+                .with("pool", pool.getName())
+                .with("used", pool.getUsed())
+                .with("limit", pool.getLimit())
+                .with("largest", pool.getLargest())
+                .with("largestUsed", pool.getLargestUsed())
+                .with("refusals", pool.getRefusals());
+    }
+
+    private static String amount(PoolUsage pool, long units) {
+        return pool.getInBytes() ? Phrases.size(units) : Long.toString(units);
+    }
+}

@@ -1,0 +1,151 @@
+package io.raftd.budget;
+
+import io.raftd.protocol.wire.PoolUsage;
+import io.raftd.security.Caller;
+import io.raftd.text.Phrases;
+import io.raftd.tls.AccessRole;
+import io.raftd.tls.Certificates;
+import java.security.cert.X509Certificate;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * A limited resource that the clients of a node share, so that none of them can take all of it.
+ *
+ * <p>There are no fixed quotas, because one busy client should be able to use most of an idle node.
+ * Instead, whoever has much must leave some: a connection takes more only while it has at most 3
+ * times what would stay free, and a certificate 7 times. The last sixteenth of the pool is kept for
+ * other nodes and for admins with a certificate. Connections that use very little memory may take
+ * half of it, so that a client without a certificate can still make a small call.
+ */
+public final class Pool {
+    private static final int CONNECTION_TO_FREE = 3;
+    private static final int CERTIFICATE_TO_FREE = 7;
+
+    private static final int SMALL_BYTES = 16 << 10;
+
+    private final String name;
+    private final long limit;
+    private final boolean inBytes;
+    private final Map<String, Client> clients = new HashMap<>();
+    private long used;
+    private long refusals;
+
+    /** What one certificate has, or one host without a certificate. */
+    private static final class Client {
+        long used;
+    }
+
+    private Pool(String name, long limit, boolean inBytes) {
+        this.name = name;
+        this.limit = limit;
+        this.inBytes = inBytes;
+    }
+
+    /** Returns a pool of memory. {@code name} says what the memory is for, such as "watches". */
+    public static Pool ofBytes(String name, long limit) {
+        return new Pool(name, limit, true);
+    }
+
+    public static Pool ofCount(String name, long limit) {
+        return new Pool(name, limit, false);
+    }
+
+    public long limit() {
+        return limit;
+    }
+
+    public long used() {
+        return used;
+    }
+
+    /** Opens the account of one connection. An account that has nothing needs no closing. */
+    public Account account(Caller caller) {
+        X509Certificate certificate = caller.certificate();
+        if (certificate == null) {
+            return new Account("clients on " + caller.host(), false, false);
+        }
+        String client =
+                "certificate '" + Certificates.shorten(Certificates.name(certificate)) + "'";
+        return new Account(client, true, caller.role() == AccessRole.ADMIN);
+    }
+
+    /** Opens an account for work that this node or another does on behalf of many clients. */
+    public Account nodeAccount(String description) {
+        return new Account(description, false, true);
+    }
+
+    public PoolUsage usage() {
+        PoolUsage.Builder usage = PoolUsage.newBuilder()
+                .setName(name)
+                .setUsed(used)
+                .setLimit(limit)
+                .setInBytes(inBytes)
+                .setRefusals(refusals);
+        clients.forEach((who, client) -> {
+            if (client.used > usage.getLargestUsed()) {
+                usage.setLargest(who).setLargestUsed(client.used);
+            }
+        });
+        return usage.build();
+    }
+
+    private String amount(long units) {
+        return inBytes ? Phrases.size(units) : Long.toString(units);
+    }
+
+    /** One connection's part of the pool. */
+    public final class Account {
+        private final String who;
+        private final boolean certified;
+        private final boolean privileged;
+        private long own;
+
+        private Account(String who, boolean certified, boolean privileged) {
+            this.who = who;
+            this.certified = certified;
+            this.privileged = privileged;
+        }
+
+        /** Takes the amount and returns true, or takes nothing and returns false. */
+        public boolean take(long amount) {
+            boolean small = inBytes && own + amount <= SMALL_BYTES;
+            long reserve = privileged ? 0 : limit / (small ? 32 : 16);
+            long free = limit - reserve - used - amount;
+            Client client = clients.get(who);
+            if (free < 0
+                    || own > CONNECTION_TO_FREE * free
+                    || certified && client != null && client.used > CERTIFICATE_TO_FREE * free) {
+                refusals++;
+                return false;
+            }
+            add(amount);
+            return true;
+        }
+
+        public void release(long amount) {
+            if (amount > own) {
+                throw new IllegalStateException(who + " releases " + amount + " of " + own);
+            }
+            add(-amount);
+        }
+
+        private void add(long amount) {
+            own += amount;
+            used += amount;
+            Client client = clients.computeIfAbsent(who, unused -> new Client());
+            client.used += amount;
+            if (client.used == 0) {
+                clients.remove(who);
+            }
+        }
+
+        /** Says why {@link #take} has just failed. */
+        public String refusal() {
+            Client client = clients.get(who);
+            return "too many " + name + ": " + amount(used) + " of " + amount(limit) + " are in use"
+                    + (client == null ? "" : ", " + amount(client.used) + " by " + who)
+                    + "; next: raftctl doctor";
+        }
+    }
+}
