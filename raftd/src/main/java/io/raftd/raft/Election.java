@@ -26,7 +26,12 @@ import org.jspecify.annotations.Nullable;
  * mainly 3.4, 3.6.1 and 9.6.
  */
 final class Election {
+    private static final int MAX_PATIENCE = 8;
+
     private final Raft raft;
+
+    /** The factor by which the next election may exceed the usual timeout. */
+    private int patience = 1;
 
     Election(Raft raft) {
         this.raft = raft;
@@ -79,6 +84,21 @@ final class Election {
     }
 
     /**
+     * Returns the deadline for an election in which this replica has just voted. Each election that
+     * ends without a leader doubles the time for the next. A vote waits for the disks of the
+     * candidate and of the voter, so on slow disks it can take longer than the election timeout.
+     */
+    private long deadlineAfterVote() {
+        long wait = (deadline() - raft.now()) * patience;
+        patience = Math.min(2 * patience, MAX_PATIENCE);
+        return raft.now() + wait;
+    }
+
+    void leaderKnown() {
+        patience = 1;
+    }
+
+    /**
      * Postpones any campaign until {@code end}, in ns. A follower must not campaign during the read
      * lease, the period in which the leader serves reads without asking a quorum. A new
      * configuration can lengthen that period.
@@ -101,9 +121,9 @@ final class Election {
     /** Restarts the election timer after a vote, to give the candidate time to win. */
     private void await(ReplicaId candidate) {
         if (raft.role() instanceof Follower f) {
-            f.deadline = deadline();
+            f.deadline = deadlineAfterVote();
         } else {
-            raft.follow(null, "voted for " + candidate);
+            raft.become(new Follower(null, deadlineAfterVote()), "voted for " + candidate);
         }
     }
 
@@ -164,8 +184,8 @@ final class Election {
                     "this replica must not campaign, because it has recently heard from a leader");
         }
         raft.setTerm(raft.term() + 1, raft.self());
-        Tally tally =
-                new Tally(preVotes.since, deadline(), raft.recorder().hearing(), preVotes.transfer);
+        Tally tally = new Tally(
+                preVotes.since, deadlineAfterVote(), raft.recorder().hearing(), preVotes.transfer);
         tally.refused.putAll(preVotes.refused);
         raft.become(
                 new Candidate(tally),

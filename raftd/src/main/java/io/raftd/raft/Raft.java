@@ -554,6 +554,9 @@ public final class Raft {
             outbox.event(new Event.RoleChanged(term, before.name(), next.name(), reason));
         }
         ReplicaId leader = next.leader();
+        if (leader != null) {
+            election.leaderKnown();
+        }
         if (leader == null ? before.leader() != null : !leader.equals(before.leader())) {
             recorder.leaderChanged(leader);
         }

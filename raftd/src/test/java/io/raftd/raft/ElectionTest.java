@@ -21,6 +21,7 @@ import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.StoredState;
 import io.raftd.raft.model.VoteReason;
 import io.raftd.raft.model.Write;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -68,6 +69,33 @@ class ElectionTest {
             waits.add((cluster.raft("n1").nextTick() - cluster.now()) / TestCluster.MS);
         }
         assertThat(waits).hasSizeGreaterThan(100).allMatch(w -> w >= 1000 && w < 2000);
+    }
+
+    @Test
+    void eachFailedElectionDoublesTheTimeUntilThereIsALeader() {
+        TestCluster cluster = TestCluster.of(3);
+        cluster.lose(m -> m instanceof VoteReply);
+        List<Long> factors = new ArrayList<>();
+        for (long term = 1; term <= 5; term++) {
+            cluster.step(new TimeoutNow(N1, N1, term - 1));
+            cluster.settle();
+            assertThat(cluster.raft("n1").term()).isEqualTo(term);
+            assertThat(timerFactor(cluster, "n2")).isEqualTo(timerFactor(cluster, "n1"));
+            factors.add(timerFactor(cluster, "n1"));
+            cluster.turn("n1", raft -> raft.follow(null, "gives up"));
+        }
+        assertThat(factors).containsExactly(1L, 2L, 4L, 8L, 8L);
+
+        cluster.heal();
+        cluster.elect("n1");
+        cluster.step(new TimeoutNow(N1, TestCluster.id("n2"), cluster.raft("n1").term()));
+        assertThat(timerFactor(cluster, "n2")).isOne();
+    }
+
+    /** Returns the election timer as a multiple of the timeout, without its random part. */
+    private static long timerFactor(TestCluster cluster, String node) {
+        long ms = (cluster.raft(node).nextTick() - cluster.now()) / TestCluster.MS;
+        return Long.highestOneBit(ms / TestCluster.ELECTION_TIMEOUT);
     }
 
     @Test
