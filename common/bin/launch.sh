@@ -175,6 +175,10 @@ fit_collector_to_heap() {
 }
 [ -z "$collector" ] || fit_collector_to_heap
 
+# The JVM suspends its own threads with SIGUSR2. Give it a real-time signal instead, so that a USR2
+# from outside cannot crash it.
+export _JAVA_SR_SIGNUM="${_JAVA_SR_SIGNUM:-40}"
+
 # The flags of raftd. The build uses the flags in this file too, because an ahead-of-time cache is
 # valid only with the flags that it was created with.
 #
@@ -209,6 +213,8 @@ raftctl_flags="$raftctl_flags -XX:-UsePerfData"
 # Map the archive at its original address if possible, because relocating it takes 4 ms. raftd keeps
 # the random address as a defence, because it runs for long and accepts connections.
 raftctl_flags="$raftctl_flags -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0"
+# Send the thread dump after a SIGQUIT to stderr, because stdout carries data.
+raftctl_flags="$raftctl_flags -XX:+DisplayVMOutputToStderr"
 # Stop picocli from searching all jars for Groovy.
 raftctl_flags="$raftctl_flags -Dpicocli.disable.closures=true"
 # Stop picocli from looking up 19 type converters for each command. raftctl has its own.

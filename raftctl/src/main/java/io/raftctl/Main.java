@@ -2,11 +2,9 @@ package io.raftctl;
 
 import io.raftctl.cli.CommandRunner;
 import io.raftctl.cli.Console;
-import io.raftd.protocol.ErrorCode;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -46,12 +44,6 @@ public final class Main {
                 new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
         Console console = new Console(
                 System.in, new FileOutputStream(FileDescriptor.out), err, System.getenv());
-        try {
-            return new CommandRunner(Raftctl::new).run(console, Utf8Arguments.asUtf8(args));
-        } catch (CharacterCodingException e) {
-            err.println("raftctl: an argument is not valid UTF-8");
-            err.println("  next: pass a binary value with --file FILE, or on stdin with -");
-            return ErrorCode.USAGE.exit();
-        }
+        return new CommandRunner(Raftctl::new).run(console, Utf8Arguments.asUtf8(args));
     }
 }

@@ -1,10 +1,9 @@
 package io.raftctl;
 
+import io.raftd.text.RawBytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,18 +21,15 @@ final class Utf8Arguments {
 
     /**
      * Decodes the arguments again from the raw bytes in {@code /proc}. Returns the arguments
-     * unchanged if they are ASCII or if the raw bytes are not available.
-     *
-     * @throws CharacterCodingException if an argument is not valid UTF-8
+     * unchanged if they are ASCII or if the raw bytes are not available. Bytes that are not UTF-8
+     * are kept as {@link RawBytes}.
      */
-    static String[] asUtf8(String... args) throws CharacterCodingException {
+    static String[] asUtf8(String... args) {
         if (isAscii(args) || !Files.isReadable(COMMAND_LINE)) {
             return args;
         }
         try {
             return last(args.length, Files.readAllBytes(COMMAND_LINE));
-        } catch (CharacterCodingException e) {
-            throw e;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -51,13 +47,13 @@ final class Utf8Arguments {
     }
 
     /** Splits NUL-terminated words and returns the last {@code count} of them. */
-    static String[] last(int count, byte[] words) throws CharacterCodingException {
+    static String[] last(int count, byte[] words) {
         List<String> decoded = new ArrayList<>();
         int start = 0;
         for (int i = 0; i < words.length; i++) {
             if (words[i] == 0) {
                 ByteBuffer word = ByteBuffer.wrap(words, start, i - start);
-                decoded.add(StandardCharsets.UTF_8.newDecoder().decode(word).toString());
+                decoded.add(RawBytes.decode(word));
                 start = i + 1;
             }
         }

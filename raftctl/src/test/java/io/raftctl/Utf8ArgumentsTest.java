@@ -2,9 +2,10 @@ package io.raftctl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.charset.CharacterCodingException;
+import io.raftctl.cli.Cli;
+import io.raftd.text.RawBytes;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests that arguments are decoded as UTF-8 from the raw bytes of the process's command line. */
@@ -17,10 +18,13 @@ class Utf8ArgumentsTest {
     }
 
     @Test
-    void rejectsInvalidUtf8() {
-        byte[] words = {'a', 0, (byte) 0xff, 0};
-        assertThatThrownBy(() -> Utf8Arguments.last(1, words))
-                .isInstanceOf(CharacterCodingException.class);
+    void keepsOtherBytesWhichOnlyAUsersCommandMayHave() {
+        String word = Utf8Arguments.last(1, new byte[] {'a', 0, (byte) 0xff, 'b', 0})[0];
+        assertThat(RawBytes.encode(word)).containsExactly(0xff, 'b');
+        for (String line : List.of("kv put -- k %s", "lock %s -- true", "kv watch %s -- true")) {
+            assertThat(new Cli().run(line.formatted(word).split(" ")).err())
+                    .startsWith("raftctl: an argument is not valid UTF-8");
+        }
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
 import io.raftd.config.Setting;
 import io.raftd.config.SettingValues;
+import io.raftd.files.Installation;
 import io.raftd.host.DataPathProblem;
 import io.raftd.host.MarkerFile;
 import io.raftd.host.NativeLibraries;
@@ -111,6 +112,11 @@ final class Service {
         Signals.handle("TERM", () -> stop(ExitCode.TERMINATED));
         Signals.handle("INT", () -> stop(ExitCode.INTERRUPTED));
         Signals.handle("HUP", this::reload);
+        for (String signal : List.of("USR1", "USR2")) {
+            // logrotate sends these. The log goes to stderr, so there is no file to reopen.
+            Signals.handle(signal, () -> log.info("ignoring SIG{}", signal));
+        }
+        Installation.detach();
         DiskFiles disk = openData();
         DataFiles files =
                 faults == null ? disk : new SlowFiles(disk, faults.fsyncDelayMs(), this::fsynced);

@@ -1,5 +1,6 @@
 package io.raftctl.cli;
 
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,19 @@ public abstract class Verb {
 
     /** Declares the help text, options and parameters. This is called once, before parsing. */
     public abstract void describe(Syntax syntax);
+
+    /**
+     * Returns whether the verb may run for days. Such a verb must outlive an upgrade of the files
+     * that it was started from.
+     */
+    protected boolean waitsLong() {
+        return false;
+    }
+
+    /** Returns the user's command that this verb runs. Its words need not be UTF-8. */
+    protected List<String> userCommand() {
+        return List.of();
+    }
 
     /**
      * Returns the global options of the command line. Do not call this method from a constructor,

@@ -3,6 +3,10 @@ package io.raftctl.cli;
 import io.raftctl.output.Output;
 import io.raftctl.output.OutputFormat;
 import io.raftctl.output.TextStyle;
+import io.raftd.files.Installation;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Phrases;
+import io.raftd.text.RawBytes;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -43,6 +47,9 @@ final class VerbExecution {
                 }
             }
             checkOptionsOfParents(parsed, verb.getCommandSpec());
+            if (verb.getCommand() instanceof Verb chosen) {
+                prepare(chosen);
+            }
             if (verb.getCommand() instanceof Callable<?> callable) {
                 return (Integer) callable.call();
             }
@@ -51,7 +58,30 @@ final class VerbExecution {
             throw e;
         } catch (Exception e) {
             return new ErrorReporter(globals).report(verb.getCommandSpec(), e);
+        } catch (OutOfMemoryError e) {
+            return new ErrorReporter(globals).report(outOfMemory());
         }
+    }
+
+    private void prepare(Verb verb) {
+        for (String word : args.subList(0, args.size() - verb.userCommand().size())) {
+            if (RawBytes.occurIn(word)) {
+                throw Failure.usage("an argument is not valid UTF-8")
+                        .withNext("pass a binary value with --file FILE, or on stdin with -");
+            }
+        }
+        if (verb.waitsLong()) {
+            Installation.detach();
+        }
+    }
+
+    private Failure outOfMemory() {
+        long heap = Runtime.getRuntime().maxMemory();
+        return new Failure(
+                        globals.hasChanged() ? ErrorCode.PARTLY_DONE : ErrorCode.FAILED,
+                        "out of memory: raftctl's heap has " + Phrases.size(heap))
+                .withNext("check the input, or raise the heap: RAFTCTL_JAVA_OPTS=-Xmx"
+                        + 4 * (heap >> 20) + "m");
     }
 
     private ParseResult parse() {

@@ -91,6 +91,11 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
     }
 
     @Override
+    protected boolean waitsLong() {
+        return true;
+    }
+
+    @Override
     public Integer call() {
         checkOptions();
         if (isStream(record)) {

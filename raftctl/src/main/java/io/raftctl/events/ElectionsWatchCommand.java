@@ -5,7 +5,6 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.events.timeline.EventOrder;
 import io.raftctl.events.timeline.EventTypes;
-
 import java.util.concurrent.Callable;
 
 /** {@code raftctl elections watch}: prints election events as they happen, until interrupted. */
@@ -27,6 +26,11 @@ final class ElectionsWatchCommand extends Verb implements Callable<Integer> {
         syntax.redescribe("--until", "works only with raftctl elections history");
         syntax.redescribe("--data-dir", "works only with raftctl elections history");
         syntax.examples("raftctl elections watch", "raftctl elections watch --since 5m -o jsonl");
+    }
+
+    @Override
+    protected boolean waitsLong() {
+        return true;
     }
 
     @Override

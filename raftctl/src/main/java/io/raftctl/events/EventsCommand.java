@@ -8,7 +8,6 @@ import io.raftctl.events.timeline.EventTypes;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.output.Listing;
 import io.raftd.text.Spelling;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -53,6 +52,11 @@ public final class EventsCommand extends Verb implements Callable<Integer> {
                 "raftctl events --follow --type config_changed,storage_fault",
                 "raftctl events -o jsonl --since 2026-01-31T12:00:00Z",
                 "raftctl events --data-dir n1/data --data-dir n2/data");
+    }
+
+    @Override
+    protected boolean waitsLong() {
+        return true;
     }
 
     @Override

@@ -80,8 +80,13 @@ final class KvWatchCommand extends Verb implements Callable<Integer> {
     }
 
     @Override
+    protected boolean waitsLong() {
+        return true;
+    }
+
+    @Override
     public Integer call() throws IOException {
-        List<String> command = command();
+        List<String> command = userCommand();
         String prefix = prefix(command);
         checkOptions(command);
         // A watch that runs no command and has no resume file needs no cleanup. It therefore
@@ -129,7 +134,8 @@ final class KvWatchCommand extends Verb implements Callable<Integer> {
      * Returns the words after {@code --}. They are taken from the raw arguments, because the parser
      * cannot distinguish the command's first word from the PREFIX argument.
      */
-    private List<String> command() {
+    @Override
+    protected List<String> userCommand() {
         List<String> words = globals().arguments();
         int start = words.indexOf("--") + 1;
         if (start == words.size()) {

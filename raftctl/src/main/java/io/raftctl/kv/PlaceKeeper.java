@@ -29,9 +29,9 @@ record PlaceKeeper(Globals globals, ResumeFile file) {
      * The shell's own stderr is muted, because the shell would print a message when a signal ends
      * the command.
      */
-    private static final String SCRIPT = "trap : INT TERM HUP; exec 3>&2 2>/dev/null;"
+    private static final String SCRIPT = "trap : INT TERM HUP USR1 USR2; exec 3>&2 2>/dev/null;"
             + " (exec <\"$3\"; shift 3; exec LAUNCH \"$@\" 2>&3 3>&-) || exit;"
-            + " trap '' INT TERM HUP; command -p mv -f \"$1\" \"$2\" 2>&3";
+            + " trap '' INT TERM HUP USR1 USR2; command -p mv -f \"$1\" \"$2\" 2>&3";
 
     /**
      * Returns a shell command that runs the user's command and then saves the place. {@code words}

@@ -58,6 +58,16 @@ abstract class JobVerb extends Verb implements Callable<Integer> {
     abstract int run(LockedJob job) throws InterruptedException;
 
     @Override
+    protected final boolean waitsLong() {
+        return true;
+    }
+
+    @Override
+    protected final List<String> userCommand() {
+        return command;
+    }
+
+    @Override
     public final Integer call() {
         checkSeparator();
         LockTimes times = LockTimes.of(ttl, grace);

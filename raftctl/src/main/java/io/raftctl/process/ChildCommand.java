@@ -6,6 +6,7 @@ import io.raftctl.cli.CommandExit;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.RawBytes;
 import io.raftd.text.ShellWord;
 import java.io.File;
 import java.io.IOException;
@@ -53,7 +54,10 @@ public final class ChildCommand {
         this.words = List.copyOf(words);
         this.grace = grace;
         environment = CallerEnvironment.of(globals);
-        checkProgram(words.get(0));
+        // Java cannot name such a file. If it is missing, the shell that starts it says so.
+        if (!RawBytes.occurIn(words.get(0))) {
+            checkProgram(words.get(0));
+        }
     }
 
     private static void checkProgram(String name) {
@@ -107,15 +111,15 @@ public final class ChildCommand {
         // Run the command in a new Unix session, unless it reads from a terminal. A new session has
         // no controlling terminal, and programs such as sudo need that terminal.
         boolean ownSession = input != null || !globals.console().isTerminal("STDIN");
-        List<String> command = new ArrayList<>(ownSession ? List.of("setsid", "--") : List.of());
-        command.addAll(words);
-        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+        ProcessBuilder builder =
+                new ProcessBuilder(ExecLine.of(words, ownSession, environment)).inheritIO();
         if (input != null) {
             builder.redirectInput(ProcessBuilder.Redirect.PIPE);
         }
         String job = UUID.randomUUID().toString();
         CallerEnvironment.apply(environment, builder);
         builder.environment().merge(JOB, job, (outer, inner) -> outer + " " + inner);
+        signals.forgetNotices();
         try (GuardedRun run = new GuardedRun(job, grace, ownSession, limit, globals::say)) {
             Failure.checkInterrupted();
             // Check the time limit again. raftctl may have been suspended while it was starting the

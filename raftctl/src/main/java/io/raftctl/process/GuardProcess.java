@@ -28,7 +28,7 @@ final class GuardProcess implements Closeable {
     private long termAt = Long.MIN_VALUE / 2;
     private boolean overSent;
 
-    /** Starts a guard, and waits until the guard reports that it now ignores INT, TERM and HUP. */
+    /** Starts a guard, and waits until the guard reports that it ignores the usual signals. */
     GuardProcess(String job, Duration grace) throws IOException {
         // The script is passed in an environment variable, to keep the command line short in ps.
         ProcessBuilder builder = new ProcessBuilder(
@@ -92,6 +92,11 @@ final class GuardProcess implements Closeable {
      */
     void signal(String name, String exceptGroup) {
         orders.println("signal " + name + " " + exceptGroup);
+    }
+
+    /** Sends a signal to the command alone, without starting to stop it. */
+    void notice(String signal) {
+        orders.println("notice " + signal);
     }
 
     void exited() {

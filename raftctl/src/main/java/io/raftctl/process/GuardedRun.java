@@ -85,6 +85,9 @@ final class GuardedRun implements Closeable {
             if (Thread.interrupted()) {
                 pass(signals.name());
             }
+            if (!exited) {
+                signals.takeNotices(guard::notice);
+            }
             if (exited && !exitReported) {
                 guard.exited();
                 exitReported = true;

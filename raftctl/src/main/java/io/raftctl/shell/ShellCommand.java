@@ -58,6 +58,11 @@ public final class ShellCommand extends Verb implements Callable<Integer> {
     }
 
     @Override
+    protected boolean waitsLong() {
+        return true;
+    }
+
+    @Override
     public Integer call() {
         if (globals().isNested()) {
             throw Failure.usage("cannot start a shell inside raftctl shell")

@@ -8,6 +8,7 @@
 #   started PID SESSION   the command runs as PID in this session
 #   deadline TERM KILL    send the two signals at these times, unless a new deadline arrives
 #   signal NAME [GROUP]   send a signal, except to this process group; send KILL after GRACE
+#   notice NAME           send a signal to the command alone, which goes on running
 #   exited                the command has exited; stop what it has left in its session
 #
 # The end of the input means that the parent has died, and acts like "signal TERM".
@@ -19,7 +20,7 @@ term_at=$never kill_at=$never grace_end=$never cleanup_at=$never warn_at=$never 
 stopping='' terminated='' killed='' orphaned='' spare_daemons='' incomplete=''
 
 # A service manager sends its signals to every process of a service.
-trap '' INT TERM HUP PIPE
+trap '' INT TERM HUP PIPE QUIT USR1 USR2
 # The shell exits early if it cannot fork.
 trap 'kill -s KILL -- $group $tree' EXIT
 exec 3<&0
@@ -105,6 +106,7 @@ obey() {
         ;;
     deadline) term_at=$2 kill_at=$3 ;;
     signal) send $2 $3 ;;
+    notice) kill -s $2 $root ;;
     exited)
         # A filter such as tee needs a moment to write the command's last output.
         cleanup_at=$((now + second))
@@ -165,6 +167,6 @@ while :; do
 done
 
 # Cancel the alarms.
-trap '' EXIT USR1
-kill -s USR1 -- -$$
+trap '' EXIT ALRM
+kill -s ALRM -- -$$
 wait

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -430,5 +431,45 @@ class LockIT {
         Files.setPosixFilePermissions(
                 Files.writeString(directory.resolve(name), script),
                 PosixFilePermissions.fromString("rwx------"));
+    }
+
+    @Test
+    @Tag("smoke")
+    void userSignalsReachTheCommandAndStopNothing() throws Exception {
+        Process holder = jobs.launch(jobs.words(
+                "lock notices --grace 0s",
+                "trap 'echo 1 >>got' USR1; trap 'echo 2 >>got' USR2; echo up >>got; " + UNTIL_GO));
+        jobs.awaitLines("got", 1);
+        jobs.signal("USR1", List.of(holder.toHandle()));
+        jobs.awaitLines("got", 2);
+        jobs.signal("USR2", List.of(holder.toHandle()));
+        assertThat(jobs.awaitLines("got", 3)).containsExactly("up", "1", "2");
+        Files.createFile(directory.resolve("go"));
+        jobs.assertExit(holder, 0);
+    }
+
+    /** The standby runs from copies of the jars and of Java, which are deleted while it waits. */
+    @Test
+    void standbyStartsItsCommandAfterItsInstallationIsGone() throws Exception {
+        CompletableFuture<?> holder = jobs.start("lock upgrade", "echo up >held; " + UNTIL_GO);
+        jobs.awaitLines("held", 1);
+        String copy = "mkdir -p opt/java; cp -RL \"$1\" opt/lib; cd \"$JAVA_HOME\";"
+                + " cp -RL bin conf lib \"$OLDPWD/opt/java\"; cd \"$OLDPWD\"; shift;"
+                + " exec opt/java/bin/java -cp 'opt/lib/*' io.raftctl.Main \"$@\"";
+        String jars = Launchers.ROOT.resolve("raftctl/target/stage/lib").toString();
+        Process standby = jobs.execute(
+                "sh", "-c", copy, "-", jars, "lock", "upgrade", "--", "sh", "-c", "exit 42");
+        jobs.awaitWaiters("upgrade", 1);
+        jobs.assertExit(jobs.execute("rm", "-r", "opt"), 0);
+        Files.createFile(directory.resolve("go"));
+        holder.get();
+        jobs.assertExit(standby, 42);
+    }
+
+    @Test
+    void commandKeepsTheCallersLimitOfOpenFiles() throws Exception {
+        String script = "ulimit -Sn 200; raftctl lock files -- sh -c 'ulimit -Sn' >limit";
+        jobs.assertExit(jobs.execute("sh", "-c", script), 0);
+        assertThat(jobs.lines("limit")).containsExactly("200");
     }
 }

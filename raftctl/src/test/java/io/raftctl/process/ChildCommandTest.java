@@ -1,5 +1,6 @@
 package io.raftctl.process;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,7 +8,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.raftctl.cli.Cli;
 import io.raftctl.process.ChildCommand.Result;
+import io.raftd.text.RawBytes;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -54,6 +58,25 @@ class ChildCommandTest {
         assertThat(run("read code; exit $code", "7\n".getBytes(UTF_8)))
                 .isEqualTo(new Result(7, false, false));
         assertThat(run("kill -9 $$", new byte[1 << 20]).status()).isEqualTo(137);
+    }
+
+    @Test
+    void commandGetsItsArgumentsByteForByte() throws Exception {
+        byte[] word = {'-', (byte) 0xfc, '\\', 'c', (byte) 0xc3, (byte) 0xa9, '7', '%', '\n'};
+        String script = "printf '%s|' \"$@\" >" + directory + "/words";
+        String raw = RawBytes.decode(ByteBuffer.wrap(word));
+        assertThat(start(LONG, List.of("sh", "-c", script, "-", raw, "", "a\\n *"))
+                        .get()
+                        .status())
+                .isZero();
+        assertThat(Files.readString(directory.resolve("words"), ISO_8859_1))
+                .isEqualTo(new String(word, ISO_8859_1) + "||a\\n *|");
+    }
+
+    @Test
+    void commandStartsWithNoSignalBlocked() throws Exception {
+        List<String> check = List.of("grep", "-Eq", "^SigBlk:\\s*0+$", "/proc/self/status");
+        assertThat(start(LONG, check).get().status()).isZero();
     }
 
     @Test

@@ -86,6 +86,9 @@ final class RaftdPage {
                                 + " the access rules (see `raftd.toml`(5)). To change any"
                                 + " other setting, restart the node.")
                 .item(
+                        Roff.bold("SIGUSR1") + ", " + Roff.bold("SIGUSR2"),
+                        "Ignored. The node logs to stderr, so it has no log file to reopen.")
+                .item(
                         Roff.bold("SIGKILL"),
                         "The node stops at once. No acknowledged write is lost.");
     }

@@ -1,0 +1,39 @@
+package io.raftd.files;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.security.Security;
+import java.time.ZoneId;
+import java.util.Collections;
+
+/**
+ * Lets a long-running process outlive an upgrade of raftd or of Java, which deletes or replaces the
+ * files that the process was started from. The JVM opens many of those files only on first use.
+ */
+public final class Installation {
+    private static final String LAUNCH_MECHANISM = "jdk.lang.Process.launchMechanism";
+
+    private Installation() {}
+
+    /** Opens now what the process would otherwise open later. Call this before any long wait. */
+    public static void detach() {
+        // By default, Java starts a program through its lib/jspawnhelper, which refuses to work for
+        // another release of Java. VFORK copies no page tables, but Java 25 deprecates it.
+        System.getProperties()
+                .putIfAbsent(LAUNCH_MECHANISM, Runtime.version().feature() < 25 ? "VFORK" : "FORK");
+        try {
+            // The search opens each jar for classes. Resources use a second handle, which the JDK
+            // keeps once one resource has been opened.
+            for (URL manifest :
+                    Collections.list(ClassLoader.getSystemResources("META-INF/MANIFEST.MF"))) {
+                manifest.openStream().close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        // These read Java's conf/security/java.security and lib/tzdb.dat.
+        var unusedProperty = Security.getProperty("securerandom.source");
+        var unusedRules = ZoneId.systemDefault().getRules();
+    }
+}
