@@ -23,7 +23,12 @@ import org.jspecify.annotations.Nullable;
  * guess a code page, because a wrong guess would silently change a path or a value.
  */
 public final class TextFile implements Closeable {
-    private static final int MAX_BYTES = 64 << 20;
+    /** The limit for a file that is read whole, such as a configuration or a certificate. */
+    private static final int MAX_FILE_BYTES = 1 << 20;
+
+    /** A line has room for the largest value, escaped as JSON and again in Base64. */
+    private static final int MAX_LINE_BYTES = 64 << 20;
+
     private static final String BYTE_ORDER_MARK = "\ufeff";
 
     private final BufferedInputStream in;
@@ -49,24 +54,33 @@ public final class TextFile implements Closeable {
         }
     }
 
-    /** Returns the remaining lines, with LF at the end of every line. */
+    /** Returns the remaining lines, with LF at the end of every line. The limit is 1 MiB. */
     public String readAll() throws IOException {
+        return readAll(MAX_FILE_BYTES);
+    }
+
+    /** Works like {@link #readAll()}, with another limit. */
+    public String readAll(int maxBytes) throws IOException {
         StringBuilder text = new StringBuilder();
-        for (String line = readLine(); line != null; line = readLine()) {
-            checkSize(text.append(line).append('\n').length());
+        for (String line = readLine(maxBytes); line != null; line = readLine(maxBytes)) {
+            checkSize(text.append(line).append('\n').length(), maxBytes);
         }
         return text.toString();
     }
 
     /** Returns the next line without its line end, or null at the end of the file. */
     public @Nullable String readLine() throws IOException {
+        return readLine(MAX_LINE_BYTES);
+    }
+
+    private @Nullable String readLine(int maxBytes) throws IOException {
         if (lineNumber == 0) {
             detectCharset();
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         int unit;
         while ((unit = readUnit(bytes)) >= 0 && unit != '\n' && unit != '\r') {
-            checkSize(bytes.size());
+            checkSize(bytes.size(), maxBytes);
         }
         if (bytes.size() == 0) {
             return null;
@@ -105,6 +119,11 @@ public final class TextFile implements Closeable {
         int first = in.read();
         int second = first < 0 ? -1 : in.read();
         in.reset();
+        if (first == 0 && second == 0) {
+            throw new InvalidInputException(
+                    name + " is not text: it starts with zero bytes",
+                    "check that this is the right file");
+        }
         if (first == 0xff && second == 0xfe || first > 0 && second == 0) {
             charset = StandardCharsets.UTF_16LE;
         } else if (first == 0xfe && second == 0xff || first == 0 && second > 0) {
@@ -147,10 +166,10 @@ public final class TextFile implements Closeable {
         }
     }
 
-    private void checkSize(int size) {
-        if (size > MAX_BYTES) {
+    private void checkSize(int size, int maxBytes) {
+        if (size > maxBytes) {
             throw new InvalidInputException(
-                    name + " is larger than " + Phrases.size(MAX_BYTES),
+                    name + " is larger than " + Phrases.size(maxBytes),
                     "check that this is the right file");
         }
     }

@@ -7,7 +7,6 @@ import io.raftctl.output.JsonFields;
 import io.raftd.files.TextFile;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.InvalidInputException;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -27,6 +26,7 @@ import java.util.stream.Stream;
  * decoder therefore restores the original form before it verifies the checksum.
  */
 final class ChecksummedJson {
+    private static final int MAX_BYTES = 64 << 20;
     private static final String CHECKSUM = "checksum";
 
     /**
@@ -87,7 +87,7 @@ final class ChecksummedJson {
 
     private static JsonFields parse(String kind, InputFile file) {
         try (TextFile in = new TextFile(file.open(), file.name())) {
-            String text = in.readAll();
+            String text = in.readAll(MAX_BYTES);
             if (text.isBlank()) {
                 throw new Failure(ErrorCode.CORRUPT, title(kind, file) + " is empty")
                         .withNext("run raftctl recover " + kind + " again, and check for errors");

@@ -21,7 +21,6 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.tomlj.Toml;
 import org.tomlj.TomlArray;
 import org.tomlj.TomlParseError;
 import org.tomlj.TomlParseResult;
@@ -43,15 +42,15 @@ public final class ConfigFile {
     private static final String CURLY_QUOTES = "[\u2018-\u201f]";
 
     private final String name;
-    private final List<String> lines;
+    private final TomlText source;
     private final TomlParseResult toml;
 
     record Content(Map<Setting, Given> settings, AccessPolicy policy, BackupTable backup) {}
 
     private ConfigFile(String name, String text) {
         this.name = name;
-        this.lines = List.of(text.split("\n", -1));
-        this.toml = Toml.parse(text);
+        this.source = new TomlText(name, text);
+        this.toml = source.parse();
     }
 
     /** Returns the settings in a file. Throws ExitException for the first error. */
@@ -80,8 +79,8 @@ public final class ConfigFile {
             TomlParseError first = toml.errors().stream()
                     .min(Comparator.comparingInt(error -> error.position().line()))
                     .orElseThrow();
-            int number = Math.min(first.position().line(), lines.size());
-            throw syntaxError(lines.get(number - 1).strip(), first).at(name + ":" + number);
+            int number = first.position().line();
+            throw syntaxError(source.line(number), first).at(name + ":" + source.number(number));
         }
         Map<Setting, Given> settings = new EnumMap<>(Setting.class);
         Map<String, AccessRole> roles = Map.of();
@@ -90,8 +89,8 @@ public final class ConfigFile {
         for (String key : toml.keySet()) {
             int number =
                     Objects.requireNonNull(toml.inputPositionOf(List.of(key))).line();
-            String line = lines.get(number - 1).strip();
-            String where = name + ":" + number;
+            String line = source.line(number);
+            String where = name + ":" + source.number(number);
             try {
                 Object value = Objects.requireNonNull(toml.get(List.of(key)));
                 switch (key) {
@@ -220,11 +219,11 @@ public final class ConfigFile {
      * Returns the error for a line that is not valid TOML. The parser's own message rarely names
      * the cause.
      */
-    private static InvalidInputException syntaxError(String line, TomlParseError error) {
+    private InvalidInputException syntaxError(String line, TomlParseError error) {
         String reason = String.valueOf(error.getMessage());
         if (reason.contains("previously defined")) {
             return new InvalidInputException(
-                    reason.replace("previously defined", "is already set"),
+                    source.renumber(reason).replace("previously defined", "is already set"),
                     "remove one of the lines");
         }
         if (line.startsWith(";") || line.startsWith("//")) {

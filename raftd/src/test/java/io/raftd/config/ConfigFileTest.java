@@ -62,6 +62,29 @@ class ConfigFileTest {
     }
 
     @Test
+    void countsCommentsAndEmptyLinesWithoutParsingThem() throws IOException {
+        String comments = "# a comment\n\n".repeat(50_000) + " ".repeat(100_000) + "\n";
+        assertThat(read(comments + NODE, UTF_8)).isEqualTo(read(NODE, UTF_8));
+        assertThat(error(comments + NODE + "\n" + NODE, UTF_8))
+                .contains("raftd.toml:100006: id is already set at line 100002,");
+    }
+
+    @Test
+    void refusesWrongFilesAtOnce() {
+        assertThat(error("x\n".repeat(500_000), UTF_8)).contains("raftd.toml:1: invalid TOML: x");
+        assertThat(error("a" + " ".repeat(60_000) + "b", UTF_8)).contains("invalid TOML: a b");
+        assertThat(error("x".repeat(70_000), UTF_8)).contains(":1: the line is longer than 64 KiB");
+        assertThat(error("#\n".repeat(600_000), UTF_8)).contains("is larger than 1 MiB");
+        assertThat(error("\0".repeat(100), UTF_8)).contains("is not text");
+    }
+
+    @Test
+    void readsListThatIsLongerThanTheFirstPart() {
+        String list = "deny = [\n" + "  \"some-client\",\n".repeat(5000) + "]\n";
+        assertThat(error(NODE + list + "tyop = 1", UTF_8)).contains(":5006: no setting 'tyop'");
+    }
+
+    @Test
     void takesExistingDirectoryLiterally() throws IOException {
         Path data = Files.createDirectory(directory.resolve("$HOME "));
         assertThat(read(with("data = \"" + data + "\""), UTF_8).data()).isEqualTo(data);

@@ -3,7 +3,7 @@ package io.raftctl.cli.config;
 import io.raftd.files.FileProblem;
 import io.raftd.files.TextFile;
 import io.raftd.text.InvalidInputException;
-
+import io.raftd.text.TerminalText;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -265,6 +265,20 @@ final class TomlReader {
     }
 
     private InvalidInputException error(String problem) {
+        int c = peek();
+        if (c == '\u00a0') {
+            return new InvalidInputException(
+                    origin("the line contains a no-break space"), "type a plain space instead");
+        }
+        if (c >= '\u2018' && c <= '\u201f') {
+            return new InvalidInputException(
+                    origin("the line contains curly quotes"), "type straight quotes instead");
+        }
+        if (c > 0x7f && (Character.isSpaceChar(c) || TerminalText.isControl(c))) {
+            return new InvalidInputException(
+                    origin("the line contains the invisible character U+%04X".formatted(c)),
+                    "type the line again");
+        }
         return new InvalidInputException(
                 origin(problem), "write each setting as key = \"value\" or key = [\"a\", \"b\"]");
     }

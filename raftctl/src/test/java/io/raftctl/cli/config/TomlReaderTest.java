@@ -73,4 +73,15 @@ class TomlReaderTest {
         assertThatThrownBy(() -> TomlReader.parse("f", "\na = " + "[".repeat(100_000)))
                 .hasMessage("f:2: the value is nested too deeply");
     }
+
+    @Test
+    void namesCharactersThatWerePastedFromAWebPage() {
+        Map.of(
+                        "a =\u00a01", "a no-break space",
+                        "a\u00a0= 1", "a no-break space",
+                        "a = \u201cb\u201d", "curly quotes",
+                        "a = 1\u200b", "the invisible character U+200B")
+                .forEach((text, cause) -> assertThatThrownBy(() -> TomlReader.parse("f", text))
+                        .hasMessage("f:1: the line contains " + cause));
+    }
 }
