@@ -44,9 +44,32 @@ public record SuggestedCommands(@Nullable String endpoints, String tls) {
             return line;
         }
         String option = endpoints == null ? "" : " -e " + ShellWord.of(endpoints);
-        return Pattern.compile(ONLINE_COMMAND)
-                .matcher(line)
-                .replaceAll(start -> Matcher.quoteReplacement(
-                        start.group() + (start.group(1) == null ? option : "") + tls));
+        StringBuilder result = new StringBuilder();
+        Matcher start = Pattern.compile(ONLINE_COMMAND).matcher(line);
+        boolean inCommand = false;
+        int done = 0;
+        while (start.find()) {
+            String before = line.substring(done, start.start());
+            // A quoted argument of the previous command, such as a key, must stay as it is.
+            if (!inCommand || !endsInQuotes(before)) {
+                result.append(before).append(start.group());
+                result.append(start.group(1) == null ? option : "").append(tls);
+                inCommand = true;
+                done = start.end();
+            }
+        }
+        return result.append(line, done, line.length()).toString();
+    }
+
+    private static boolean endsInQuotes(String words) {
+        boolean open = false;
+        for (int at = 0; at < words.length(); at++) {
+            char c = words.charAt(at);
+            // An apostrophe within a word of prose opens nothing.
+            boolean inProse = !open && at > 0 && Character.isLetterOrDigit(words.charAt(at - 1));
+            open ^= c == '\'' && !inProse;
+            at += c == '\\' && !open ? 1 : 0;
+        }
+        return open;
     }
 }
