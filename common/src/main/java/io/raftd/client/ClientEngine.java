@@ -235,6 +235,15 @@ final class ClientEngine implements Closeable {
         selector.wakeup();
     }
 
+    int maxRequest() {
+        lock.lock();
+        try {
+            return routes.maxRequest();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Returns the id of the cluster in use, or null if the cluster is unknown or ambiguous. */
     @Nullable
     UUID cluster() {

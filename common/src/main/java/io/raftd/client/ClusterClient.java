@@ -53,6 +53,13 @@ public final class ClusterClient implements Closeable {
         return engine.cluster();
     }
 
+    /**
+     * Returns a size in bytes above which every node that has answered refuses a key and its value.
+     */
+    public int maxRequest() {
+        return engine.maxRequest();
+    }
+
     /** Returns whether a request that changes the cluster has been sent and has no outcome yet. */
     public boolean isChanging() {
         return engine.isChanging(pipeline);

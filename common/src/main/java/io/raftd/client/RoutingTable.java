@@ -347,6 +347,15 @@ final class RoutingTable {
         }
     }
 
+    /** Returns the largest limit for a key and its value that a node has announced. */
+    int maxRequest() {
+        return choice.own().stream()
+                .mapToInt(Welcome::getMaxRequestBytes)
+                .filter(bytes -> bytes > 0)
+                .max()
+                .orElse(Integer.MAX_VALUE);
+    }
+
     private void learnMembers(Welcome welcome) {
         clusterTimeMs = Math.max(clusterTimeMs, welcome.getClusterTimeMs());
         List<Endpoint> reported = new ArrayList<>();

@@ -181,7 +181,7 @@ public final class Failure extends CodedException {
         return outcome;
     }
 
-    /** Converts an exception that a command threw. A closed output pipe gets the code OK. */
+    /** Converts an exception that a command threw. A listing's closed pipe gets the code OK. */
     public static Failure of(Exception e) {
         if (e instanceof Failure failure) {
             return failure;
@@ -206,8 +206,7 @@ public final class Failure extends CodedException {
                     .withNext("if the name is not ASCII, use a UTF-8 locale: LC_ALL=C.UTF-8");
         }
         if (e instanceof OutputException output) {
-            return new Failure(
-                            output.isClosedPipe() ? ErrorCode.OK : ErrorCode.FAILED, output.text())
+            return new Failure(output.isHarmless() ? ErrorCode.OK : ErrorCode.FAILED, output.text())
                     .withNext("check the file or pipe that receives the output");
         }
         if (e instanceof UncheckedIOException unchecked) {

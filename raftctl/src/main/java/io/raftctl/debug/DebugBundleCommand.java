@@ -5,7 +5,6 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.text.Phrases;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +46,7 @@ final class DebugBundleCommand extends Verb implements Callable<Integer> {
                 throw Failure.usage("cannot write a bundle to a terminal")
                         .withNext("raftctl debug bundle support.tar.gz");
             }
-            globals().output().write(collect().archive());
+            globals().output().indivisible().write(collect().archive());
             globals().output().flush();
             return 0;
         }

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * cluster. If one etcd member fails, the call is retried on the next member.
  */
 final class EtcdConnection implements AutoCloseable {
+    /** This is twice the largest value that raftd takes, and fits a small heap. */
+    private static final int MAX_RESPONSE_BYTES = 16 << 20;
+
     private final ClientOptions options;
     private final @Nullable AuthenticateRequest login;
     private @Nullable GrpcClient client;
@@ -75,6 +78,7 @@ final class EtcdConnection implements AutoCloseable {
     private GrpcClient connect(Endpoint endpoint) throws IOException, InterruptedException {
         if (client == null) {
             client = GrpcClient.connect(endpoint, options.tls(), options.timeout());
+            client.limitResponses(MAX_RESPONSE_BYTES);
             if (login != null) {
                 AuthenticateResponse granted = client.call(
                         "/etcdserverpb.Auth/Authenticate", login, AuthenticateResponse.parser());

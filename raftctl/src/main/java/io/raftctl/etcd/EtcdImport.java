@@ -1,14 +1,12 @@
 package io.raftctl.etcd;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -27,7 +25,7 @@ record EtcdImport(Globals globals, EtcdSource source, ImportTarget target) {
     ImportReport run(boolean dryRun) {
         try {
             long checked = target.revision();
-            KeyComparison comparison = compare("Checking", EtcdImport::checkKey);
+            KeyComparison comparison = compare("Checking", this::checkSize);
             if (!dryRun && !comparison.isComplete()) {
                 if (comparison.different.count() > 0) {
                     globals.confirm(
@@ -50,7 +48,7 @@ record EtcdImport(Globals globals, EtcdSource source, ImportTarget target) {
         }
     }
 
-    private static void checkKey(KeyValue item) {
+    private void checkSize(KeyValue item) {
         if (item.getKey().size() > MAX_KEY_BYTES) {
             throw new Failure(
                             ErrorCode.TOO_LARGE,
@@ -58,6 +56,13 @@ record EtcdImport(Globals globals, EtcdSource source, ImportTarget target) {
                                     + item.getKey().size() + " bytes; the limit is "
                                     + MAX_KEY_BYTES)
                     .withNext("delete the key in etcd, or leave it out with --prefix");
+        }
+        if (item.getKey().size() + item.getValue().size() > target.maxRequest()) {
+            throw new Failure(
+                            ErrorCode.TOO_LARGE,
+                            "the key " + KeyTally.quote(item.getKey()) + " and its value are"
+                                    + " larger than " + Phrases.size(target.maxRequest()))
+                    .withNext("restart the nodes with a larger --max-request");
         }
     }
 

@@ -1,7 +1,6 @@
 package io.raftctl.etcd;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.rpc.RpcCode;
@@ -16,7 +15,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.KeyValue;
-
 import java.util.HashMap;
 import java.util.Map;
 
@@ -90,7 +88,8 @@ final class EtcdSource {
     /**
      * Reads the next page of keys. A request to etcd can limit the number of keys, but not the
      * number of bytes. To keep a page near {@link #PAGE_BYTES}, this method derives the next key
-     * limit from the size of the page that it has just read.
+     * limit from the size of the page that it has just read. If large values follow small ones, the
+     * connection refuses the page, and reading starts again with one key.
      */
     private KeyCursor.Page page(KeySpan span) {
         try {

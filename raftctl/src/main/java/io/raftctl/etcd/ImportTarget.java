@@ -1,7 +1,6 @@
 package io.raftctl.etcd;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
@@ -16,7 +15,6 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Phrases;
-
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -128,6 +126,10 @@ final class ImportTarget implements AutoCloseable {
                 .setRelation(Txn.Compare.Relation.LESS)
                 .setNumber(checked + 1));
         batchBytes += bytes;
+    }
+
+    int maxRequest() {
+        return client.maxRequest();
     }
 
     void flush() {

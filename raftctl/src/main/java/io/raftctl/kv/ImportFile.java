@@ -1,15 +1,15 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.SnapshotFile;
 import io.raftctl.output.JsonFields;
 import io.raftd.files.TextFile;
 import io.raftd.keys.LockKeys;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Txn;
-
+import io.raftd.text.Phrases;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -40,6 +40,8 @@ final class ImportFile implements Closeable {
 
     private final FileChannel spool;
     private long keys;
+    private int largestBytes;
+    private String largest = "";
 
     ImportFile() throws IOException {
         spool = FileChannel.open(
@@ -61,14 +63,34 @@ final class ImportFile implements Closeable {
             }
             for (String line = text.readLine(); line != null; line = text.readLine()) {
                 if (!line.isBlank()) {
-                    parse(line, input.name() + ":" + text.lineNumber() + ": ")
-                            .writeDelimitedTo(out);
+                    String place = input.name() + ":" + text.lineNumber() + ": ";
+                    Txn.Put put = parse(line, place);
+                    measure(put, place);
+                    put.writeDelimitedTo(out);
                     keys++;
                 }
             }
             out.flush();
         } catch (IOException e) {
             throw input.unreadable("JSON lines", e);
+        }
+    }
+
+    private void measure(Txn.Put put, String place) {
+        int bytes = put.getKey().size() + put.getValue().size();
+        if (bytes > largestBytes) {
+            largestBytes = bytes;
+            largest = place + "'" + put.getKey().toStringUtf8() + "'";
+        }
+    }
+
+    /** Fails if a key and its value together are larger than the limit. */
+    void checkSizes(int maxBytes) {
+        if (largestBytes > maxBytes) {
+            throw new Failure(
+                            ErrorCode.TOO_LARGE,
+                            largest + ": key and value are larger than " + Phrases.size(maxBytes))
+                    .withNext("remove that key from the file, or raise --max-request of raftd");
         }
     }
 
@@ -90,9 +112,30 @@ final class ImportFile implements Closeable {
                     .setValue(bytes(fields, "value", place))
                     .build();
         } catch (IllegalArgumentException e) {
-            throw Failure.usage(place + e.getMessage())
-                    .withNext("write one object on each line: {\"key\":\"port\",\"value\":\"80\"}");
+            throw malformed(line.strip(), String.valueOf(e.getMessage()), place);
         }
+    }
+
+    /** Names the usual ways in which a file of JSON differs from a file of JSON lines. */
+    private static Failure malformed(String line, String problem, String place) {
+        if (line.startsWith("[")) {
+            return Failure.usage(place + "the file holds a JSON array, not one object on each line")
+                    .withNext("jq -c '.[]' FILE | raftctl kv import -");
+        }
+        if (line.equals("{")) {
+            return Failure.usage(place + "the object is spread over several lines")
+                    .withNext("jq -c . FILE | raftctl kv import -");
+        }
+        if (line.endsWith(",")) {
+            return Failure.usage(place + "the line ends with a comma")
+                    .withNext("remove the comma, and write one whole object on each line");
+        }
+        if (line.endsWith("}") && line.substring(0, line.length() - 1).strip().endsWith(",")) {
+            return Failure.usage(place + "the last field is followed by a comma")
+                    .withNext("remove the comma");
+        }
+        return Failure.usage(place + problem)
+                .withNext("write one object on each line: {\"key\":\"port\",\"value\":\"80\"}");
     }
 
     /**

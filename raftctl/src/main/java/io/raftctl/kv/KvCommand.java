@@ -1,16 +1,15 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import io.raftctl.output.OutputFormat;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.wire.Written;
-
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@code raftctl kv}, which groups the subcommands that read and write keys. */
@@ -86,5 +85,23 @@ public final class KvCommand extends VerbGroup {
         }
         globals.changed();
         return outcome.response().getWritten();
+    }
+
+    /** Prints a hint with a command to stderr, unless a program reads the output as JSON. */
+    static void hint(Globals globals, String line) {
+        if (!globals.format().isJson()) {
+            globals.say(SuggestedCommands.of(globals).address(line));
+        }
+    }
+
+    /** Explains that nothing has matched a prefix, if the prefix looks like a pattern. */
+    static void explainNoMatch(Globals globals, String prefix) {
+        int wildcard = prefix.indexOf('*');
+        if (wildcard >= 0) {
+            hint(
+                    globals,
+                    "In a prefix, * is no wildcard. To list by prefix: raftctl kv scan "
+                            + KvFailures.argument(prefix.substring(0, wildcard)));
+        }
     }
 }

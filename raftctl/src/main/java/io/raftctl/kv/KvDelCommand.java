@@ -1,7 +1,6 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -9,7 +8,6 @@ import io.raftd.client.ClusterClient;
 import io.raftd.protocol.wire.Delete;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Written;
-
 import java.util.concurrent.Callable;
 
 /**
@@ -69,7 +67,21 @@ final class KvDelCommand extends Verb implements Callable<Integer> {
                                     : "unchanged",
                             json -> json.put("deleted", written.getExisted())
                                     .put("revision", written.getRevision()));
+            if (!written.getExisted()) {
+                suggestPrefix();
+            }
             return 0;
+        }
+    }
+
+    private void suggestPrefix() {
+        String intended = KvFailures.intendedPrefix(key);
+        // A prefix would delete more than a pattern such as app/*.tmp means.
+        if (intended != null && !intended.isEmpty() && intended.length() >= key.length() - 1) {
+            KvCommand.hint(
+                    globals(),
+                    "No key has exactly that name. To delete by prefix: raftctl kv del --prefix "
+                            + KvFailures.argument(intended));
         }
     }
 }

@@ -45,6 +45,7 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         KvCommand.checkStreamFormat(globals(), "kv export");
+        globals().output().indivisible();
         Txn.Range.Builder range = Txn.Range.newBuilder()
                 .setKeys(KvRequests.prefix(prefix))
                 .setRevision(at == null ? 0 : KvCommand.revision("--at", at));
@@ -60,6 +61,9 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
                         range.setKeys(Txns.span(Txns.range(range.getKeys()).after(last))));
                 print(page, range.getRevision());
             }
+        }
+        if (exported + expiring == 0) {
+            KvCommand.explainNoMatch(globals(), prefix);
         }
         if (!globals().format().isJson()) {
             globals()

@@ -1,14 +1,13 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.output.Text;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.ShellWord;
-
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Explains why a request for a key failed, and what to do next. */
 final class KvFailures {
@@ -38,7 +37,21 @@ final class KvFailures {
     }
 
     static Failure missing(String key) {
-        return new Failure(ErrorCode.NOT_FOUND, "key '" + key + "' does not exist");
+        Failure failure = new Failure(ErrorCode.NOT_FOUND, "key '" + key + "' does not exist");
+        String prefix = intendedPrefix(key);
+        return prefix == null
+                ? failure
+                : failure.withNext(
+                        "to list the keys with that prefix: raftctl kv scan " + argument(prefix));
+    }
+
+    /** Returns the prefix that a word such as app/ or app/* probably stands for, or null. */
+    static @Nullable String intendedPrefix(String key) {
+        int wildcard = key.indexOf('*');
+        if (wildcard >= 0) {
+            return key.substring(0, wildcard);
+        }
+        return key.endsWith("/") || key.endsWith(":") ? key : null;
     }
 
     static Failure compacted(long revision, long oldest) {

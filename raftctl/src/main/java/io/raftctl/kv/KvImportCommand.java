@@ -72,6 +72,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
             KvRequests requests = new KvRequests(globals(), client);
             Pass planned = new Pass(requests);
             planned.run(file, "Comparing", changes -> {});
+            file.checkSizes(client.maxRequest());
             KvPlan plan = new KvPlan(
                     Phrases.count(planned.keys, "key") + " in " + input.name()
                             + ", of which the cluster has " + (planned.keys - planned.created),

@@ -8,7 +8,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Phrases;
-
 import java.util.function.Consumer;
 
 /**
@@ -24,6 +23,7 @@ record PrefixDeletion(KvRequests requests, String prefix) {
         TxnResult.OpResult found = count(prefix);
         if (found.getCount() == 0) {
             globals.output().print("unchanged", members(0, found.getRevision(), dryRun));
+            KvCommand.explainNoMatch(globals, prefix);
             return;
         }
         String scope = " with the prefix '" + prefix + "'";

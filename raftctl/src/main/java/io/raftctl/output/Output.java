@@ -13,6 +13,7 @@ public final class Output {
     private final OutputStream stream;
     private final OutputFormat format;
     private final TextStyle style;
+    private boolean indivisible;
 
     public Output(OutputStream stream, OutputFormat format, TextStyle style) {
         this.stream = new BufferedOutputStream(stream);
@@ -22,6 +23,15 @@ public final class Output {
 
     public OutputFormat format() {
         return format;
+    }
+
+    /**
+     * Declares that the output is of use only as a whole, like a backup. A reader that ends early
+     * is then an error.
+     */
+    public Output indivisible() {
+        indivisible = true;
+        return this;
     }
 
     /** Prints and flushes one document. */
@@ -53,7 +63,7 @@ public final class Output {
         try {
             stream.write(bytes);
         } catch (IOException e) {
-            throw new OutputException(e);
+            throw new OutputException(e, indivisible);
         }
     }
 
@@ -66,7 +76,7 @@ public final class Output {
         try {
             stream.flush();
         } catch (IOException e) {
-            throw new OutputException(e);
+            throw new OutputException(e, indivisible);
         }
     }
 }

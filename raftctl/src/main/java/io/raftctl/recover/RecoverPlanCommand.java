@@ -131,7 +131,7 @@ final class RecoverPlanCommand extends Verb implements Callable<Integer>, Parser
         byte[] bytes = PlanFile.of(plan, cluster).getBytes(StandardCharsets.UTF_8);
         PlanDocument document = new PlanDocument(plan, cluster, file);
         if (target == null) {
-            globals().output().write(bytes);
+            globals().output().indivisible().write(bytes);
             globals().output().flush();
             TextPage page = new TextPage(
                     new TextStyle(globals().format() == OutputFormat.WIDE, true, false));

@@ -4,7 +4,6 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.ErrorCode;
-
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
@@ -39,7 +38,7 @@ final class RecoverSurveyCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         Survivor survivor = Survivor.read(directory);
-        globals().output().write(SurveyFile.of(survivor));
+        globals().output().indivisible().write(SurveyFile.of(survivor));
         globals().output().flush();
         if (!survivor.isIntact()) {
             throw new Failure(

@@ -253,7 +253,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
 
     private Contents stream(
             RemoteSnapshots snapshots, SnapshotInfo taken, ProgressReporter progress) {
-        Output out = globals().output();
+        Output out = globals().output().indivisible();
         try {
             Contents contents = download(snapshots, taken, out::write, progress);
             out.flush();

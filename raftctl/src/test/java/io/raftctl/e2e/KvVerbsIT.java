@@ -1,10 +1,12 @@
 package io.raftctl.e2e;
 
 import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.raftctl.cli.Cli;
+import io.raftctl.cli.Console;
 import io.raftctl.cli.GoldenTranscript;
 import io.raftd.client.api.Bytes;
 import io.raftd.client.api.HeldLock;
@@ -12,6 +14,10 @@ import io.raftd.client.api.KeyItem;
 import io.raftd.client.api.Keys;
 import io.raftd.client.api.RaftdClient;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -160,6 +166,7 @@ class KvVerbsIT {
         run(
                 cli().stdin(line("j", "1") + line("j", "2") + line("big", "x".repeat(1536 << 10))),
                 "kv import\nkv get j");
+        run(cli().stdin(line("j", "1") + line("j", "2")), "kv import\nkv get j");
     }
 
     private static String line(String key, String value) {
@@ -231,5 +238,22 @@ class KvVerbsIT {
     private static Map<Bytes, Bytes> contents(RaftdClient client) {
         return client.list(Keys.prefix("")).items().stream()
                 .collect(Collectors.toMap(KeyItem::key, KeyItem::value));
+    }
+
+    @Test
+    void closedPipeFailsABackupButNotAListing() {
+        assertThat(cli().run("kv", "put", "a", "1").exit()).isZero();
+        OutputStream closed = new OutputStream() {
+            @Override
+            public void write(int b) throws IOException {
+                throw new IOException("Broken pipe");
+            }
+        };
+        Map.of("kv scan", 0, "kv export", 1, "snapshot save -", 1).forEach((line, exit) -> {
+            PrintStream err = new PrintStream(new ByteArrayOutputStream(), true, UTF_8);
+            Console console =
+                    new Console(InputStream.nullInputStream(), closed, err, daemons.environment());
+            assertThat(Cli.RUNNER.run(console, line.split(" "))).as(line).isEqualTo(exit);
+        });
     }
 }

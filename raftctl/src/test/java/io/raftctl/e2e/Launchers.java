@@ -1,7 +1,6 @@
 package io.raftctl.e2e;
 
 import io.raftctl.cli.Cli;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,7 +30,7 @@ public final class Launchers {
     }
 
     /** Runs raftctl as a subprocess. Fails if it does not exit within a minute. */
-    static Ended raftctl(Map<String, String> environment, List<String> words) {
+    public static Ended raftctl(Map<String, String> environment, List<String> words) {
         return raftctl(ROOT, environment, words);
     }
 

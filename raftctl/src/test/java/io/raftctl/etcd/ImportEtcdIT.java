@@ -134,6 +134,23 @@ class ImportEtcdIT {
     }
 
     @Test
+    void largeValuesAfterSmallOnesFitASmallHeap() throws Exception {
+        try (GrpcClient etcd = connect(source);
+                GrpcClient raftd = connect(daemons)) {
+            for (int i = 0; i < 48 + 50; i++) {
+                String value = "x".repeat(i < 48 ? 1 : 1 << 20);
+                put(etcd, bytes("%03d".formatted(i)), bytes(value), 0);
+            }
+            Map<String, String> environment = new HashMap<>(daemons.environment());
+            environment.put("RAFTCTL_JAVA_OPTS", "-Xmx96m");
+            Ended ended = Launchers.raftctl(
+                    environment, List.of("import", "etcd", "--endpoints=" + source.endpoints()));
+            assertThat(ended.exit()).as(ended.err()).isZero();
+            assertThat(contents(raftd)).hasSize(98);
+        }
+    }
+
+    @Test
     void copiesOneRevisionAndOverwritesOnlyWithConsent() throws Exception {
         try (GrpcClient etcd = connect(source);
                 GrpcClient raftd = connect(daemons)) {

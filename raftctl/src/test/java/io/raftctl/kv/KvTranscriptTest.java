@@ -7,6 +7,7 @@ import io.raftctl.cli.GoldenTranscript;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
+import io.raftd.protocol.wire.Txn;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -69,6 +70,40 @@ class KvTranscriptTest {
         run("kv incr n 2 --by 3");
         run("kv incr -3");
         transcript.verify("kv-incr");
+    }
+
+    @Test
+    void explainsPrefixesAndFilesOfOtherShapes() {
+        answer(OpCase.GET, Answer.failed(ErrorCode.NOT_FOUND, ""));
+        answer(OpCase.DELETE, Answer.of(Response.newBuilder()));
+        answer(OpCase.SCAN, Answer.of(Response.newBuilder()));
+        for (String verb : List.of("get", "del", "scan")) {
+            run("kv " + verb + " app/");
+            run("kv " + verb + " app/*");
+        }
+        run("kv del app/*.tmp");
+        String line = "{\"key\":\"a\",\"value\":\"1\"}";
+        for (String file :
+                List.of("[" + line + "]", line + ",", line.replace("}", ", }"), "{\n}")) {
+            transcript.run(cluster.cli().stdin(file), "kv", "import", "-");
+        }
+        transcript.verify("kv-slips");
+    }
+
+    @Test
+    void importSaysHowFarItGot() {
+        cluster.on(OpCase.TXN, (node, request, body) -> {
+            Txn.Op first = request.getTxn().getThen(0);
+            if (first.getPut().getValue().toStringUtf8().equals("2")) {
+                return Answer.failed(ErrorCode.STATE_FULL, "the store is full");
+            }
+            Response.Builder response = Response.newBuilder();
+            response.getTxnBuilder().addResultsBuilder().getTxnBuilder().setFailedCompare(0);
+            return Answer.of(response);
+        });
+        String line = "{\"key\":\"a\",\"value\":\"1\"}\n";
+        transcript.run(cluster.cli().stdin(line + line.replace('1', '2')), "kv", "import");
+        transcript.verify("kv-import");
     }
 
     @Test

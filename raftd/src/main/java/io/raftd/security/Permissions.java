@@ -13,6 +13,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.ResponseOrBuilder;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.text.Advice;
+import io.raftd.text.ShellWord;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.Certificates;
 import java.security.cert.X509Certificate;
@@ -94,13 +95,30 @@ public final class Permissions {
         } else if (needed != AccessRole.MONITOR
                 && !caller.prefix().isEmpty()
                 && !staysWithin(request, caller.prefix())) {
-            problem = " allows only keys that start with '" + caller.prefix().toStringUtf8() + "'";
+            String prefix = caller.prefix().toStringUtf8();
+            return Advice.join(
+                    Certificates.describe(certificate) + " allows only keys that start with '"
+                            + prefix + "'",
+                    stepWithin(prefix, request, needed));
         } else {
             return null;
         }
         return Advice.join(
                 Certificates.describe(certificate) + problem,
                 "raftctl tls client DIR NAME --role " + needed);
+    }
+
+    /** Returns the next step for a caller whose request reaches beyond its prefix. */
+    private static String stepWithin(String prefix, Request request, AccessRole needed) {
+        String wider = "a certificate without --prefix: raftctl tls client DIR NAME --role ";
+        return switch (request.getOpCase()) {
+            case SCAN -> "raftctl kv scan " + ShellWord.of(prefix);
+            case GET, PUT, DELETE, COMPARE_AND_SET, INCREMENT, TXN, HISTORY ->
+                request.getHistory().hasCompact()
+                        ? "use " + wider + needed
+                        : "begin the key, prefix or lock name with " + ShellWord.of(prefix);
+            default -> "use " + wider + needed;
+        };
     }
 
     private static Stream<Txn.Op> operations(Txn txn) {

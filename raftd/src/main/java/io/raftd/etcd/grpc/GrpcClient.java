@@ -68,6 +68,9 @@ public final class GrpcClient implements AutoCloseable {
     /** Why the connection accepts no more calls, or null. */
     private volatile @Nullable String failure;
 
+    /** The size above which a response fails with RESOURCE_EXHAUSTED, before it is read. */
+    volatile int maxResponseBytes = 256 << 20;
+
     private GrpcClient(Channel channel, Endpoint endpoint, Duration timeout) {
         this.channel = channel;
         this.endpoint = endpoint;
@@ -131,6 +134,11 @@ public final class GrpcClient implements AutoCloseable {
                 fail(String.valueOf(connected.cause().getMessage()));
             }
         });
+    }
+
+    /** Sets the size of the largest response that this client reads. */
+    public void limitResponses(int bytes) {
+        maxResponseBytes = bytes;
     }
 
     /** Adds metadata, such as etcd's {@code token}, to all later calls. */

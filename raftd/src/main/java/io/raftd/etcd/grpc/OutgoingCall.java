@@ -1,13 +1,11 @@
 package io.raftd.etcd.grpc;
 
 import com.google.protobuf.Parser;
-
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcStatus;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +13,6 @@ import org.jspecify.annotations.Nullable;
  * status, and passes them to the subclass. It runs on the client's event loop.
  */
 abstract class OutgoingCall<R> implements LinkStream.Receiver {
-    private static final int MAX_RESPONSE_BYTES = 256 << 20;
-
     /** The call's stream, or null if the call has not started or has ended. */
     @Nullable
     LinkStream stream;
@@ -53,7 +49,7 @@ abstract class OutgoingCall<R> implements LinkStream.Receiver {
         ByteBuf in = input.with(data);
         try {
             for (R next;
-                    (next = GrpcFormat.decode(in, parser::parseFrom, MAX_RESPONSE_BYTES))
+                    (next = GrpcFormat.decode(in, parser::parseFrom, client.maxResponseBytes))
                             != null; ) {
                 onResponse(next);
             }
