@@ -553,6 +553,7 @@
               <java>
                 <includes>
                   <include>src/**/*.java</include>
+                  <include>bench/src/**/*.java</include>
                 </includes>
                 <palantirJavaFormat>
                   <version>${palantir.version}</version>

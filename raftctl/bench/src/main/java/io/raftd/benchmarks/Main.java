@@ -1,0 +1,145 @@
+package io.raftd.benchmarks;
+
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The command line of {@code raftctl/bench/run}. */
+@Command(
+        name = "raftctl/bench/run",
+        sortOptions = false,
+        showDefaultValues = true,
+        description = "Measure raftd and other systems on this machine, and print the medians as"
+                + " Markdown tables. With the defaults, this takes about an hour and 20 GiB.",
+        footer = {
+            "%nExamples:",
+            "  raftctl/bench/run /var/tmp",
+            "  raftctl/bench/run --parts systems --with raftd --before ../older /var/tmp"
+        })
+public final class Main implements Callable<Integer> {
+    private enum Part {
+        SYSTEMS,
+        NODES,
+        KEYS,
+        LOG
+    }
+
+    private enum Name {
+        RAFTD,
+        TLS,
+        GRPC,
+        ETCD,
+        ZOOKEEPER,
+        JRAFT
+    }
+
+    private static final Path CHECKOUT = Path.of(System.getProperty("checkout"));
+
+    @Parameters(paramLabel = "DIR", description = "a directory on the disk to be measured")
+    private Path directory;
+
+    @Option(
+            names = "--parts",
+            split = ",",
+            paramLabel = "PART",
+            defaultValue = "systems,nodes,keys,log",
+            description = "compare systems; vary the number of nodes, keys or log entries")
+    private List<Part> parts;
+
+    @Option(
+            names = "--with",
+            split = ",",
+            paramLabel = "SYSTEM",
+            defaultValue = "raftd,tls,grpc,etcd,zookeeper,jraft",
+            description =
+                    "the systems; tls is raftd with TLS, and grpc is raftd through etcd's API")
+    private List<Name> with;
+
+    @Option(names = "--before", paramLabel = "CHECKOUT", description = "an older raftd to compare")
+    private Path before;
+
+    @Option(names = "--etcd", paramLabel = "FILE", description = "etcd, with etcdctl beside it")
+    private String etcd = "etcd";
+
+    @Option(
+            names = "--keys",
+            split = ",",
+            paramLabel = "N",
+            defaultValue = "100000,1000000,10000000",
+            description = "the numbers of keys")
+    private List<Integer> keys;
+
+    @Option(names = "--rounds", paramLabel = "N", description = "how often to measure")
+    private int rounds = 3;
+
+    @Option(names = "--seconds", paramLabel = "N", description = "how long to measure each load")
+    private int seconds = 5;
+
+    @Option(names = "--warmup", paramLabel = "N", description = "seconds of load before that")
+    private int warmup = 30;
+
+    @Option(names = "--help", usageHelp = true, description = "show this help")
+    private boolean help;
+
+    public static void main(String[] args) {
+        System.exit(new CommandLine(new Main())
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .execute(args));
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        if (with.contains(Name.ETCD) && parts.contains(Part.SYSTEMS) && !Programs.exists(etcd)) {
+            System.err.println("run: cannot find '" + etcd + "'");
+            System.err.println(
+                    "  next: install etcd, name it with --etcd, or leave it out of --with");
+            return 2;
+        }
+        // Libraries print to standard output, which is for the tables.
+        PrintStream out = System.out;
+        System.setOut(System.err);
+        Path work = Files.createTempDirectory(Files.createDirectories(directory), "bench")
+                .toAbsolutePath();
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> Programs.endAll(work)));
+        Pace pace = new Pace(rounds, Duration.ofSeconds(warmup), Duration.ofSeconds(seconds));
+        List<Raftd> versions = new ArrayList<>(List.of(new Raftd("raftd", CHECKOUT)));
+        if (before != null) {
+            versions.add(new Raftd("before", before.toAbsolutePath()));
+        }
+        Scaling scaling = new Scaling(versions, work, pace);
+        for (Part part : parts) {
+            Figures figures = switch (part) {
+                case SYSTEMS -> new Comparison(work, pace).of(subjects(versions));
+                case NODES -> scaling.byNodes();
+                case KEYS -> scaling.byKeys(keys);
+                case LOG -> scaling.byLogLength();
+            };
+            out.println(figures.markdown());
+        }
+        return 0;
+    }
+
+    private List<Subject> subjects(List<Raftd> versions) {
+        List<Subject> subjects = new ArrayList<>();
+        for (Name name : with) {
+            subjects.addAll(
+                    switch (name) {
+                        case RAFTD -> versions;
+                        case TLS -> List.of(new Raftd("with TLS", CHECKOUT, "--tls"));
+                        case GRPC -> List.of(EtcdApi.ofRaftd(CHECKOUT));
+                        case ETCD -> List.of(EtcdApi.ofEtcd(etcd));
+                        case ZOOKEEPER -> List.of(new ZooKeeperPeer());
+                        case JRAFT -> List.of(new JraftPeer());
+                    });
+        }
+        return subjects;
+    }
+}

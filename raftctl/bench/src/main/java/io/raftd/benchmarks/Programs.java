@@ -1,0 +1,85 @@
+package io.raftd.benchmarks;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Runs other programs, looks at them, and cleans up after them. */
+final class Programs {
+    private Programs() {}
+
+    /** Runs a program and returns its output. Its errors go to ours. */
+    static String output(ProcessBuilder builder) throws IOException {
+        Process process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        process.getOutputStream().close();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        int exit = process.onExit().join().exitValue();
+        if (exit != 0) {
+            throw new IOException(String.join(" ", builder.command()) + ": exit code " + exit);
+        }
+        return output;
+    }
+
+    static boolean exists(String program) {
+        return Stream.of(System.getenv("PATH").split(":"))
+                .map(place -> program.contains("/") ? Path.of(program) : Path.of(place, program))
+                .anyMatch(Files::isExecutable);
+    }
+
+    /** Returns the command that runs a class on this Java. */
+    static List<String> java(Class<?> main, String... arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                System.getProperty("java.home") + "/bin/java",
+                "-Xmx2g",
+                "-cp",
+                System.getProperty("java.class.path"),
+                main.getName()));
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    /** Returns the resident memory of the largest of these processes. */
+    static double mostMemoryMib(List<Long> pids) throws IOException {
+        long most = 0;
+        for (long pid : pids) {
+            for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/status"))) {
+                if (line.startsWith("VmRSS:")) {
+                    most = Math.max(most, Long.parseLong(line.replaceAll("\\D", "")));
+                }
+            }
+        }
+        return most / 1024.0;
+    }
+
+    /**
+     * Kills the nodes that have their data in this run's directory, and deletes it. A playground's
+     * nodes are no children of this process, so they are known by that directory's random name.
+     */
+    static void endAll(Path work) {
+        ProcessHandle.allProcesses()
+                .filter(process -> process.info().commandLine().orElse("").contains(work + "/"))
+                .filter(ProcessHandle::destroyForcibly)
+                .toList()
+                .forEach(process -> process.onExit().join());
+        try {
+            delete(work);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static void delete(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}
