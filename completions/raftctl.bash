@@ -21,52 +21,17 @@ _raftctl_words() {
 _raftctl_takes() {
     case $1:$2 in
     'status:--interval') values='' ;;
-    'health:--max-lag') values='' ;;
     'doctor:--max-lag') values='' ;;
     'dashboard:--refresh') values='' ;;
     'dashboard:--view') values='' ;;
     'dashboard:--record') values='@files' ;;
     'dashboard:--replay') values='@files' ;;
-    'events:--data-dir') values='@directories' ;;
-    'events:--since') values='' ;;
-    'events:--until') values='' ;;
-    'events:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed storage_fault storage_recovered slow_write fault_injected access access_dropped' ;;
     'elections history:--data-dir') values='@directories' ;;
     'elections history:--since') values='' ;;
     'elections history:--until') values='' ;;
     'elections watch:--since') values='' ;;
     'elections watch:--until') values='' ;;
     'elections watch:--data-dir') values='@directories' ;;
-    'log show:--node') values='@members' ;;
-    'log show:--data-dir') values='@directories' ;;
-    'log show:--from') values='' ;;
-    'log show:--to') values='' ;;
-    'log show:--last') values='' ;;
-    'log stats:--node') values='@members' ;;
-    'log stats:--data-dir') values='@directories' ;;
-    'log compare:--data-dir') values='@directories' ;;
-    'log verify:--node') values='@members' ;;
-    'log verify:--data-dir') values='@directories' ;;
-    'log repair:--data-dir') values='@directories' ;;
-    'log rebuild:--data-dir') values='@directories' ;;
-    'trace put:--file') values='@files' ;;
-    'trace put:--wait') values='' ;;
-    'member add:--stall-timeout') values='' ;;
-    'member add:--if-config') values='' ;;
-    'member promote:--if-config') values='' ;;
-    'member demote:--if-config') values='' ;;
-    'member remove:--if-config') values='' ;;
-    'member replace:--stall-timeout') values='' ;;
-    'member replace:--if-config') values='' ;;
-    'member update:--if-config') values='' ;;
-    'member reconfigure:--stall-timeout') values='' ;;
-    'member reconfigure:--if-config') values='' ;;
-    'read-lease on:--duration') values='' ;;
-    'read-lease on:--max-drift') values='' ;;
-    'read-lease on:--if-config') values='' ;;
-    'read-lease off:--if-config') values='' ;;
-    'feature-level raise:--if-config') values='' ;;
-    'wait:--node') values='@members' ;;
     'kv put:--file') values='@files' ;;
     'kv put:--ttl') values='' ;;
     'kv get:--at') values='' ;;
@@ -83,21 +48,19 @@ _raftctl_takes() {
     'kv watch:--resume') values='@files' ;;
     'kv watch:--settle') values='' ;;
     'kv export:--at') values='' ;;
-    'tls init:--days') values='' ;;
-    'tls node:--days') values='' ;;
-    'tls client:--days') values='' ;;
-    'tls client:--role') values='monitor reader writer admin' ;;
-    'tls client:--prefix') values='' ;;
-    'tls renew:--days') values='' ;;
-    'tls rotate-ca:--days') values='' ;;
     'lock:--wait') values='' ;;
     'lock:--ttl') values='' ;;
     'lock:--grace') values='' ;;
-    'elect:--ttl') values='' ;;
-    'elect:--grace') values='' ;;
-    'once:--per') values='' ;;
-    'once:--ttl') values='' ;;
-    'once:--grace') values='' ;;
+    'member add:--stall-timeout') values='' ;;
+    'member add:--if-config') values='' ;;
+    'member promote:--if-config') values='' ;;
+    'member demote:--if-config') values='' ;;
+    'member remove:--if-config') values='' ;;
+    'member replace:--stall-timeout') values='' ;;
+    'member replace:--if-config') values='' ;;
+    'member update:--if-config') values='' ;;
+    'member reconfigure:--stall-timeout') values='' ;;
+    'member reconfigure:--if-config') values='' ;;
     'snapshot take:--node') values='@members' ;;
     'snapshot take:--stall-timeout') values='' ;;
     'snapshot list:--node') values='@members' ;;
@@ -112,18 +75,6 @@ _raftctl_takes() {
     'snapshot restore:--bump-revision') values='' ;;
     'snapshot restore:--stall-timeout') values='' ;;
     'snapshot install:--stall-timeout') values='' ;;
-    'recover survey:--data-dir') values='@directories' ;;
-    'recover plan:--plan') values='@files' ;;
-    'recover plan:--output') values='table wide json jsonl' ;;
-    'recover plan:-o') values='@files' ;;
-    'recover apply:--data-dir') values='@directories' ;;
-    'import etcd:--user') values='' ;;
-    'import etcd:--prefix') values='' ;;
-    'import etcd:--to') values='' ;;
-    'import etcd:--endpoints') values='' ;;
-    'import etcd:--cacert') values='@files' ;;
-    'import etcd:--cert') values='@files' ;;
-    'import etcd:--key') values='@files' ;;
     'playground:--dir') values='@directories' ;;
     'playground:--nodes') values='' ;;
     'playground:--base-port') values='' ;;
@@ -143,6 +94,55 @@ _raftctl_takes() {
     'playground slow:--dir') values='@directories' ;;
     'playground heal:--dir') values='@directories' ;;
     'playground destroy:--dir') values='@directories' ;;
+    'health:--max-lag') values='' ;;
+    'events:--data-dir') values='@directories' ;;
+    'events:--since') values='' ;;
+    'events:--until') values='' ;;
+    'events:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed storage_fault storage_recovered slow_write fault_injected access access_dropped' ;;
+    'log show:--node') values='@members' ;;
+    'log show:--data-dir') values='@directories' ;;
+    'log show:--from') values='' ;;
+    'log show:--to') values='' ;;
+    'log show:--last') values='' ;;
+    'log stats:--node') values='@members' ;;
+    'log stats:--data-dir') values='@directories' ;;
+    'log compare:--data-dir') values='@directories' ;;
+    'log verify:--node') values='@members' ;;
+    'log verify:--data-dir') values='@directories' ;;
+    'log repair:--data-dir') values='@directories' ;;
+    'log rebuild:--data-dir') values='@directories' ;;
+    'trace put:--file') values='@files' ;;
+    'trace put:--wait') values='' ;;
+    'wait:--node') values='@members' ;;
+    'elect:--ttl') values='' ;;
+    'elect:--grace') values='' ;;
+    'once:--per') values='' ;;
+    'once:--ttl') values='' ;;
+    'once:--grace') values='' ;;
+    'import etcd:--user') values='' ;;
+    'import etcd:--prefix') values='' ;;
+    'import etcd:--to') values='' ;;
+    'import etcd:--endpoints') values='' ;;
+    'import etcd:--cacert') values='@files' ;;
+    'import etcd:--cert') values='@files' ;;
+    'import etcd:--key') values='@files' ;;
+    'tls init:--days') values='' ;;
+    'tls node:--days') values='' ;;
+    'tls client:--days') values='' ;;
+    'tls client:--role') values='monitor reader writer admin' ;;
+    'tls client:--prefix') values='' ;;
+    'tls renew:--days') values='' ;;
+    'tls rotate-ca:--days') values='' ;;
+    'feature-level raise:--if-config') values='' ;;
+    'read-lease on:--duration') values='' ;;
+    'read-lease on:--max-drift') values='' ;;
+    'read-lease on:--if-config') values='' ;;
+    'read-lease off:--if-config') values='' ;;
+    'recover survey:--data-dir') values='@directories' ;;
+    'recover plan:--plan') values='@files' ;;
+    'recover plan:--output') values='table wide json jsonl' ;;
+    'recover plan:-o') values='@files' ;;
+    'recover apply:--data-dir') values='@directories' ;;
     'drill split-brain:--base-port') values='' ;;
     'drill split-brain:--dir') values='@directories' ;;
     'drill leader-loss:--base-port') values='' ;;
@@ -232,22 +232,16 @@ _raftctl_place() {
     verbs='' options='-e --endpoints --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key -h --help' arguments=() rest=''
     case $1 in
     '')
-        verbs='status health doctor dashboard events elections log trace debug member leader read-lease feature-level wait kv tls lock elect once locks snapshot recover import playground drill bench context shell completion version help'
+        verbs='status doctor dashboard elections kv lock member leader snapshot playground health events log trace debug wait elect once locks import tls feature-level read-lease recover drill bench context shell completion version help'
         ;;
     'status')
         options+=' --watch --interval'
-        ;;
-    'health')
-        options+=' --max-lag --local --nagios'
         ;;
     'doctor')
         options+=' --max-lag'
         ;;
     'dashboard')
         options+=' --readonly --refresh --ascii --once --view --record --replay'
-        ;;
-    'events')
-        options+=' --data-dir --since --until --type --follow'
         ;;
     'elections')
         verbs='history watch'
@@ -258,43 +252,50 @@ _raftctl_place() {
     'elections watch')
         options+=' --since --until --data-dir'
         ;;
-    'log')
-        verbs='show stats compare verify repair rebuild'
+    'kv')
+        verbs='put get del cas scan incr txn watch history compact export import'
         ;;
-    'log show')
-        options+=' --node --data-dir --from --to --last --follow'
-        arguments=('@members')
+    'kv put')
+        options+=' --file --ttl --no-fence'
         ;;
-    'log stats')
-        options+=' --node --data-dir'
-        arguments=('@members')
+    'kv get')
+        options+=' --stale --at --raw'
         ;;
-    'log compare')
-        options+=' --data-dir'
-        rest='@members'
+    'kv del')
+        options+=' --prefix --force --dry-run --no-fence'
         ;;
-    'log verify')
-        options+=' --node --data-dir'
-        arguments=('@members')
+    'kv cas')
+        options+=' --expect --expect-revision --absent --file --no-fence'
         ;;
-    'log repair')
-        options+=' --data-dir --dry-run'
+    'kv scan')
+        options+=' --limit --stale'
         ;;
-    'log rebuild')
-        options+=' --data-dir --dry-run'
+    'kv incr')
+        options+=' --by --no-fence'
         ;;
-    'trace')
-        verbs='put show'
+    'kv txn')
+        options+=' --expect --absent --put --del --no-fence'
         ;;
-    'trace put')
-        options+=' --file --wait --no-fence'
+    'kv watch')
+        options+=' --from --initial --resume --settle'
+        rest='@files'
         ;;
-    'debug')
-        verbs='bundle'
+    'kv history')
+        options+=' --enable'
         ;;
-    'debug bundle')
-        options+=' --overwrite'
+    'kv compact')
+        options+=' --dry-run --no-fence'
+        ;;
+    'kv export')
+        options+=' --at'
+        ;;
+    'kv import')
+        options+=' --dry-run --no-fence'
         arguments=('@files')
+        ;;
+    'lock')
+        options+=' --wait --ttl --grace --no-fence'
+        rest='@files'
         ;;
     'member')
         verbs='list add promote demote remove replace update reconfigure can-stop'
@@ -338,112 +339,6 @@ _raftctl_place() {
     'leader step-down')
         options+=' --dry-run'
         ;;
-    'read-lease')
-        verbs='show on off'
-        ;;
-    'read-lease on')
-        options+=' --duration --max-drift --if-config --dry-run --force'
-        ;;
-    'read-lease off')
-        options+=' --if-config --dry-run --force'
-        ;;
-    'feature-level')
-        verbs='raise'
-        ;;
-    'feature-level raise')
-        options+=' --if-config --dry-run --force'
-        ;;
-    'wait')
-        options+=' --node --all'
-        rest='@conditions'
-        ;;
-    'kv')
-        verbs='put get del cas scan incr txn watch history compact export import'
-        ;;
-    'kv put')
-        options+=' --file --ttl --no-fence'
-        ;;
-    'kv get')
-        options+=' --stale --at --raw'
-        ;;
-    'kv del')
-        options+=' --prefix --force --dry-run --no-fence'
-        ;;
-    'kv cas')
-        options+=' --expect --expect-revision --absent --file --no-fence'
-        ;;
-    'kv scan')
-        options+=' --limit --stale'
-        ;;
-    'kv incr')
-        options+=' --by --no-fence'
-        ;;
-    'kv txn')
-        options+=' --expect --absent --put --del --no-fence'
-        ;;
-    'kv watch')
-        options+=' --from --initial --resume --settle'
-        rest='@files'
-        ;;
-    'kv history')
-        options+=' --enable'
-        ;;
-    'kv compact')
-        options+=' --dry-run --no-fence'
-        ;;
-    'kv export')
-        options+=' --at'
-        ;;
-    'kv import')
-        options+=' --dry-run --no-fence'
-        arguments=('@files')
-        ;;
-    'tls')
-        verbs='init node client renew rotate-ca show'
-        ;;
-    'tls init')
-        options+=' --days'
-        arguments=('@directories')
-        rest=''
-        ;;
-    'tls node')
-        options+=' --days --overwrite'
-        arguments=('@directories' '')
-        ;;
-    'tls client')
-        options+=' --days --role --prefix --overwrite'
-        arguments=('@directories' '')
-        ;;
-    'tls renew')
-        options+=' --days'
-        arguments=('@directories')
-        rest=''
-        ;;
-    'tls rotate-ca')
-        options+=' --days --force'
-        arguments=('@directories')
-        ;;
-    'tls show')
-        arguments=('@files')
-        ;;
-    'lock')
-        options+=' --wait --ttl --grace --no-fence'
-        rest='@files'
-        ;;
-    'elect')
-        options+=' --ttl --grace --no-fence'
-        rest='@files'
-        ;;
-    'once')
-        options+=' --per --takeover --ttl --grace --no-fence'
-        rest='@files'
-        ;;
-    'locks')
-        verbs='break'
-        ;;
-    'locks break')
-        options+=' --force --dry-run'
-        ;;
     'snapshot')
         verbs='take list save inspect verify restore install'
         ;;
@@ -472,26 +367,6 @@ _raftctl_place() {
     'snapshot install')
         options+=' --stall-timeout'
         arguments=('@members')
-        ;;
-    'recover')
-        verbs='survey plan apply'
-        ;;
-    'recover survey')
-        options+=' --data-dir'
-        ;;
-    'recover plan')
-        options='--plan --overwrite -e --endpoints --context -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key -h --help --output -o'
-        rest='@files'
-        ;;
-    'recover apply')
-        options+=' --data-dir --dry-run'
-        arguments=('@files')
-        ;;
-    'import')
-        verbs='etcd'
-        ;;
-    'import etcd')
-        options='--user --prefix --dry-run --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls -h --help --to --endpoints --cacert --cert --key'
         ;;
     'playground')
         verbs='up down status env kill start pause resume partition slow heal destroy'
@@ -539,6 +414,131 @@ _raftctl_place() {
         ;;
     'playground destroy')
         options+=' --dir'
+        ;;
+    'health')
+        options+=' --max-lag --local --nagios'
+        ;;
+    'events')
+        options+=' --data-dir --since --until --type --follow'
+        ;;
+    'log')
+        verbs='show stats compare verify repair rebuild'
+        ;;
+    'log show')
+        options+=' --node --data-dir --from --to --last --follow'
+        arguments=('@members')
+        ;;
+    'log stats')
+        options+=' --node --data-dir'
+        arguments=('@members')
+        ;;
+    'log compare')
+        options+=' --data-dir'
+        rest='@members'
+        ;;
+    'log verify')
+        options+=' --node --data-dir'
+        arguments=('@members')
+        ;;
+    'log repair')
+        options+=' --data-dir --dry-run'
+        ;;
+    'log rebuild')
+        options+=' --data-dir --dry-run'
+        ;;
+    'trace')
+        verbs='put show'
+        ;;
+    'trace put')
+        options+=' --file --wait --no-fence'
+        ;;
+    'debug')
+        verbs='bundle'
+        ;;
+    'debug bundle')
+        options+=' --overwrite'
+        arguments=('@files')
+        ;;
+    'wait')
+        options+=' --node --all'
+        rest='@conditions'
+        ;;
+    'elect')
+        options+=' --ttl --grace --no-fence'
+        rest='@files'
+        ;;
+    'once')
+        options+=' --per --takeover --ttl --grace --no-fence'
+        rest='@files'
+        ;;
+    'locks')
+        verbs='break'
+        ;;
+    'locks break')
+        options+=' --force --dry-run'
+        ;;
+    'import')
+        verbs='etcd'
+        ;;
+    'import etcd')
+        options='--user --prefix --dry-run --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls -h --help --to --endpoints --cacert --cert --key'
+        ;;
+    'tls')
+        verbs='init node client renew rotate-ca show'
+        ;;
+    'tls init')
+        options+=' --days'
+        arguments=('@directories')
+        rest=''
+        ;;
+    'tls node')
+        options+=' --days --overwrite'
+        arguments=('@directories' '')
+        ;;
+    'tls client')
+        options+=' --days --role --prefix --overwrite'
+        arguments=('@directories' '')
+        ;;
+    'tls renew')
+        options+=' --days'
+        arguments=('@directories')
+        rest=''
+        ;;
+    'tls rotate-ca')
+        options+=' --days --force'
+        arguments=('@directories')
+        ;;
+    'tls show')
+        arguments=('@files')
+        ;;
+    'feature-level')
+        verbs='raise'
+        ;;
+    'feature-level raise')
+        options+=' --if-config --dry-run --force'
+        ;;
+    'read-lease')
+        verbs='show on off'
+        ;;
+    'read-lease on')
+        options+=' --duration --max-drift --if-config --dry-run --force'
+        ;;
+    'read-lease off')
+        options+=' --if-config --dry-run --force'
+        ;;
+    'recover')
+        verbs='survey plan apply'
+        ;;
+    'recover survey')
+        options+=' --data-dir'
+        ;;
+    'recover plan')
+        options='--plan --overwrite -e --endpoints --context -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key -h --help --output -o'
+        rest='@files'
+        ;;
+    'recover apply')
+        options+=' --data-dir --dry-run'
+        arguments=('@files')
         ;;
     'drill')
         verbs='list split-brain leader-loss lagging-follower rolling-restart membership quorum-loss'
@@ -614,10 +614,25 @@ _raftctl_place() {
         arguments=('bash zsh fish')
         ;;
     'help')
-        verbs='status health doctor dashboard events elections log trace debug member leader read-lease feature-level wait kv tls lock elect once locks snapshot recover import playground drill bench context shell completion version help exit-codes recovery'
+        verbs='status doctor dashboard elections kv lock member leader snapshot playground health events log trace debug wait elect once locks import tls feature-level read-lease recover drill bench context shell completion version help exit-codes recovery'
         ;;
     'help elections')
         verbs='history watch'
+        ;;
+    'help kv')
+        verbs='put get del cas scan incr txn watch history compact export import'
+        ;;
+    'help member')
+        verbs='list add promote demote remove replace update reconfigure can-stop'
+        ;;
+    'help leader')
+        verbs='show transfer step-down'
+        ;;
+    'help snapshot')
+        verbs='take list save inspect verify restore install'
+        ;;
+    'help playground')
+        verbs='up down status env kill start pause resume partition slow heal destroy'
         ;;
     'help log')
         verbs='show stats compare verify repair rebuild'
@@ -628,38 +643,23 @@ _raftctl_place() {
     'help debug')
         verbs='bundle'
         ;;
-    'help member')
-        verbs='list add promote demote remove replace update reconfigure can-stop'
-        ;;
-    'help leader')
-        verbs='show transfer step-down'
-        ;;
-    'help read-lease')
-        verbs='show on off'
-        ;;
-    'help feature-level')
-        verbs='raise'
-        ;;
-    'help kv')
-        verbs='put get del cas scan incr txn watch history compact export import'
-        ;;
-    'help tls')
-        verbs='init node client renew rotate-ca show'
-        ;;
     'help locks')
         verbs='break'
-        ;;
-    'help snapshot')
-        verbs='take list save inspect verify restore install'
-        ;;
-    'help recover')
-        verbs='survey plan apply'
         ;;
     'help import')
         verbs='etcd'
         ;;
-    'help playground')
-        verbs='up down status env kill start pause resume partition slow heal destroy'
+    'help tls')
+        verbs='init node client renew rotate-ca show'
+        ;;
+    'help feature-level')
+        verbs='raise'
+        ;;
+    'help read-lease')
+        verbs='show on off'
+        ;;
+    'help recover')
+        verbs='survey plan apply'
         ;;
     'help drill')
         verbs='list split-brain leader-loss lagging-follower rolling-restart membership quorum-loss'

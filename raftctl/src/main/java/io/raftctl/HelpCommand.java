@@ -9,7 +9,6 @@ import io.raftctl.output.Json;
 import io.raftctl.output.Output;
 import io.raftctl.output.TextPage;
 import io.raftd.protocol.ErrorCode;
-
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -60,11 +59,11 @@ final class HelpCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Explain a verb or the exit codes",
+                "Explain a verb, the options or the exit codes",
                 "Run 'raftctl help recovery' to see a list of failures and the command that"
                         + " repairs each one.");
         syntax.parameters("VERB", 0)
-                .about("a verb, or a topic: exit-codes or recovery")
+                .about("a verb, or a topic: options, exit-codes or recovery")
                 .takesAll(String.class, values -> words = values);
         syntax.examples("raftctl help kv put", "raftctl help exit-codes", "raftctl help recovery");
     }
@@ -74,6 +73,10 @@ final class HelpCommand extends Verb implements Callable<Integer> {
         Output output = globals().output();
         switch (String.join("-", words).toLowerCase(Locale.ROOT)) {
             case "exit-codes", "exit-code", "exitcodes" -> output.print(EXIT_CODES);
+            case "options" -> {
+                output.write(globals().runner().helpOnOptions(globals()));
+                output.flush();
+            }
             case "recovery" -> output.print(new RecoveryGuide());
             default -> {
                 output.write(globals().runner().help(globals(), words));

@@ -44,41 +44,42 @@ import org.jspecify.annotations.Nullable;
 public final class Raftctl extends VerbGroup {
     @Override
     protected @Nullable Verb find(NameMatcher name) {
-        name.heading("Look at the cluster");
+        name.heading("Daily use");
         if (name.is("status")) return new StatusCommand();
-        if (name.is("health")) return new HealthCommand();
         if (name.is("doctor")) return new DoctorCommand();
         if (name.is("dashboard")) return new DashboardCommand();
-        if (name.is("events")) return new EventsCommand();
         if (name.is("elections")) return new ElectionsCommand();
+        if (name.is("kv")) return new KvCommand();
+        if (name.is("lock")) return new LockCommand();
+        if (name.is("member")) return new MemberCommand();
+        if (name.is("leader")) return new LeaderCommand();
+        if (name.is("snapshot")) return new SnapshotCommand();
+        if (name.is("playground")) return new PlaygroundCommand();
+
+        name.heading("Look closer");
+        if (name.is("health")) return new HealthCommand();
+        if (name.is("events")) return new EventsCommand();
         if (name.is("log")) return new LogCommand();
         if (name.is("trace")) return new TraceCommand();
         if (name.is("debug")) return new DebugCommand();
+        if (name.is("wait")) return new WaitCommand();
 
-        name.heading("Change the cluster");
-        if (name.is("member")) return new MemberCommand();
-        if (name.is("leader")) return new LeaderCommand();
+        name.heading("Keys and jobs");
+        if (name.is("elect")) return new ElectCommand();
+        if (name.is("once")) return new OnceCommand(Clock.systemUTC());
+        if (name.is("locks")) return new LocksCommand();
+        if (name.is("import")) return new ImportCommand();
+
+        name.heading("Administer");
+        if (name.is("tls")) return new TlsCommand();
+        if (name.is("feature-level")) return new FeatureLevelCommand();
         if (name.is("read-lease")) return new ReadLeaseCommand();
         // The help omits this alias. In other systems "lease" means an expiring key, so the short
         // name could mislead users.
         if (name.isAlias("lease")) return new ReadLeaseCommand();
-        if (name.is("feature-level")) return new FeatureLevelCommand();
-        if (name.is("wait")) return new WaitCommand();
-        if (name.is("kv")) return new KvCommand();
-        if (name.is("tls")) return new TlsCommand();
-
-        name.heading("Run a job on one machine");
-        if (name.is("lock")) return new LockCommand();
-        if (name.is("elect")) return new ElectCommand();
-        if (name.is("once")) return new OnceCommand(Clock.systemUTC());
-        if (name.is("locks")) return new LocksCommand();
-        name.heading("Back up and recover");
-        if (name.is("snapshot")) return new SnapshotCommand();
         if (name.is("recover")) return new RecoverCommand();
-        if (name.is("import")) return new ImportCommand();
 
-        name.heading("Try and measure");
-        if (name.is("playground")) return new PlaygroundCommand();
+        name.heading("Rehearse");
         if (name.is("drill")) return new DrillCommand();
         if (name.is("bench")) return new BenchCommand();
 

@@ -9,6 +9,9 @@ import java.util.List;
  * print the steps below the problem.
  */
 public record Advice(String problem, List<String> steps) {
+    /** The words with which a problem ends if the request had no effect. */
+    public static final String UNCHANGED = "nothing changed";
+
     private static final String NEXT = "; next: ";
     private static final String SEPARATOR = "; ";
 
@@ -20,6 +23,16 @@ public record Advice(String problem, List<String> steps) {
                 : new Advice(
                         message.substring(0, at),
                         List.of(message.substring(at + NEXT.length()).split(SEPARATOR)));
+    }
+
+    /** Returns whether the problem ends by saying that nothing changed. */
+    public boolean saysUnchanged() {
+        return problem.endsWith(SEPARATOR + UNCHANGED);
+    }
+
+    /** Returns the problem without that ending. */
+    public String cause() {
+        return saysUnchanged() ? problem.substring(0, problem.lastIndexOf(SEPARATOR)) : problem;
     }
 
     /** Returns the one-line message for a problem and its steps. */

@@ -1,7 +1,6 @@
 package io.raftctl.bench;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.ProgressReporter;
 import io.raftd.client.ClusterClient;
@@ -9,7 +8,6 @@ import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Page;
 import io.raftd.protocol.wire.Scan;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -51,7 +49,8 @@ final class StoredKeys {
                     String key = keys.get(0).toStringUtf8();
                     throw new Failure(
                                     ErrorCode.REFUSED,
-                                    "bench would overwrite your key '" + key + "'; nothing changed")
+                                    "bench would overwrite your key '" + key + "'")
+                            .unchanged()
                             .withNext("if you do not need it: raftctl kv del " + key);
                 });
     }

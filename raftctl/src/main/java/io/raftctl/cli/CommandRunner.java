@@ -2,6 +2,7 @@ package io.raftctl.cli;
 
 import io.raftd.protocol.ErrorCode;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -52,6 +53,14 @@ public final class CommandRunner {
             return exit;
         } catch (ParameterException e) {
             TypedLine line = new TypedLine(parser.getCommandSpec(), List.of(args));
+            if (e instanceof VerbExecution.MissingVerb
+                    && line.verb().userObject() instanceof VerbGroup group
+                    && group.usual() != null
+                    && !line.args().contains("--")) {
+                List<String> completed = new ArrayList<>(line.args());
+                completed.add(group.usual());
+                return run(parent, console, origin, completed.toArray(String[]::new));
+            }
             TypedLine translated = ForeignCommands.translate(line);
             if (translated != null) {
                 return run(parent, console, origin, translated.args().toArray(String[]::new));
@@ -73,6 +82,11 @@ public final class CommandRunner {
             throw new UsageErrors(line.withHelp()).unknownVerb(line.arguments().get(0));
         }
         return help(globals, translated.args());
+    }
+
+    /** Returns the help on the options that every verb has. */
+    public String helpOnOptions(Globals globals) {
+        return HelpText.ofOptions(parser(globals, List.of()).getCommandSpec());
     }
 
     /**

@@ -41,8 +41,7 @@ record ErrorReporter(Globals globals) {
                     .withDetails(List.of(message))
                     .withNext("check the result; do not repeat the command");
         }
-        return failure.withMessage(
-                message.replace("nothing changed", "the earlier steps have taken effect"));
+        return failure.correctEffect("the earlier steps have taken effect");
     }
 
     /**
@@ -76,18 +75,11 @@ record ErrorReporter(Globals globals) {
         return failure.exit();
     }
 
-    /**
-     * Replaces the phrase "nothing changed" in the message if the command belongs to a script and
-     * an earlier line of that script has made a change.
-     */
+    /** Corrects "nothing changed" if an earlier line of the same script has made a change. */
     private Failure afterEarlierLines(Failure failure) {
-        if (!globals.hasScriptChanged()) {
-            return failure;
-        }
-        return failure.withMessage(String.valueOf(failure.getMessage())
-                .replace(
-                        "nothing changed",
-                        "this line had no effect, but the earlier lines have run"));
+        return globals.hasScriptChanged()
+                ? failure.correctEffect("this line had no effect, but the earlier lines have run")
+                : failure;
     }
 
     private Failure withConnectionOptions(Failure failure) {

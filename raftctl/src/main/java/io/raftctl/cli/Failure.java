@@ -35,49 +35,70 @@ public final class Failure extends CodedException {
     public static final String CHECK_ENDPOINTS =
             "check the network, and the addresses in RAFTCTL_ENDPOINTS";
 
+    private final String problem;
+
+    /** What the command has or has not changed, if the message says so. */
+    private final @Nullable String effect;
+
     private final transient List<Endpoint> endpoints;
     private final @Nullable CommandExit commandExit;
 
-    public Failure(ErrorCode code, String message) {
-        this(code, message, List.of());
+    public Failure(ErrorCode code, String problem) {
+        this(code, problem, List.of());
     }
 
-    public Failure(ErrorCode code, String message, List<Endpoint> endpoints) {
-        this(code, message, endpoints, List.of(), List.of(), null);
+    public Failure(ErrorCode code, String problem, List<Endpoint> endpoints) {
+        this(code, problem, null, endpoints, List.of(), List.of(), null);
     }
 
     private Failure(
             ErrorCode code,
-            String message,
+            String problem,
+            @Nullable String effect,
             List<Endpoint> endpoints,
             List<String> details,
             List<String> next,
             @Nullable CommandExit commandExit) {
-        super(code, message, details, next);
+        super(code, effect == null ? problem : problem + "; " + effect, details, next);
+        this.problem = problem;
+        this.effect = effect;
         this.endpoints = List.copyOf(endpoints);
         this.commandExit = commandExit;
     }
 
+    /** Returns the message without what it says about changes. */
+    public String problem() {
+        return problem;
+    }
+
     /** Returns a copy of this failure with another message. */
-    public Failure withMessage(String message) {
-        return new Failure(code(), message, endpoints, details(), next(), commandExit);
+    public Failure withMessage(String text) {
+        return new Failure(code(), text, null, endpoints, details(), next(), commandExit);
+    }
+
+    /** Returns a copy of this failure whose message adds that nothing changed. */
+    public Failure unchanged() {
+        return withEffect(Advice.UNCHANGED);
+    }
+
+    /** If this failure says that nothing changed, returns a copy that says this instead. */
+    Failure correctEffect(String actual) {
+        return Advice.UNCHANGED.equals(effect) ? withEffect(actual) : this;
+    }
+
+    private Failure withEffect(@Nullable String text) {
+        return new Failure(code(), problem, text, endpoints, details(), next(), commandExit);
     }
 
     /** Returns a copy of this failure with lines that explain the message. */
     public Failure withDetails(List<String> lines) {
-        return new Failure(
-                code(), String.valueOf(getMessage()), endpoints, lines, next(), commandExit);
+        return new Failure(code(), problem, effect, endpoints, lines, next(), commandExit);
     }
 
     /** Returns a copy of this failure that advises the user to take these steps. */
     public Failure withNext(String... steps) {
         return new Failure(
-                code(),
-                String.valueOf(getMessage()),
-                endpoints,
-                details(),
-                List.of(steps),
-                commandExit);
+                code(), problem, effect, endpoints, details(), List.of(steps), commandExit);
     }
 
     /**
@@ -88,8 +109,7 @@ public final class Failure extends CodedException {
     public Failure withExit(CommandExit exit) {
         return commandExit != null
                 ? this
-                : new Failure(
-                        code(), String.valueOf(getMessage()), endpoints, details(), next(), exit);
+                : new Failure(code(), problem, effect, endpoints, details(), next(), exit);
     }
 
     int exit() {
@@ -101,7 +121,8 @@ public final class Failure extends CodedException {
         Advice reported = Advice.split(outcome.message());
         return new Failure(
                 outcome.code(),
-                reported.problem(),
+                reported.cause(),
+                reported.saysUnchanged() ? Advice.UNCHANGED : null,
                 outcome.causes().stream()
                         .map(c -> new Endpoint(c.endpoint().toString(), c.cause()))
                         .toList(),
@@ -193,6 +214,7 @@ public final class Failure extends CodedException {
             return new Failure(
                     coded.code(),
                     String.valueOf(e.getMessage()),
+                    null,
                     List.of(),
                     coded.details(),
                     coded.next(),
@@ -234,7 +256,7 @@ public final class Failure extends CodedException {
 
     /** Returns this failure with its message prefixed by a location, such as {@code script:3}. */
     Failure at(String origin) {
-        return origin.isEmpty() ? this : withMessage(origin + ": " + getMessage());
+        return origin.isEmpty() ? this : withMessage(origin + ": " + problem).withEffect(effect);
     }
 
     /** Formats the failure as text: the message, the endpoints, the details and the advice. */

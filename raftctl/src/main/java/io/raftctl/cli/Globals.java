@@ -475,7 +475,8 @@ public final class Globals {
             return;
         }
         if (!console.isTerminal("STDIN")) {
-            throw Failure.usage("no terminal to ask for confirmation; nothing changed")
+            throw Failure.usage("no terminal to ask for confirmation")
+                    .unchanged()
                     .withDetails(List.of(question))
                     .withNext("add --yes to confirm");
         }
@@ -492,7 +493,7 @@ public final class Globals {
         if (name == null
                 ? !answer.toLowerCase(Locale.ROOT).matches("y|yes")
                 : !answer.equals(name)) {
-            throw new Failure(ErrorCode.FAILED, "not confirmed; nothing changed");
+            throw new Failure(ErrorCode.FAILED, "not confirmed").unchanged();
         }
     }
 
@@ -502,7 +503,7 @@ public final class Globals {
             String line = new BufferedReader(in).readLine();
             return line == null ? "" : line;
         } catch (InterruptedIOException e) {
-            throw new Failure(ErrorCode.INTERRUPTED, "interrupted; nothing changed");
+            throw new Failure(ErrorCode.INTERRUPTED, "interrupted").unchanged();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -37,6 +37,12 @@ public final class HelpText {
         return help.text.toString();
     }
 
+    static String ofOptions(CommandSpec root) {
+        HelpText help = new HelpText(root);
+        help.options("Options of every verb:", root.options());
+        return help.text.toString().stripLeading();
+    }
+
     /** Returns the {@link #usage} line with the placeholder {@code [OPTIONS]} added. */
     public static String synopsis(CommandSpec spec) {
         return usage(spec, List.of("[OPTIONS]"));
@@ -50,7 +56,7 @@ public final class HelpText {
     private static String usage(CommandSpec spec, List<String> otherOptions) {
         List<String> words = new ArrayList<>(List.of(spec.qualifiedName()));
         if (spec.userObject() instanceof VerbGroup group) {
-            words.add(group instanceof Callable ? "[VERB]" : "VERB");
+            words.add(group instanceof Callable || group.usual() != null ? "[VERB]" : "VERB");
         }
         for (PositionalParamSpec argument : spec.positionalParameters()) {
             boolean needsDots =
@@ -121,16 +127,37 @@ public final class HelpText {
         return line.replace("%n", "").replace("%%", "%");
     }
 
+    /** Lists the verbs under the first heading with their summaries, and only names the others. */
     private void overview() {
-        verbs(3);
-        options("Options of every verb", spec.options());
+        VerbGroup root = (VerbGroup) spec.userObject();
+        Map<String, List<String>> sections = new LinkedHashMap<>();
+        root.headings().forEach((name, heading) -> {
+            if (!spec(root, name).usageMessage().hidden()) {
+                sections.computeIfAbsent(heading, h -> new ArrayList<>()).add(name);
+            }
+        });
+        List<String> daily = sections.remove(sections.keySet().iterator().next());
+        int width = longest(sections.keySet()) + 2;
+        text.append('\n');
+        for (String name : Objects.requireNonNull(daily)) {
+            row(name, width - 2, summary(spec(root, name)));
+        }
+        text.append('\n');
+        sections.forEach((heading, names) ->
+                wrap(heading + " ".repeat(width - heading.length()), String.join(", ", names)));
+        paragraph(List.of("More: raftctl help VERB, help options, help exit-codes, help recovery"));
         wrap("Examples: ", String.join(", ", examples(spec)));
+    }
+
+    /** Creates a subcommand anew, because the parser may have registered only one of them. */
+    private static CommandSpec spec(VerbGroup group, String name) {
+        return Syntax.of(Objects.requireNonNull(group.create(name)));
     }
 
     private void verb() {
         paragraph(List.of(summary(spec)));
         paragraph(details(spec));
-        verbs(2);
+        verbs();
         Map<String, String> arguments = new LinkedHashMap<>();
         spec.positionalParameters().forEach(each -> arguments.put(each.paramLabel(), about(each)));
         table("Arguments:", arguments);
@@ -140,29 +167,21 @@ public final class HelpText {
         options(
                 "Options:",
                 ownOptions(spec).filter(option -> option.group() == null).toList());
-        paragraph(List.of("For the options of every verb, see raftctl --help."));
+        paragraph(List.of("For the options of every verb, see raftctl help options."));
         paragraph(List.of("Examples:"));
         examples(spec).forEach(example -> text.append("  ").append(example).append('\n'));
     }
 
-    /** Lists the subcommands, with at least {@code gap} spaces between name and summary. */
-    private void verbs(int gap) {
-        if (!(spec.userObject() instanceof VerbGroup group)) {
-            return;
-        }
-        text.append('\n');
-        int width = longest(group.names()) + gap;
-        String heading = "";
-        for (Map.Entry<String, String> entry : group.headings().entrySet()) {
-            // The parser may have registered only one of the subcommands.
-            CommandSpec verb = Syntax.of(Objects.requireNonNull(group.create(entry.getKey())));
-            if (!heading.equals(entry.getValue())) {
-                heading = entry.getValue();
-                wrap("", heading);
+    private void verbs() {
+        if (spec.userObject() instanceof VerbGroup group) {
+            Map<String, String> rows = new LinkedHashMap<>();
+            for (String name : group.names()) {
+                CommandSpec verb = spec(group, name);
+                if (!verb.usageMessage().hidden()) {
+                    rows.put(name, summary(verb));
+                }
             }
-            if (!verb.usageMessage().hidden()) {
-                row(entry.getKey(), width, summary(verb));
-            }
+            table("Verbs:", rows);
         }
     }
 

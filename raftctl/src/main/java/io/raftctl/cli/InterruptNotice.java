@@ -2,7 +2,6 @@ package io.raftctl.cli;
 
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.ErrorCode;
-
 import java.util.Map;
 import java.util.WeakHashMap;
 
@@ -25,7 +24,7 @@ final class InterruptNotice {
                 Runtime.getRuntime()
                         .addShutdownHook(new Thread(this::warnIfPending, "interrupt notice"));
             } catch (IllegalStateException shuttingDown) {
-                throw new Failure(ErrorCode.INTERRUPTED, "interrupted; nothing changed");
+                throw new Failure(ErrorCode.INTERRUPTED, "interrupted").unchanged();
             }
             installed = true;
         }

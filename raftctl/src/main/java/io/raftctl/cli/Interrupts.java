@@ -2,7 +2,6 @@ package io.raftctl.cli;
 
 import io.raftd.protocol.ErrorCode;
 import io.raftd.signals.Signals;
-
 import java.io.Closeable;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,7 +54,7 @@ public final class Interrupts implements Closeable {
                 verb.release();
             }
         } else {
-            throw new Failure(ErrorCode.INTERRUPTED, "interrupted; nothing changed");
+            throw new Failure(ErrorCode.INTERRUPTED, "interrupted").unchanged();
         }
     }
 

@@ -21,6 +21,13 @@ import picocli.CommandLine.ScopeType;
  * Rejects a few lines that picocli would silently misread.
  */
 final class VerbExecution {
+    /** The line is valid, but ends at a group of verbs. */
+    static final class MissingVerb extends ParameterException {
+        MissingVerb(CommandLine group) {
+            super(group, "a verb is missing");
+        }
+    }
+
     private final Globals globals;
     private final CommandLine parser;
     private final List<String> args;
@@ -53,7 +60,11 @@ final class VerbExecution {
             if (verb.getCommand() instanceof Callable<?> callable) {
                 return (Integer) callable.call();
             }
-            throw new ParameterException(verb, "a verb is missing");
+            if (args.isEmpty()) {
+                printHelp(verb.getCommandSpec());
+                return ErrorCode.USAGE.exit();
+            }
+            throw new MissingVerb(verb);
         } catch (ParameterException e) {
             throw e;
         } catch (Exception e) {

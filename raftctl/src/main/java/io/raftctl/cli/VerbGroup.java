@@ -19,6 +19,11 @@ public abstract class VerbGroup extends Verb {
      */
     protected abstract @Nullable Verb find(NameMatcher name);
 
+    /** Returns the subcommand that runs if the user names none, or null if one must be named. */
+    protected @Nullable String usual() {
+        return null;
+    }
+
     /** Returns the names of the subcommands, without aliases. */
     final List<String> names() {
         return List.copyOf(headings().keySet());

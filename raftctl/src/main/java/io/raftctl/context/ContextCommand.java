@@ -3,7 +3,6 @@ package io.raftctl.context;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +29,11 @@ public final class ContextCommand extends VerbGroup {
                 "raftctl context list",
                 "raftctl context use prod",
                 "raftctl --context prod status");
+    }
+
+    @Override
+    protected String usual() {
+        return "list";
     }
 
     @Override

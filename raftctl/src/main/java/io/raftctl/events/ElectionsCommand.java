@@ -3,7 +3,6 @@ package io.raftctl.events;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +16,11 @@ public final class ElectionsCommand extends VerbGroup {
                 "raftctl elections history",
                 "raftctl elections history --since 1h -o jsonl",
                 "raftctl elections watch");
+    }
+
+    @Override
+    protected String usual() {
+        return "history";
     }
 
     @Override

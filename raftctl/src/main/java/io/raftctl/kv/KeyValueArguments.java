@@ -68,7 +68,7 @@ public final class KeyValueArguments {
             }
             return ByteString.copyFrom(bytes);
         } catch (InterruptedIOException e) {
-            throw new Failure(ErrorCode.INTERRUPTED, "interrupted; nothing changed");
+            throw new Failure(ErrorCode.INTERRUPTED, "interrupted").unchanged();
         } catch (IOException e) {
             throw Failure.usage("cannot read " + (source == null ? "standard input" : source) + ": "
                             + FileProblem.reason(e))

@@ -54,15 +54,16 @@ record PrefixDeletion(KvRequests requests, String prefix) {
      */
     private void checkScope() {
         if (prefix.isEmpty()) {
-            throw new Failure(ErrorCode.REFUSED, "the prefix is empty; nothing changed")
+            throw new Failure(ErrorCode.REFUSED, "the prefix is empty")
+                    .unchanged()
                     .withNext("add --force to delete all keys");
         }
         String locks = LockKeys.PREFIX.startsWith(prefix) ? LockKeys.PREFIX : prefix;
         if (locks.startsWith(LockKeys.PREFIX) && count(locks).getCount() > 0) {
             throw new Failure(
                             ErrorCode.REFUSED,
-                            "the prefix '" + prefix
-                                    + "' covers locks that are held; nothing changed")
+                            "the prefix '" + prefix + "' covers locks that are held")
+                    .unchanged()
                     .withNext(
                             "raftctl locks", "or add --force; a job could then run twice at once");
         }

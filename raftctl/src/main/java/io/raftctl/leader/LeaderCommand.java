@@ -19,6 +19,11 @@ public final class LeaderCommand extends VerbGroup {
     }
 
     @Override
+    protected String usual() {
+        return "show";
+    }
+
+    @Override
     protected @Nullable Verb find(NameMatcher name) {
         if (name.is("show")) return new LeaderShowCommand();
         if (name.is("transfer")) return new LeaderTransferCommand();

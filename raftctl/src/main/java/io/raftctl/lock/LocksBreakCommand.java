@@ -15,7 +15,6 @@ import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.ShellWord;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,7 +115,8 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
                 .succeeded()) {
             throw new Failure(
                             ErrorCode.COMPARE_FAILED,
-                            "that holder has already released '" + name + "'; nothing changed")
+                            "that holder has already released '" + name + "'")
+                    .unchanged()
                     .withNext("raftctl locks");
         }
         globals().changed();

@@ -170,7 +170,8 @@ final class CatchUp {
         bar.show(
                 progress.matchIndex(),
                 progress.matchIndex() + left,
-                node.name() + " catches up: " + Phrases.count(left, "entry", "entries") + " left"
+                node.name() + " is catching up: " + Phrases.count(left, "entry", "entries")
+                        + " left"
                         + (millis == null ? bytes(leader.name(), left) : ", " + roughly(millis)));
     }
 

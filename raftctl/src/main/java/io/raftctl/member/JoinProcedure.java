@@ -113,9 +113,7 @@ final class JoinProcedure implements Closeable {
             state = " joined, but the outcome of the last step is unknown";
         }
         List<String> details = new ArrayList<>(cause.details());
-        // Remove "nothing changed" from the failed step's message, because an earlier step has
-        // already added a learner.
-        details.add(0, String.valueOf(cause.getMessage()).replace("; nothing changed", ""));
+        details.add(0, cause.problem());
         List<String> next =
                 new ArrayList<>(cause.code() == ErrorCode.REFUSED ? cause.next() : List.of());
         next.add("run this command again");

@@ -3,7 +3,6 @@ package io.raftctl.member;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
-
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl member} groups the commands that list and change the cluster's members. */
@@ -16,6 +15,11 @@ public final class MemberCommand extends VerbGroup {
                 "raftctl member add n4 10.0.0.4:7001",
                 "raftctl member replace n3 n3",
                 "raftctl member can-stop n2 && systemctl restart raftd");
+    }
+
+    @Override
+    protected String usual() {
+        return "list";
     }
 
     @Override

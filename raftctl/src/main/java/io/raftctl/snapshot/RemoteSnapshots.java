@@ -13,7 +13,6 @@ import io.raftd.protocol.wire.SnapshotTake;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Phrases;
-
 import java.util.List;
 
 /**
@@ -73,7 +72,7 @@ final class RemoteSnapshots {
             progress.show(
                     applied,
                     index,
-                    node + " catches up: " + Phrases.count(index - applied, "entry", "entries")
+                    node + " is catching up: " + Phrases.count(index - applied, "entry", "entries")
                             + " left");
             deadline.awaitRetry(new Failure(
                     ErrorCode.WAIT_TIMED_OUT,

@@ -76,7 +76,8 @@ public record CaDirectory(Path path, int days) {
                     .withNext("give the node another id");
         }
         if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-            throw new Failure(ErrorCode.REFUSED, path + " exists; nothing changed")
+            throw new Failure(ErrorCode.REFUSED, path + " exists")
+                    .unchanged()
                     .withNext("name a new directory, or see this one: raftctl tls show " + this);
         }
         Files.createDirectories(requireNonNull(path.toAbsolutePath().getParent()));
@@ -163,9 +164,8 @@ public record CaDirectory(Path path, int days) {
     void add(String name, CertificateClaims claims, boolean overwrite) throws IOException {
         Path directory = holder(name);
         if (has(name) && !overwrite) {
-            throw new Failure(
-                            ErrorCode.REFUSED,
-                            directory + " holds a different certificate; nothing changed")
+            throw new Failure(ErrorCode.REFUSED, directory + " holds a different certificate")
+                    .unchanged()
                     .withNext("choose another name, or add --overwrite (the old one stays valid)");
         }
         issue(authority(KEY), name, claims);

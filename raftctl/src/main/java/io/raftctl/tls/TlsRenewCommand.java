@@ -4,7 +4,6 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
-
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -34,7 +33,8 @@ final class TlsRenewCommand extends IssuingVerb {
             if (!holders.contains(name)) {
                 throw new Failure(
                                 ErrorCode.NOT_FOUND,
-                                ca.path() + " has no certificate '" + name + "'; nothing changed")
+                                ca.path() + " has no certificate '" + name + "'")
+                        .unchanged()
                         .withNext(
                                 nodes.contains(name)
                                         ? "raftctl tls node " + ca + " " + name + "=HOST:PORT"

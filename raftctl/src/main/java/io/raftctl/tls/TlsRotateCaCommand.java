@@ -14,7 +14,6 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsFiles;
-
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -50,9 +49,8 @@ final class TlsRotateCaCommand extends IssuingVerb {
         int step = ca.nextRotationStep();
         List<String> lagging = step == 1 || force ? List.of() : laggingMembers(ca, step);
         if (!lagging.isEmpty()) {
-            throw new Failure(
-                            ErrorCode.REFUSED,
-                            "not every node has completed step " + (step - 1) + "; nothing changed")
+            throw new Failure(ErrorCode.REFUSED, "not every node has completed step " + (step - 1))
+                    .unchanged()
                     .withDetails(lagging)
                     .withNext(
                             "copy their files from " + ca
@@ -111,8 +109,8 @@ final class TlsRotateCaCommand extends IssuingVerb {
             if (ca.has(id) && view.member(id) == null) {
                 throw new Failure(
                                 ErrorCode.REFUSED,
-                                id + " is not a member, but would get a new certificate;"
-                                        + " nothing changed")
+                                id + " is not a member, but would get a new certificate")
+                        .unchanged()
                         .withNext("delete " + ca.holder(id) + ", or add the node to the cluster");
             }
         }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
@@ -66,6 +67,23 @@ class GlobalsTest {
         assertThat(result.err())
                 .startsWith("raftctl: ")
                 .contains("--no-such-flag", "next: raftctl " + String.join(" ", verb) + " --help");
+    }
+
+    @Test
+    void bareRaftctlPrintsTheHelpWhichFitsAScreen() {
+        assertThat(new Cli().run().out())
+                .isEqualTo(new Cli().run("help").out())
+                .contains("status", "read-lease")
+                .satisfies(help -> assertThat(help.lines()).hasSizeLessThanOrEqualTo(24));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"member, list", "leader, show", "elections, history", "context, list"})
+    void bareGroupRunsItsUsualVerb(String group, String usual) {
+        Cli cli = new Cli().with("RAFTCTL_ENDPOINTS", "no port");
+        assertThat(cli.run(group, "-o", "json").err())
+                .isNotEmpty()
+                .isEqualTo(cli.run(group, usual, "-o", "json").err());
     }
 
     @Test

@@ -18,8 +18,7 @@ class SlowWriteCheckTest {
         assertThat(fixture.findings())
                 .extracting(Finding::message)
                 .containsExactly(
-                        "n3's disk takes 180 ms for an fsync",
-                        "the way to n2 and back takes 300 ms");
+                        "n3's disk takes 180 ms for an fsync", "the round trip to n2 takes 300 ms");
         assertThat(fixture.findings().get(0).evidence())
                 .containsEntry("writes", 42L)
                 .containsEntry("ageMs", 60_000L);

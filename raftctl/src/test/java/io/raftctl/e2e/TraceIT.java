@@ -47,7 +47,7 @@ class TraceIT {
         assertSlowest("n1", "fsync");
 
         assertThat(daemons.inside("events", "--type", "slow_write").out())
-                .contains("n3's disk takes", "the way to n3 and back takes", "n1's disk takes");
+                .contains("n3's disk takes", "the round trip to n3 takes", "n1's disk takes");
         assertThat(daemons.inside("dashboard", "--once").out()).contains("n1's disk takes");
         assertThat(daemons.inside("doctor").out())
                 .containsPattern("SLOW_WRITES: n3's disk takes .* for an fsync");

@@ -142,7 +142,7 @@ class MemberAddCommandTest {
         Result result = cluster.cli().with("RAFTCTL_TIMEOUT", "20s").run(words(n4.address()));
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(lag).hasValueLessThanOrEqualTo(500);
-        assertThat(result.err()).startsWith("n4 catches up: ").contains(" entries left\n");
+        assertThat(result.err()).startsWith("n4 is catching up: ").contains(" entries left\n");
     }
 
     @Test
@@ -159,7 +159,7 @@ class MemberAddCommandTest {
                 OpCase.LOG_STATS,
                 (node, request, body) -> Answer.of(Response.newBuilder().setLogStats(stats)));
         assertThat(add("--stall-timeout", "300ms").err())
-                .contains("n4 catches up: 100000 entries left, about 98 MiB");
+                .contains("n4 is catching up: 100000 entries left, about 98 MiB");
     }
 
     @Test
@@ -190,7 +190,7 @@ class MemberAddCommandTest {
         cluster.lag(n4, 100_000);
         Cli cli = cluster.cli().with("RAFTCTL_STDERR_TTY", "1");
         Result bar = cli.run(words(n4.address(), "--stall-timeout", "300ms"));
-        assertThat(bar.err()).startsWith("\r[....................]   0%  n4 catches up: ");
+        assertThat(bar.err()).startsWith("\r[....................]   0%  n4 is catching up: ");
         Result quiet = cluster.cli().run(words(n4.address(), "--stall-timeout", "300ms", "-q"));
         assertThat(quiet.err()).startsWith("raftctl: ");
         Result json =

@@ -175,7 +175,7 @@ class SnapshotSaveCommandTest {
         Result result = save("--node", "n3");
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(applied.get()).isEqualTo(121);
-        assertThat(result.err()).contains("n3 catches up: ");
+        assertThat(result.err()).contains("n3 is catching up: ");
     }
 
     @Test

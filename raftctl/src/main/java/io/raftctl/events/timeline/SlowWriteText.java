@@ -1,7 +1,6 @@
 package io.raftctl.events.timeline;
 
 import io.raftd.text.Phrases;
-
 import java.util.Objects;
 
 /**
@@ -17,7 +16,7 @@ public final class SlowWriteText {
         return switch (step) {
             case "fsync" -> node + "'s disk takes " + time + " for an fsync";
             case "disk_queue" -> "a write waits " + time + " for " + node + "'s disk";
-            case "network" -> "the way to " + node + " and back takes " + time;
+            case "network" -> "the round trip to " + node + " takes " + time;
             case "send_queue" -> "a write waits " + time + " to be sent to " + node;
             case "round_trip" -> node + " takes " + time + " to confirm a write";
             case "queue", "commit", "reply" ->
