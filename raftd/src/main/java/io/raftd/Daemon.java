@@ -13,7 +13,6 @@ import io.raftd.etcd.http.LazyRpcServer;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.host.OpenFiles;
 import io.raftd.kv.KeyValueStore;
-import io.raftd.kv.command.QueryResult;
 import io.raftd.logging.DaemonThreads;
 import io.raftd.metrics.DurationBuckets;
 import io.raftd.metrics.Histogram;
@@ -200,7 +199,7 @@ final class Daemon {
                 tracer.timed(storage),
                 new PacedSnapshots(opened.storage().snapshots(), snapshots::pause, disk::busy),
                 links,
-                opened.restore(new KeyValueStore().listen(services.watches()::changed)),
+                opened.restore(new KeyValueStore()),
                 disk,
                 snapshots,
                 this::complete,
@@ -264,9 +263,15 @@ final class Daemon {
 
     private StoreServices storeServices() {
         return new StoreServices(
-                query -> (QueryResult) node.query(query),
+                query -> node.query(query),
                 input -> nodeLoop.offer(input),
+                this::unusedState,
                 () -> nodeLoop.requestAfterSockets());
+    }
+
+    private long unusedState() {
+        NodeStatus.StateSize size = status().machine().size();
+        return size.maxBytes() - size.bytes();
     }
 
     private @Nullable NodeTls startTls(DaemonConfig config) {
@@ -453,7 +458,7 @@ final class Daemon {
     }
 
     private void afterTurn() {
-        if (services.runTurn()) {
+        if (services.runTurn(System.nanoTime())) {
             nodeLoop.requestAfterSockets();
         }
         clients.flush();

@@ -10,6 +10,8 @@ import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,9 @@ public final class ChangeFeed {
     /** The pause before another attempt after a temporary failure. */
     public static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
+    /** A refusal is reported once this many attempts in a row have been refused. */
+    private static final int PATIENT_ATTEMPTS = 10;
+
     private final AsyncClient client;
     private final HistoryOp.Watch.Builder watch;
     private final Consumer<ChangePage> pages;
@@ -37,6 +42,9 @@ public final class ChangeFeed {
 
     /** The current attempt, or null while the feed is stopped. */
     private @Nullable Subscription current;
+
+    private int refusedAttempts;
+    private volatile @Nullable Outcome refusal;
 
     /**
      * Creates a stopped feed.
@@ -51,7 +59,7 @@ public final class ChangeFeed {
             Consumer<ChangePage> pages,
             Consumer<Outcome> failure) {
         this.client = client;
-        this.watch = watch.toBuilder();
+        this.watch = watch.toBuilder().setFragments(true);
         this.pages = pages;
         this.failure = failure;
         maxSilence = TimeUnit.MILLISECONDS.toNanos(2L * watch.getProgressMs() + 1000);
@@ -65,6 +73,14 @@ public final class ChangeFeed {
         }
     }
 
+    /**
+     * Returns the answer with which nodes keep refusing the watch, or null. The feed goes on
+     * trying. Any thread may call this.
+     */
+    public @Nullable Outcome refusal() {
+        return refusal;
+    }
+
     /** Cancels the watch at the node. No callback runs until the next {@link #start}. */
     public void stop() {
         Subscription stopped = current;
@@ -76,6 +92,9 @@ public final class ChangeFeed {
 
     /** The watch at one node. */
     private final class Subscription implements RequestDriver {
+        /** The changes of a revision that is arriving in fragments. */
+        private final List<ChangePage.KeyChange> fragments = new ArrayList<>();
+
         private @Nullable PendingCall call;
         private @Nullable Endpoint node;
         private @Nullable Outcome error;
@@ -151,11 +170,26 @@ public final class ChangeFeed {
             ChangePage page = response.getChanges();
             if (code != ErrorCode.OK) {
                 error = Outcome.answered(code == null ? ErrorCode.FAILED : code, response, body);
+            } else if (page.getFragment()) {
+                fragments.addAll(page.getChangesList());
             } else if (current == this && page.getThrough() >= watch.getFrom()) {
                 watch.setFrom(page.getThrough() + 1);
-                pages.accept(page);
+                pages.accept(withFragments(page));
             }
+            refusedAttempts = code == ErrorCode.BUSY ? refusedAttempts + 1 : 0;
+            refusal = refusedAttempts >= PATIENT_ATTEMPTS ? error : null;
             ended |= current != this;
+        }
+
+        private ChangePage withFragments(ChangePage last) {
+            if (fragments.isEmpty()) {
+                return last;
+            }
+            fragments.addAll(last.getChangesList());
+            ChangePage whole =
+                    last.toBuilder().clearChanges().addAllChanges(fragments).build();
+            fragments.clear();
+            return whole;
         }
 
         @Override

@@ -48,6 +48,7 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
         globals().output().indivisible();
         Txn.Range.Builder range = Txn.Range.newBuilder()
                 .setKeys(KvRequests.prefix(prefix))
+                .setHold(true)
                 .setRevision(at == null ? 0 : KvCommand.revision("--at", at));
         try (ClusterClient client = globals().client()) {
             KvRequests requests = new KvRequests(globals(), client);

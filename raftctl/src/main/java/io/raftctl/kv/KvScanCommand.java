@@ -38,11 +38,11 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
                 "List keys by prefix",
                 "Keys are listed in byte order. The table shortens long values unless"
                         + " you use -o wide. It shows an empty value as \"\".",
-                "raftctl fetches a long list in several requests. Each request is"
-                        + " linearizable, but a write can happen between two requests, so"
-                        + " the list may mix older and newer data. In JSON, the field"
-                        + " 'revision' of each key is the revision of the store when that"
-                        + " key was read.");
+                "A long list is read in pages, all at one revision."
+                        + " If the node fails or the output stands still"
+                        + " for 60 s, the list may continue at a newer one."
+                        + " In JSON, the field 'revision' of each key"
+                        + " is the revision at which that key was read.");
         syntax.optionalParameter("PREFIX")
                 .about("list only keys that start with this text (default: all keys)")
                 .takes(String.class, value -> prefix = value);
@@ -69,11 +69,13 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
             Listing<KeyValue> listing = globals().output().listing(SHAPE);
             long left = limit;
             ByteString after = ByteString.EMPTY;
+            long revision = 0;
             boolean more = true;
             while (more && left > 0) {
-                Page page = page(client, after, (int) Math.min(left, Integer.MAX_VALUE));
+                Page page = page(client, after, revision, (int) Math.min(left, Integer.MAX_VALUE));
                 List<KeyValue> items = items(page);
                 listing.add(items);
+                revision = page.getRevision();
                 left -= items.size();
                 more = page.getMore() && !items.isEmpty();
                 after = more ? items.get(items.size() - 1).key() : after;
@@ -86,12 +88,14 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private Page page(ClusterClient client, ByteString after, int maxItems) {
+    private Page page(ClusterClient client, ByteString after, long revision, int maxItems) {
         Outcome outcome = client.scan(io.raftd.protocol.wire.Scan.newBuilder()
                 .setPrefix(ByteString.copyFromUtf8(prefix))
                 .setAfter(after)
                 .setLimit(maxItems)
                 .setStale(stale)
+                .setHold(true)
+                .setRevision(revision)
                 .build());
         if (!outcome.ok()) {
             throw KvFailures.ofRead(outcome, stale);

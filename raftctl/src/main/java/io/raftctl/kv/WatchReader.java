@@ -14,8 +14,10 @@ import io.raftd.client.api.RaftdException;
 import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.WatchBatch;
 import io.raftd.client.api.WatchOptions;
-
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -24,11 +26,15 @@ import java.util.function.Supplier;
  * with the cluster, it keeps retrying during any outage.
  */
 final class WatchReader {
+    /** How often the reader looks whether the nodes refuse its watch. */
+    private static final Duration REFUSAL_CHECK = Duration.ofMillis(500);
+
     private final Globals globals;
     private final RaftdClient client;
     private final Keys keys;
     private final WatchHandler handler;
     private WatchPlace place;
+    private boolean refused;
 
     /**
      * Contacts the cluster. The reader starts by listing the existing keys, unless the caller sets
@@ -132,9 +138,20 @@ final class WatchReader {
                 persistently(() -> client.watch(keys, WatchOptions.from(place.revision())))) {
             while (true) {
                 Failure.checkInterrupted();
-                watch.poll(handler.patience()).ifPresent(this::pass);
+                watch.poll(Collections.min(List.of(handler.patience(), REFUSAL_CHECK)))
+                        .ifPresent(this::pass);
                 handler.flush(place);
+                report(watch.refusal());
             }
+        }
+    }
+
+    private void report(Optional<RaftdException> refusal) {
+        if (refusal.isPresent() != refused) {
+            refused = refusal.isPresent();
+            globals.say(refusal.map(e ->
+                            "Not watching, and trying again: " + e.outcome().message())
+                    .orElse("Watching again"));
         }
     }
 

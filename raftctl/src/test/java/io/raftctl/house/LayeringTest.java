@@ -87,6 +87,7 @@ class LayeringTest {
     private static final String WATCH = "io.raftd.watch";
     private static final String BUDGET = "io.raftd.budget";
     private static final String WORK = "io.raftd.work";
+    private static final String READ = "io.raftd.read";
     private static final String TEXT = "io.raftd.text";
     private static final String TLS = "io.raftd.tls";
     private static final String SECURITY = "io.raftd.security";
@@ -133,8 +134,8 @@ class LayeringTest {
             Map.entry(
                     SERVER,
                     Set.of(
-                            BUDGET, WATCH, WORK, SECURITY, TLS, RAFT, NODE, KV, METRICS, FILES,
-                            PROTOCOL)),
+                            BUDGET, WATCH, WORK, READ, SECURITY, TLS, RAFT, NODE, KV, METRICS,
+                            FILES, PROTOCOL)),
             Map.entry(
                     DAEMON,
                     Set.of(
@@ -171,6 +172,7 @@ class LayeringTest {
             Map.entry(KEYS, Set.of()),
             Map.entry(BUDGET, Set.of(SECURITY, TLS, PROTOCOL)),
             Map.entry(WORK, Set.of()),
+            Map.entry(READ, Set.of(KV, WORK, PROTOCOL)),
             Map.entry(WATCH, Set.of(KV, WORK)),
             Map.entry(
                     ETCD,
@@ -179,6 +181,7 @@ class LayeringTest {
                             SERVER,
                             WATCH,
                             WORK,
+                            READ,
                             TRANSPORT,
                             SECURITY,
                             TLS,
@@ -241,6 +244,7 @@ class LayeringTest {
             "com.google.protobuf",
                     in(
                                     BUDGET,
+                                    READ,
                                     ETCD,
                                     SECURITY,
                                     PROTOCOL,

@@ -10,10 +10,9 @@ import java.util.UUID;
 
 /**
  * Gives the calls of the etcd-compatible API access to this raftd node. It supplies the ids and the
- * revision for response headers, and limits the memory that large results may use.
+ * revision for response headers.
  */
 final class Backend {
-    private static final long MAX_RESULT_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
     /** etcd's default limit for a write. Below it, the store applies {@code --max-request}. */
     private static final int ETCD_WRITE_BYTES = 1536 << 10;
@@ -26,7 +25,6 @@ final class Backend {
     private final long memberId;
     private long clusterId;
     private boolean keepsHistory;
-    private long resultBytes;
 
     /**
      * The highest revision that this node has sent in a response header. It can be higher than the
@@ -67,6 +65,10 @@ final class Backend {
         return router;
     }
 
+    StoreServices services() {
+        return services;
+    }
+
     Watches watches() {
         return services.watches();
     }
@@ -80,13 +82,13 @@ final class Backend {
     }
 
     boolean keepsHistory() {
-        keepsHistory = keepsHistory || services.store().totals().keepsHistory();
+        keepsHistory = keepsHistory || services.store().reader().keepsHistory();
         return keepsHistory;
     }
 
     /** Returns the newest revision that this node knows to be committed. */
     long revision() {
-        return Math.max(announced, services.store().totals().revision());
+        return Math.max(announced, services.store().reader().revision());
     }
 
     /**
@@ -95,7 +97,7 @@ final class Backend {
      * allowed if there is no leader to catch up with.
      */
     boolean allowsStaleRead() {
-        return announced <= services.store().totals().revision() || !hasLeader();
+        return announced <= services.store().reader().revision() || !hasLeader();
     }
 
     ResponseHeader header() {
@@ -116,18 +118,5 @@ final class Backend {
                 .setRevision(Math.max(1, revision))
                 .setRaftTerm(node.term())
                 .build();
-    }
-
-    /**
-     * Reserves memory for a result that is read in pages, or returns false if too little is left.
-     */
-    boolean reserve(long bytes) {
-        boolean fits = resultBytes + bytes <= MAX_RESULT_BYTES;
-        resultBytes += fits ? bytes : 0;
-        return fits;
-    }
-
-    void release(long bytes) {
-        resultBytes -= bytes;
     }
 }

@@ -9,8 +9,9 @@ import io.raftd.etcd.wire.KeyValuePair;
 import io.raftd.etcd.wire.LeaderRequest;
 import io.raftd.etcd.wire.LeaderResponse;
 import io.raftd.kv.command.Change;
-import io.raftd.kv.command.QueryResult;
 import io.raftd.watch.Watch;
+import io.raftd.watch.WatchFeed;
+import io.raftd.watch.WatchPage;
 import io.raftd.watch.Watcher;
 import org.jspecify.annotations.Nullable;
 
@@ -18,14 +19,16 @@ import org.jspecify.annotations.Nullable;
  * Serves one Observe call of etcd's Election service. The call streams each new leader of an
  * application's election, and each value that the leader publishes with Proclaim.
  */
-final class ElectionObserver implements RpcListener, Watcher.Patient {
+final class ElectionObserver implements RpcListener, Watcher {
     private final EtcdCall call;
+    private final WatchFeed feed;
     private ByteString name = ByteString.EMPTY;
     private @Nullable KeyValuePair leader;
     private @Nullable Watch watch;
 
     ElectionObserver(EtcdCall call) {
         this.call = call;
+        feed = call.watchFeed();
     }
 
     @Override
@@ -44,18 +47,13 @@ final class ElectionObserver implements RpcListener, Watcher.Patient {
                 announce(found.getKvs(0), revision);
             }
             if (call.rpc().isOpen()) {
-                watch = call.backend()
-                        .watches()
-                        .open(QueueKeys.all(name), revision + 1, false, this);
-                if (watch == null) {
-                    call.fail(EtcdErrors.BUSY);
-                }
+                watch = feed.open(QueueKeys.all(name), revision + 1, false, this);
             }
         });
     }
 
     @Override
-    public void changes(QueryResult.Changes page) {
+    public void changes(WatchPage page) {
         for (Change change : page.changes()) {
             if (leader == null || leader.getKey().equals(unsafeWrap(change.key()))) {
                 if (change.item() == null) {
@@ -82,13 +80,8 @@ final class ElectionObserver implements RpcListener, Watcher.Patient {
     }
 
     @Override
-    public boolean hasRoom(long bytes) {
-        return call.rpc().hasRoom((int) bytes);
-    }
-
-    @Override
     public void onRoom() {
-        call.backend().watches().resume();
+        feed.resume();
     }
 
     @Override

@@ -45,6 +45,7 @@ import io.raftd.security.Caller;
 import io.raftd.server.LocalRequests;
 import io.raftd.server.StoreServices;
 import io.raftd.transport.PeerLinks;
+import io.raftd.work.Scheduler;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -156,13 +157,13 @@ public final class EtcdApi implements RpcApi {
         unary(
                 lease + "TimeToLive",
                 LeaseTimeToLiveRequest.getDefaultInstance(),
-                LeaseService::timeToLive,
+                LeaseLists::timeToLive,
                 "/v3/lease/timetolive",
                 "/v3/kv/lease/timetolive");
         unary(
                 lease + "Leases",
                 LeaseLeasesRequest.getDefaultInstance(),
-                (call, request) -> LeaseService.leases(call),
+                (call, request) -> LeaseLists.leases(call),
                 "/v3/lease/leases",
                 "/v3/kv/lease/leases");
         add(
@@ -300,6 +301,11 @@ public final class EtcdApi implements RpcApi {
     @Override
     public int maxRequestBytes() {
         return backend.maxWriteBytes() + MESSAGE_OVERHEAD;
+    }
+
+    @Override
+    public Scheduler scheduler() {
+        return backend.services().scheduler();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.raftd.etcd;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.raftd.budget.Pool;
 import io.raftd.etcd.rpc.RpcCall;
@@ -8,11 +9,16 @@ import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Barrier;
 import io.raftd.protocol.wire.HistoryOp;
+import io.raftd.protocol.wire.KeySpan;
+import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
+import io.raftd.protocol.wire.Txn;
 import io.raftd.security.Caller;
 import io.raftd.security.Permissions;
 import io.raftd.server.LocalRequests;
+import io.raftd.watch.WatchFeed;
+import io.raftd.work.Scheduler;
 import java.util.function.Consumer;
 
 /**
@@ -30,6 +36,18 @@ record EtcdCall(
         Consumer<RpcStatus> onError) {
     static final Request BARRIER =
             Request.newBuilder().setBarrier(Barrier.getDefaultInstance()).build();
+    private static final Request TXN_BARRIER =
+            Request.newBuilder().setTxn(Txn.getDefaultInstance()).build();
+    private static final Request STALE_TXN_BARRIER =
+            Request.newBuilder().setTxn(Txn.newBuilder().setStale(true)).build();
+
+    /** Lists the leases behind the highest possible id, of which there are none. */
+    private static final Request LEASE_BARRIER = Request.newBuilder()
+            .setLease(LeaseOp.newBuilder().setRead(LeaseOp.Read.newBuilder().setAfterId(-1)))
+            .build();
+
+    private static final KeySpan HEALTH =
+            KeySpan.newBuilder().setKey(ByteString.copyFromUtf8("health")).build();
     private static final Request ENABLE_HISTORY = Request.newBuilder()
             .setHistory(HistoryOp.newBuilder().setEnable(HistoryOp.Enable.getDefaultInstance()))
             .build();
@@ -45,6 +63,11 @@ record EtcdCall(
 
     void reply(Message response) {
         rpc.reply(response);
+    }
+
+    /** Returns a feed for watches that send to this call. It must be resumed when there is room. */
+    WatchFeed watchFeed() {
+        return backend.watches().feed(rpc::submit, () -> rpc.hasRoom(Scheduler.SLICE));
     }
 
     ResponseHeader header(long revision) {
@@ -67,6 +90,35 @@ record EtcdCall(
         if (authorize(request)) {
             withHistory(() -> send(request, (response, body) -> then.accept(response)));
         }
+    }
+
+    /**
+     * Runs an action once this node's store is recent enough for a read, if the caller may send the
+     * equivalent request. The action then reads the store itself.
+     */
+    void whenCurrent(Request equivalent, boolean stale, Runnable action) {
+        // The metrics count the call as a request of its own type.
+        Request barrier =
+                equivalent.hasLease() ? LEASE_BARRIER : stale ? STALE_TXN_BARRIER : TXN_BARRIER;
+        Runnable read = () -> send(barrier, (response, body) -> action.run());
+        if (!authorize(equivalent)) {
+            return;
+        }
+        if (isHealthCheck(equivalent.getTxn())) {
+            read.run();
+        } else {
+            withHistory(read);
+        }
+    }
+
+    /**
+     * Returns whether a read is that of a health check. Any other read makes the cluster enable its
+     * history, which prevents a downgrade.
+     */
+    private static boolean isHealthCheck(Txn txn) {
+        return txn.getThenCount() == 1
+                && txn.getComparesCount() == 0
+                && txn.getThen(0).getRange().getKeys().equals(HEALTH);
     }
 
     /** Works like {@link #ask}, but does not enable the history of changes. */

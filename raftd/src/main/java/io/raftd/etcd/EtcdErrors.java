@@ -2,8 +2,11 @@ package io.raftd.etcd;
 
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcStatus;
+import io.raftd.kv.command.Declined;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Response;
+import io.raftd.read.Readers;
+import io.raftd.server.ResultEncoder;
 import io.raftd.text.TerminalText;
 
 /**
@@ -25,15 +28,30 @@ final class EtcdErrors {
             error(RpcCode.FAILED_PRECONDITION, "authentication is not enabled");
     static final RpcStatus NO_LEADER = error(RpcCode.UNAVAILABLE, "no leader");
     static final RpcStatus BUSY = error(RpcCode.RESOURCE_EXHAUSTED, "too many requests");
-    static final RpcStatus RESULT_TOO_LARGE = new RpcStatus(
-            RpcCode.RESOURCE_EXHAUSTED,
-            "raftd: the result is too large; next: ask for fewer keys at a time");
-    static final RpcStatus RESULT_LOST = new RpcStatus(
+    static final RpcStatus REVISION_GONE = new RpcStatus(
+            RpcCode.UNAVAILABLE, "raftd: this node no longer has the revision of the answer");
+    static final RpcStatus OUTCOME_LOST = new RpcStatus(
             RpcCode.UNKNOWN,
-            "raftd: the write took effect, but its result is too large;"
-                    + " next: read the keys in a separate request");
+            "raftd: the transaction ran, but the leader had no memory for its results;"
+                    + " next: read the keys to see what it did");
 
     private EtcdErrors() {}
+
+    /** Returns the error of a call that has written, but cannot return the keys it asked for. */
+    static RpcStatus resultLost(RpcStatus cause) {
+        return new RpcStatus(
+                RpcCode.UNKNOWN,
+                "raftd: the write took effect, but its result is lost (" + cause.message()
+                        + "); next: read the keys in a separate request");
+    }
+
+    static RpcStatus of(Readers.Loss loss) {
+        return new RpcStatus(RpcCode.UNAVAILABLE, "raftd: " + loss.text());
+    }
+
+    static RpcStatus of(Declined declined) {
+        return of(ResultEncoder.declined(declined).build());
+    }
 
     /** Translates an error response of raftd's own protocol to an etcd error. */
     static RpcStatus of(Response response) {

@@ -1,26 +1,19 @@
 package io.raftd.etcd;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.etcd.wire.CompactionRequest;
 import io.raftd.etcd.wire.CompactionResponse;
 import io.raftd.etcd.wire.DeleteRangeRequest;
 import io.raftd.etcd.wire.PutRequest;
-import io.raftd.etcd.wire.PutResponse;
 import io.raftd.etcd.wire.RangeRequest;
 import io.raftd.etcd.wire.RangeResponse;
 import io.raftd.etcd.wire.RequestOp;
 import io.raftd.etcd.wire.TxnRequest;
 import io.raftd.etcd.wire.TxnResponse;
-import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.HistoryOp;
-import io.raftd.protocol.wire.KeyValue;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Request;
-import io.raftd.protocol.wire.Response;
-import io.raftd.protocol.wire.Txn;
-import io.raftd.protocol.wire.TxnResult;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -30,40 +23,28 @@ import org.jspecify.annotations.Nullable;
  * raftd's own protocol.
  */
 final class KvService {
-    /**
-     * The key that health checks read. Reading any other key makes the cluster enable its history
-     * of changes, which prevents a downgrade. A health check must not have that effect.
-     */
-    private static final ByteString HEALTH = ByteString.copyFromUtf8("health");
 
     private KvService() {}
 
     static void range(EtcdCall call, RangeRequest request) {
-        read(call, request, call::reply);
+        range(call, request, null);
     }
 
+    /** Reads for the node's own use. The request must have a small limit. */
     static void read(EtcdCall call, RangeRequest request, Consumer<RangeResponse> then) {
-        if (!admit(call, KvValidation.check(request))) {
-            return;
+        range(call, request, response -> then.accept((RangeResponse) response));
+    }
+
+    private static void range(
+            EtcdCall call, RangeRequest request, @Nullable Consumer<Message> consumer) {
+        if (admit(call, KvValidation.check(request))) {
+            new TxnCall(call, only(RequestOp.newBuilder().setRequestRange(request)), true, consumer)
+                    .read(request.getSerializable() && call.backend().allowsStaleRead());
         }
-        RangeSelection selection = new RangeSelection(request);
-        Request first = KvTranslation.single(
-                selection.firstPage(),
-                request.getSerializable() && call.backend().allowsStaleRead());
-        Consumer<Response> finish = response -> {
-            long revision = response.getTxn().getRevision();
-            selection.add(response.getTxn().getResults(0));
-            new RangePager(
-                            call,
-                            List.of(new RangePager.Part(selection, revision)),
-                            () -> then.accept(selection.response(call.header(revision))))
-                    .run();
-        };
-        if (request.getKey().equals(HEALTH) && request.getRangeEnd().isEmpty()) {
-            call.inspect(first, (response, body) -> finish.accept(response));
-        } else {
-            call.ask(first, finish);
-        }
+    }
+
+    private static TxnRequest only(RequestOp.Builder op) {
+        return TxnRequest.newBuilder().addSuccess(op).build();
     }
 
     static void put(EtcdCall call, PutRequest request) {
@@ -73,19 +54,8 @@ final class KvService {
         EtcdCall putting = request.getIgnoreValue() && request.getLease() != 0
                 ? blamingLeaseFirst(call, request.getLease())
                 : call;
-        putting.ask(KvTranslation.single(KvTranslation.put(request), false), response -> {
-            TxnResult result = response.getTxn();
-            PutResponse.Builder put =
-                    PutResponse.newBuilder().setHeader(call.header(result.getRevision()));
-            if (result.getResultsOmitted()) {
-                call.fail(EtcdErrors.RESULT_LOST);
-                return;
-            }
-            for (KeyValue previous : result.getResults(0).getItemsList()) {
-                put.setPrevKv(KvTranslation.pair(previous));
-            }
-            call.reply(put.build());
-        });
+        new TxnCall(putting, only(RequestOp.newBuilder().setRequestPut(request)), true, null)
+                .write();
     }
 
     /**
@@ -108,22 +78,23 @@ final class KvService {
     }
 
     static void deleteRange(EtcdCall call, DeleteRangeRequest request) {
-        TxnRequest txn = TxnRequest.newBuilder()
-                .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(request))
-                .build();
-        execute(
-                call,
-                txn,
-                done -> call.reply(done.getResponses(0).getResponseDeleteRange().toBuilder()
-                        .setHeader(done.getHeader())
-                        .build()));
+        run(call, only(RequestOp.newBuilder().setRequestDeleteRange(request)), true, null);
     }
 
     static void txn(EtcdCall call, TxnRequest request) {
-        execute(call, request, call::reply);
+        run(call, request, false, null);
     }
 
+    /** Runs a transaction for the node's own use. Its reads must have small limits. */
     static void execute(EtcdCall call, TxnRequest request, Consumer<TxnResponse> then) {
+        run(call, request, false, response -> then.accept((TxnResponse) response));
+    }
+
+    private static void run(
+            EtcdCall call,
+            TxnRequest request,
+            boolean single,
+            @Nullable Consumer<Message> consumer) {
         if (!admit(call, KvValidation.check(request))) {
             return;
         }
@@ -131,11 +102,11 @@ final class KvService {
                 && isSerializable(request.getFailureList())
                 && request.getSuccessCount() + request.getFailureCount() > 0
                 && call.backend().allowsStaleRead();
-        Txn txn = KvTranslation.txn(request).setStale(stale).build();
-        if (!Txns.writes(txn) || admitWrite(call, request)) {
-            call.ask(
-                    Request.newBuilder().setTxn(txn).build(),
-                    response -> new TxnAnswer(request, response.getTxn()).build(call, then));
+        TxnCall txn = new TxnCall(call, request, single, consumer);
+        if (!txn.writes()) {
+            txn.read(stale);
+        } else if (admitWrite(call, request)) {
+            txn.write();
         }
     }
 

@@ -7,13 +7,13 @@ import io.raftd.etcd.wire.Compare;
 import io.raftd.etcd.wire.DeleteRangeRequest;
 import io.raftd.etcd.wire.KeyValuePair;
 import io.raftd.etcd.wire.PutRequest;
+import io.raftd.etcd.wire.RangeRequest;
 import io.raftd.etcd.wire.RequestOp;
 import io.raftd.etcd.wire.TxnRequest;
 import io.raftd.kv.command.Item;
 import io.raftd.protocol.wire.KeySpan;
-import io.raftd.protocol.wire.KeyValue;
-import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
+import java.util.List;
 
 /**
  * Translates etcd's key-value requests to transactions in raftd's own protocol. It also translates
@@ -30,11 +30,40 @@ final class KvTranslation {
         return txn;
     }
 
-    /** Returns the request for a transaction of one operation. */
-    static Request single(Txn.Op.Builder op, boolean stale) {
-        return Request.newBuilder()
-                .setTxn(Txn.newBuilder().addThen(op).setStale(stale))
-                .build();
+    /** Returns whether any operation of a transaction returns keys. */
+    static boolean asksForKeys(Txn txn) {
+        return asksForKeys(txn.getThenList()) || asksForKeys(txn.getOtherwiseList());
+    }
+
+    private static boolean asksForKeys(List<Txn.Op> branch) {
+        for (Txn.Op op : branch) {
+            if (op.hasRange()
+                    || op.getPut().getPrevious()
+                    || op.getDelete().getPrevious()
+                    || op.hasTxn() && asksForKeys(op.getTxn())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns a transaction with the same effect and the same errors, which returns no keys. */
+    static Txn withoutKeys(Txn txn) {
+        Txn.Builder brief = txn.toBuilder().clearThen().clearOtherwise();
+        txn.getThenList().forEach(op -> brief.addThen(withoutKeys(op)));
+        txn.getOtherwiseList().forEach(op -> brief.addOtherwise(withoutKeys(op)));
+        return brief.build();
+    }
+
+    private static Txn.Op.Builder withoutKeys(Txn.Op op) {
+        Txn.Op.Builder brief = Txn.Op.newBuilder();
+        return switch (op.getKindCase()) {
+            case RANGE ->
+                brief.setRange(op.getRange().toBuilder().setDetail(Txn.Range.Detail.NONE));
+            case PUT -> brief.setPut(op.getPut().toBuilder().clearPrevious());
+            case DELETE -> brief.setDelete(op.getDelete().toBuilder().clearPrevious());
+            case TXN, KIND_NOT_SET -> brief.setTxn(withoutKeys(op.getTxn()));
+        };
     }
 
     private static Txn.Compare.Builder compare(Compare compare) {
@@ -55,9 +84,14 @@ final class KvTranslation {
     }
 
     private static Txn.Op.Builder op(RequestOp op) {
+        RangeRequest range = op.getRequestRange();
         DeleteRangeRequest delete = op.getRequestDeleteRange();
         return switch (op.getRequestCase()) {
-            case REQUEST_RANGE -> new RangeSelection(op.getRequestRange()).firstPage();
+            case REQUEST_RANGE ->
+                Txn.Op.newBuilder()
+                        .setRange(Txn.Range.newBuilder()
+                                .setKeys(span(range.getKey(), range.getRangeEnd()))
+                                .setRevision(Math.max(0, range.getRevision())));
             case REQUEST_PUT -> put(op.getRequestPut());
             case REQUEST_DELETE_RANGE ->
                 Txn.Op.newBuilder()
@@ -69,7 +103,7 @@ final class KvTranslation {
         };
     }
 
-    static Txn.Op.Builder put(PutRequest request) {
+    private static Txn.Op.Builder put(PutRequest request) {
         Txn.Put.Builder put = Txn.Put.newBuilder()
                 .setKey(request.getKey())
                 .setValue(request.getValue())
@@ -84,16 +118,6 @@ final class KvTranslation {
 
     static KeySpan span(ByteString key, ByteString end) {
         return KeySpan.newBuilder().setKey(key).setEnd(end).build();
-    }
-
-    static KeyValuePair.Builder pair(KeyValue item) {
-        return KeyValuePair.newBuilder()
-                .setKey(item.getKey())
-                .setValue(item.getValue())
-                .setCreateRevision(item.getCreateRevision())
-                .setModRevision(item.getModRevision())
-                .setVersion(item.getVersion())
-                .setLease(item.getLease());
     }
 
     static KeyValuePair.Builder pair(Item item) {

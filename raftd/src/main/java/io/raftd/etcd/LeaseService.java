@@ -2,21 +2,16 @@ package io.raftd.etcd;
 
 import io.raftd.etcd.wire.LeaseGrantRequest;
 import io.raftd.etcd.wire.LeaseGrantResponse;
-import io.raftd.etcd.wire.LeaseLeasesResponse;
 import io.raftd.etcd.wire.LeaseRevokeRequest;
 import io.raftd.etcd.wire.LeaseRevokeResponse;
-import io.raftd.etcd.wire.LeaseStatus;
-import io.raftd.etcd.wire.LeaseTimeToLiveRequest;
-import io.raftd.etcd.wire.LeaseTimeToLiveResponse;
 import io.raftd.kv.command.CoordinationCommand;
 import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
-import java.util.Comparator;
 import java.util.function.Consumer;
 
-/** Serves the unary methods of etcd's Lease service. */
+/** Grants and revokes leases for etcd's Lease service. */
 final class LeaseService {
     private static final long MIN_TTL_SECONDS = 2;
 
@@ -54,48 +49,11 @@ final class LeaseService {
                         .build()));
     }
 
-    static void timeToLive(EtcdCall call, LeaseTimeToLiveRequest request) {
-        long id = request.getID();
-        read(
-                call,
-                LeaseOp.Read.newBuilder().setId(id).setKeys(request.getKeys() && id != 0),
-                found -> {
-                    LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder()
-                            .setHeader(call.header(found.getRevision()))
-                            .setID(id)
-                            .setTTL(-1);
-                    if (id != 0 && found.getLeasesCount() > 0) {
-                        LeaseList.Entry lease = found.getLeases(0);
-                        // etcd rounds the remaining time down, and some time has always passed
-                        // since the renewal. Subtract 1 ms to get the same result.
-                        response.setTTL((lease.getRemainingMs() - 1) / 1000)
-                                .setGrantedTTL(seconds(lease.getTtlMs()))
-                                .addAllKeys(lease.getKeysList());
-                    }
-                    call.reply(response.build());
-                });
-    }
-
-    static void leases(EtcdCall call) {
-        read(call, LeaseOp.Read.newBuilder(), found -> {
-            LeaseLeasesResponse.Builder response =
-                    LeaseLeasesResponse.newBuilder().setHeader(call.header(found.getRevision()));
-            found.getLeasesList().stream()
-                    .sorted(Comparator.comparingLong(LeaseList.Entry::getRemainingMs))
-                    .forEach(lease ->
-                            response.addLeases(LeaseStatus.newBuilder().setID(lease.getId())));
-            call.reply(response.build());
-        });
-    }
-
     static void read(EtcdCall call, LeaseOp.Read.Builder read, Consumer<LeaseList> then) {
-        ask(call, LeaseOp.newBuilder().setRead(read), response -> {
-            if (response.getLeases().getMore()) {
-                call.fail(EtcdErrors.RESULT_TOO_LARGE);
-            } else {
-                then.accept(response.getLeases());
-            }
-        });
+        ask(
+                call,
+                LeaseOp.newBuilder().setRead(read),
+                response -> then.accept(response.getLeases()));
     }
 
     /**

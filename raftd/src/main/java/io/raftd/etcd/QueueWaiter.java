@@ -17,15 +17,15 @@ import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.etcd.wire.TxnRequest;
 import io.raftd.etcd.wire.TxnResponse;
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.command.QueryResult;
 import io.raftd.protocol.wire.Request;
 import io.raftd.watch.Watch;
+import io.raftd.watch.WatchPage;
 import io.raftd.watch.Watcher;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Serves one Lock or Campaign call of etcd's API, by running a {@link Contender} on this node. */
-final class QueueWaiter implements RpcListener, Watcher.Patient, Contender.Call {
+final class QueueWaiter implements RpcListener, Watcher, Contender.Call {
     /** The lease to create for a request that names no lease. Nobody renews this lease. */
     private static final LeaseGrantRequest DEFAULT_LEASE =
             LeaseGrantRequest.newBuilder().setTTL(60).build();
@@ -95,12 +95,7 @@ final class QueueWaiter implements RpcListener, Watcher.Patient, Contender.Call 
 
     @Override
     public void awaitChange(ByteString key, long revision) {
-        watch = call.backend()
-                .watches()
-                .open(KeyRange.of(key.toByteArray()), revision + 1, false, this);
-        if (watch == null) {
-            call.fail(EtcdErrors.BUSY);
-        }
+        watch = call.backend().watches().open(KeyRange.of(key.toByteArray()), revision + 1, this);
     }
 
     private void check() {
@@ -109,12 +104,7 @@ final class QueueWaiter implements RpcListener, Watcher.Patient, Contender.Call 
     }
 
     @Override
-    public boolean hasRoom(long bytes) {
-        return true;
-    }
-
-    @Override
-    public void changes(QueryResult.Changes page) {
+    public void changes(WatchPage page) {
         check();
     }
 

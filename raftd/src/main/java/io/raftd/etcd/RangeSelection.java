@@ -1,87 +1,139 @@
 package io.raftd.etcd;
 
-import com.google.protobuf.ByteString;
 import io.raftd.etcd.wire.KeyValuePair;
 import io.raftd.etcd.wire.RangeRequest;
 import io.raftd.etcd.wire.RangeRequest.SortOrder;
 import io.raftd.etcd.wire.RangeRequest.SortTarget;
 import io.raftd.etcd.wire.RangeResponse;
 import io.raftd.etcd.wire.ResponseHeader;
-import io.raftd.protocol.Txns;
-import io.raftd.protocol.wire.KeySpan;
-import io.raftd.protocol.wire.KeyValue;
-import io.raftd.protocol.wire.Txn;
-import io.raftd.protocol.wire.TxnResult;
-import java.util.ArrayList;
-import java.util.Comparator;
+import io.raftd.kv.KeyCursor;
+import io.raftd.kv.command.Item;
+import io.raftd.read.KeySource;
+import io.raftd.read.SortedWalk;
+import io.raftd.read.Walk;
+import io.raftd.work.Quota;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Builds the result of one etcd Range request. The store returns the items page by page, in key
- * order. This class applies the request's filters, sort order and limit to those items.
- */
+/** Applies the filters, the sort order and the limit of a Range request to the keys of a source. */
 final class RangeSelection {
-    /** The approximate heap size of an item without its key and value. */
-    private static final int ITEM_OVERHEAD = 192;
+    private static final byte[] NO_BYTES = {};
 
+    /** An allowance for the key of an entry that is being sorted. */
+    private static final int SORTED_KEY_BYTES = 128;
+
+    private final EtcdRead read;
     private final RangeRequest request;
-    private final int limit;
-    private final List<KeyValue> items = new ArrayList<>();
-    private @Nullable ByteString lastKey;
+    private final KeySource source;
+    private final boolean alone;
+    private final long limit;
+    private final LongField<KeyValuePair> pairs;
+    private @Nullable Walk<Long> counting;
     private long count;
-    private long read;
     private boolean more;
-    private boolean complete;
 
-    RangeSelection(RangeRequest request) {
+    /** {@code alone} says whether this is the only read of its call. */
+    RangeSelection(EtcdRead read, RangeRequest request, KeySource source, boolean alone) {
+        this.read = read;
         this.request = request;
-        limit = (int) Math.max(0, Math.min(request.getLimit(), Integer.MAX_VALUE));
+        this.source = source;
+        this.alone = alone;
+        limit = request.getLimit() <= 0
+                ? Long.MAX_VALUE - 1
+                : Math.min(request.getLimit(), Long.MAX_VALUE - 1);
+        pairs = new LongField<>(read, this::walk, KeyValuePair::getSerializedSize);
     }
 
-    Txn.Op.Builder firstPage() {
-        return Txn.Op.newBuilder().setRange(page(span(), 0).setCount(true));
-    }
-
-    /**
-     * Returns the operation that reads the next page. {@code revision} is the revision at which the
-     * first page was read.
-     */
-    Txn.Op.Builder nextPage(long revision) {
-        KeySpan rest = lastKey == null
-                ? span()
-                : Txns.span(Txns.range(span()).after(lastKey.toByteArray()));
-        return Txn.Op.newBuilder().setRange(page(rest, revision));
-    }
-
-    private KeySpan span() {
-        return KvTranslation.span(request.getKey(), request.getRangeEnd());
-    }
-
-    private Txn.Range.Builder page(KeySpan keys, long revision) {
-        Txn.Range.Builder range = Txn.Range.newBuilder()
-                .setKeys(keys)
-                .setRevision(request.getRevision() > 0 ? request.getRevision() : revision)
-                .setLimit(readsAll() ? 0 : limit + 1L - read);
-        if (request.getCountOnly()) {
-            range.setDetail(Txn.Range.Detail.NONE);
-        } else if (request.getKeysOnly() && request.getSortTarget() != SortTarget.VALUE) {
-            range.setDetail(Txn.Range.Detail.KEYS);
+    /** Continues as {@link EtcdRead.Answer#prepare} does. Returns whether a response can be had. */
+    boolean prepare(Quota quota) {
+        counting = counting == null ? source.count() : counting;
+        while (!counting.isDone()) {
+            if (quota.isUsedUp()) {
+                return false;
+            }
+            count = Objects.requireNonNullElse(counting.next(quota), 0L);
         }
-        return range;
+        return request.getCountOnly()
+                || (!isSorted() || read.reserveSort(sortBytes(), alone)) && pairs.collect(quota);
     }
 
-    /**
-     * Returns whether the read must not stop at the request's limit. A sort target without a sort
-     * order does not count, because etcd then sorts only the first {@code limit + 1} keys.
-     */
-    private boolean readsAll() {
-        return limit == 0
-                || (isSorted() && request.getSortOrder() != SortOrder.NONE)
-                || request.getMinModRevision() != 0
+    private long sortBytes() {
+        long entries = Math.min(count, limit + 1);
+        return request.getSortTarget() == SortTarget.VALUE && entries > 1
+                ? Long.MAX_VALUE
+                : entries * (SortedWalk.ENTRY_BYTES + SORTED_KEY_BYTES);
+    }
+
+    LongField<KeyValuePair> pairs() {
+        return pairs;
+    }
+
+    /** Returns a {@link RangeResponse}, or a {@link LargeMessage} that stands for one. */
+    Object response(ResponseHeader header) {
+        RangeResponse.Builder response = RangeResponse.newBuilder().setHeader(header);
+        List<KeyValuePair> all = pairs.elements();
+        return all != null
+                ? response.addAllKvs(all).setMore(more).setCount(count).build()
+                : pairs.large(
+                        response.build(),
+                        RangeResponse.KVS_FIELD_NUMBER,
+                        () -> RangeResponse.newBuilder()
+                                .setMore(more)
+                                .setCount(count)
+                                .build());
+    }
+
+    /** Walks the selected pairs. A walk that reaches its end has also found out {@link #more}. */
+    private Walk<KeyValuePair> walk() {
+        return isSorted()
+                ? limited(
+                        new SortedWalk(
+                                () -> matching().map(this::entry),
+                                request.getSortOrder() == SortOrder.DESCEND,
+                                limit + 1,
+                                read.sortBytes()),
+                        entry -> source.get(entry.key()))
+                : limited(matching(), KeyCursor::item);
+    }
+
+    private <T> Walk<KeyValuePair> limited(Walk<T> selected, Function<T, Item> item) {
+        long[] seen = {0};
+        return selected.limit(limit + 1).map(element -> {
+            if (++seen[0] > limit) {
+                more = true;
+                return null;
+            }
+            KeyValuePair.Builder pair = KvTranslation.pair(item.apply(element));
+            return (request.getKeysOnly() ? pair.clearValue() : pair).build();
+        });
+    }
+
+    /** Without a filter or a sort order, etcd sorts only the first {@code limit + 1} keys. */
+    private Walk<KeyCursor> matching() {
+        boolean filters = request.getMinModRevision() != 0
                 || request.getMaxModRevision() != 0
                 || request.getMinCreateRevision() != 0
                 || request.getMaxCreateRevision() != 0;
+        if (filters) {
+            return source.keys().map(key -> matches(key) ? key : null);
+        }
+        return request.getSortOrder() == SortOrder.NONE
+                ? source.keys().limit(limit + 1)
+                : source.keys();
+    }
+
+    private boolean matches(KeyCursor key) {
+        return within(key.modRevision(), request.getMinModRevision(), request.getMaxModRevision())
+                && within(
+                        key.createRevision(),
+                        request.getMinCreateRevision(),
+                        request.getMaxCreateRevision());
+    }
+
+    private static boolean within(long revision, long min, long max) {
+        return revision >= min && (max == 0 || revision <= max);
     }
 
     private boolean isSorted() {
@@ -89,67 +141,14 @@ final class RangeSelection {
                 || request.getSortOrder() == SortOrder.DESCEND;
     }
 
-    void add(TxnResult.OpResult page) {
-        for (KeyValue item : page.getItemsList()) {
-            lastKey = item.getKey();
-            if (within(
-                            item.getModRevision(),
-                            request.getMinModRevision(),
-                            request.getMaxModRevision())
-                    && within(
-                            item.getCreateRevision(),
-                            request.getMinCreateRevision(),
-                            request.getMaxCreateRevision())) {
-                items.add(item);
-            }
-        }
-        if (isSorted()) {
-            items.sort(request.getSortOrder() == SortOrder.DESCEND ? order().reversed() : order());
-        }
-        if (limit > 0 && items.size() > limit) {
-            items.subList(limit, items.size()).clear();
-            more = true;
-        }
-        count = count == 0 ? page.getCount() : count;
-        read += page.getItemsCount();
-        complete = !page.getMore() || (more && !(isSorted() && readsAll()));
-    }
-
-    private static boolean within(long revision, long min, long max) {
-        return revision >= min && (max == 0 || revision <= max);
-    }
-
-    private Comparator<KeyValue> order() {
-        Comparator<ByteString> bytes = ByteString.unsignedLexicographicalComparator();
+    private SortedWalk.Entry entry(KeyCursor cursor) {
+        byte[] key = cursor.key();
         return switch (request.getSortTarget()) {
-            case KEY, UNRECOGNIZED -> Comparator.comparing(KeyValue::getKey, bytes);
-            case VALUE -> Comparator.comparing(KeyValue::getValue, bytes);
-            case VERSION -> Comparator.comparingLong(KeyValue::getVersion);
-            case CREATE -> Comparator.comparingLong(KeyValue::getCreateRevision);
-            case MOD -> Comparator.comparingLong(KeyValue::getModRevision);
+            case KEY, UNRECOGNIZED -> new SortedWalk.Entry(0, key, key);
+            case VALUE -> new SortedWalk.Entry(0, cursor.item().value(), key);
+            case VERSION -> new SortedWalk.Entry(cursor.version(), NO_BYTES, key);
+            case CREATE -> new SortedWalk.Entry(cursor.createRevision(), NO_BYTES, key);
+            case MOD -> new SortedWalk.Entry(cursor.modRevision(), NO_BYTES, key);
         };
-    }
-
-    boolean isComplete() {
-        return complete;
-    }
-
-    /** Returns the approximate heap size of the selected items. */
-    long bytes() {
-        return items.stream()
-                .mapToLong(item -> (long) ITEM_OVERHEAD
-                        + item.getKey().size()
-                        + item.getValue().size())
-                .sum();
-    }
-
-    RangeResponse response(ResponseHeader header) {
-        RangeResponse.Builder response =
-                RangeResponse.newBuilder().setHeader(header).setCount(count).setMore(more);
-        for (KeyValue item : items) {
-            KeyValuePair.Builder pair = KvTranslation.pair(item);
-            response.addKvs(request.getKeysOnly() ? pair.clearValue() : pair);
-        }
-        return response.build();
     }
 }

@@ -3,6 +3,8 @@ package io.raftd.etcd;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.etcd.rpc.LargeMessage;
+import io.raftd.etcd.rpc.SharedElements;
 import io.raftd.etcd.wire.KeyValuePair;
 import io.raftd.etcd.wire.WatchCreateRequest;
 import io.raftd.etcd.wire.WatchCreateRequest.FilterType;
@@ -10,22 +12,23 @@ import io.raftd.etcd.wire.WatchEvent;
 import io.raftd.etcd.wire.WatchResponse;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
-import io.raftd.kv.command.QueryResult;
+import io.raftd.watch.LargeRevision;
 import io.raftd.watch.Watch;
+import io.raftd.watch.WatchFeed;
+import io.raftd.watch.WatchPage;
 import io.raftd.watch.Watcher;
+import io.raftd.work.Quota;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One of the watches that an etcd client has created on a {@link WatchStream}. It converts the
  * store's changes to etcd's watch events, and sends them to the client.
  */
-final class StreamedWatch implements Watcher.Patient {
-    /**
-     * When a response reaches this size, the remaining events go into a new response as soon as a
-     * split is allowed. Many clients accept at most 4 MiB per response.
-     */
-    private static final int RESPONSE_BYTES = 1 << 20;
+final class StreamedWatch implements Watcher {
 
     /**
      * The time between progress reports. A client that reconnects resumes at the last reported
@@ -37,13 +40,16 @@ final class StreamedWatch implements Watcher.Patient {
     private final EtcdCall call;
     private final long id;
     private final long start;
-    private final boolean puts;
-    private final boolean deletes;
+    private final Encoding encoding;
     private final boolean previous;
     private final boolean fragments;
     private final boolean progress;
     private final Runnable ended;
     private @Nullable Watch watch;
+
+    /** Whether the client has got a fragment, and waits for the rest of its revision. */
+    private boolean withinRevision;
+
     private long sentAt = System.nanoTime();
 
     StreamedWatch(EtcdCall call, long id, WatchCreateRequest request, Runnable ended) {
@@ -51,18 +57,21 @@ final class StreamedWatch implements Watcher.Patient {
         this.id = id;
         this.ended = ended;
         start = request.getStartRevision();
-        puts = !request.getFiltersList().contains(FilterType.NOPUT);
-        deletes = !request.getFiltersList().contains(FilterType.NODELETE);
+        encoding = new Encoding(
+                !request.getFiltersList().contains(FilterType.NOPUT),
+                !request.getFiltersList().contains(FilterType.NODELETE));
         previous = request.getPrevKv();
         fragments = request.getFragment();
         progress = request.getProgressNotify();
     }
 
-    /** Starts to watch, or returns false if the node has too many watches. */
-    boolean open(KeyRange keys) {
+    void open(WatchFeed feed, KeyRange keys) {
         long from = start == 0 ? call.backend().revision() + 1 : Math.max(1, start);
-        watch = call.backend().watches().open(keys, from, previous, this);
-        return watch != null;
+        watch = feed.open(keys, from, previous, this);
+    }
+
+    boolean isWithinRevision() {
+        return withinRevision;
     }
 
     void close() {
@@ -90,52 +99,42 @@ final class StreamedWatch implements Watcher.Patient {
                 && now - sentAt >= PROGRESS_NS
                 && requireNonNull(watch).isCurrent()
                 && !startsAfter(through())
-                && hasRoom(0)) {
+                && call.rpc().hasRoom(0)) {
             send(WatchResponse.newBuilder(), through());
         }
     }
 
     @Override
-    public boolean hasRoom(long bytes) {
-        return call.rpc().hasRoom((int) bytes);
+    public void changes(WatchPage page) {
+        SharedElements events = page.encoded(encoding);
+        if (!events.isEmpty() || withinRevision && !page.isFragment()) {
+            withinRevision = page.isFragment();
+            sentAt = System.nanoTime();
+            call.rpc()
+                    .send(
+                            head().setFragment(withinRevision).build(),
+                            WatchResponse.EVENTS_FIELD_NUMBER,
+                            events);
+        }
     }
 
     @Override
-    public void changes(QueryResult.Changes page) {
-        long revision = call.backend().revision();
-        WatchResponse.Builder response = WatchResponse.newBuilder();
-        long bytes = 0;
-        long last = 0;
-        for (Change change : page.changes()) {
-            if (change.item() == null ? !deletes : !puts) {
-                continue;
-            }
-            boolean sameRevision = change.revision() == last;
-            if (bytes >= RESPONSE_BYTES && (fragments || !sameRevision)) {
-                send(response.setFragment(sameRevision), revision);
-                response.clear();
-                bytes = 0;
-            }
-            response.addEvents(event(change));
-            bytes += change.bytes(previous);
-            last = change.revision();
+    public boolean takeWhole(LargeRevision revision) {
+        if (!fragments) {
+            sentAt = System.nanoTime();
+            call.rpc()
+                    .send(
+                            new LargeMessage(
+                                    head().build(),
+                                    WatchResponse.EVENTS_FIELD_NUMBER,
+                                    () -> new Events(revision)),
+                            revision::done);
         }
-        if (bytes > 0) {
-            send(response, revision);
-        }
+        return !fragments;
     }
 
-    private WatchEvent.Builder event(Change change) {
-        WatchEvent.Builder event = WatchEvent.newBuilder();
-        if (previous && change.previous() != null) {
-            event.setPrevKv(KvTranslation.pair(change.previous()));
-        }
-        return change.item() != null
-                ? event.setKv(KvTranslation.pair(change.item()))
-                : event.setType(WatchEvent.EventType.DELETE)
-                        .setKv(KeyValuePair.newBuilder()
-                                .setKey(unsafeWrap(change.key()))
-                                .setModRevision(change.revision()));
+    private WatchResponse.Builder head() {
+        return WatchResponse.newBuilder().setHeader(call.backend().header()).setWatchId(id);
     }
 
     @Override
@@ -149,5 +148,57 @@ final class StreamedWatch implements Watcher.Patient {
     private void send(WatchResponse.Builder response, long revision) {
         sentAt = System.nanoTime();
         call.rpc().send(response.setHeader(call.header(revision)).setWatchId(id).build());
+    }
+
+    /** One pass over the events of a revision that goes out as a single response. */
+    private final class Events implements LargeMessage.Elements {
+        private final LargeRevision revision;
+        private @Nullable WatchPage page;
+
+        Events(LargeRevision revision) {
+            this.revision = revision;
+        }
+
+        @Override
+        public @Nullable Object next(Quota quota) {
+            page = revision.pageAfter(page, quota);
+            if (page == null) {
+                throw new LargeMessage.Lost(EtcdErrors.REVISION_GONE);
+            }
+            return page.encoded(encoding);
+        }
+
+        @Override
+        public boolean isDone() {
+            return page != null && !page.isFragment();
+        }
+    }
+
+    /** Turns changes into events. Watches with the same filters share the result. */
+    private record Encoding(boolean puts, boolean deletes)
+            implements Function<List<Change>, SharedElements> {
+        @Override
+        public SharedElements apply(List<Change> changes) {
+            List<WatchEvent> events = new ArrayList<>(changes.size());
+            for (Change change : changes) {
+                if (change.item() == null ? deletes : puts) {
+                    events.add(event(change).build());
+                }
+            }
+            return new SharedElements(events);
+        }
+
+        private static WatchEvent.Builder event(Change change) {
+            WatchEvent.Builder event = WatchEvent.newBuilder();
+            if (change.previous() != null) {
+                event.setPrevKv(KvTranslation.pair(change.previous()));
+            }
+            return change.item() != null
+                    ? event.setKv(KvTranslation.pair(change.item()))
+                    : event.setType(WatchEvent.EventType.DELETE)
+                            .setKv(KeyValuePair.newBuilder()
+                                    .setKey(unsafeWrap(change.key()))
+                                    .setModRevision(change.revision()));
+        }
     }
 }

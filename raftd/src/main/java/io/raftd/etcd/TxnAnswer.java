@@ -1,9 +1,11 @@
 package io.raftd.etcd;
 
-import io.raftd.etcd.wire.DeleteRangeRequest;
+import static java.util.Objects.requireNonNull;
+
+import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.wire.DeleteRangeResponse;
+import io.raftd.etcd.wire.KeyValuePair;
 import io.raftd.etcd.wire.PutResponse;
-import io.raftd.etcd.wire.RangeRequest;
 import io.raftd.etcd.wire.RangeResponse;
 import io.raftd.etcd.wire.RequestOp;
 import io.raftd.etcd.wire.ResponseHeader;
@@ -11,138 +13,156 @@ import io.raftd.etcd.wire.ResponseOp;
 import io.raftd.etcd.wire.TxnRequest;
 import io.raftd.etcd.wire.TxnResponse;
 import io.raftd.protocol.wire.TxnResult;
-
+import io.raftd.read.KeySource;
+import io.raftd.work.Quota;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
- * Builds etcd's response to a transaction from the result that raftd's store returned. That result
- * has a size limit, so its lists of items may be cut off. This class reads the missing items from
- * the store's history of changes.
+ * etcd's response to a transaction. The outcome says which operations ran. The keys that they
+ * return come from views of this node's store, so they may be of any size.
  */
 final class TxnAnswer {
     private final TxnRequest request;
-    private final TxnResult result;
+    private final TxnResult outcome;
 
-    /** The items of each range, put and delete that ran, in order. */
-    private final List<RangePager.Part> parts = new ArrayList<>();
+    /** The keys of each operation that returns some, in order. */
+    private final List<RangeSelection> selections = new ArrayList<>();
 
-    /** Whether a range that ran after one of the transaction's writes was cut off. */
-    private boolean rangeCutOff;
+    private int prepared;
 
-    /**
-     * Whether the missing items cannot be recovered. This happens if an operation was cut off and
-     * ran between two writes of the transaction. The history does not keep such intermediate
-     * states.
-     */
-    private boolean inexact;
-
-    private boolean written;
-
-    TxnAnswer(TxnRequest request, TxnResult result) {
+    /** Creates the answer to a transaction whose operations return no keys. */
+    TxnAnswer(TxnRequest request, TxnResult outcome) {
         this.request = request;
-        this.result = result;
+        this.outcome = outcome;
     }
 
-    void build(EtcdCall call, Consumer<TxnResponse> then) {
-        ResponseHeader header = call.header(result.getRevision());
-        collect(request, result);
-        if (inexact || result.getResultsOmitted()) {
-            call.fail(EtcdErrors.RESULT_LOST);
-            return;
-        }
-        // If the transaction has written, any error must say that the write took effect.
-        EtcdCall reading =
-                written ? call.catching(error -> call.fail(EtcdErrors.RESULT_LOST)) : call;
-        new RangePager(reading, parts, () -> {
-                    TxnResponse response = response(request, result, parts.iterator())
-                            .setHeader(header)
-                            .build();
-                    if (inexact) {
-                        call.fail(EtcdErrors.RESULT_LOST);
-                    } else {
-                        then.accept(response);
-                    }
-                })
-                .run();
+    TxnAnswer(TxnRequest request, TxnResult outcome, EtcdRead read, List<KeySource> sources) {
+        this(request, outcome);
+        select(request, outcome, read, sources);
     }
 
-    private static RequestOp executed(TxnRequest txn, TxnResult outcome, int position) {
-        return outcome.hasFailedCompare() ? txn.getFailure(position) : txn.getSuccess(position);
+    private static RequestOp executed(TxnRequest txn, TxnResult result, int position) {
+        return result.hasFailedCompare() ? txn.getFailure(position) : txn.getSuccess(position);
     }
 
-    private void collect(TxnRequest txn, TxnResult outcome) {
-        for (int i = 0; i < outcome.getResultsCount(); i++) {
-            RequestOp op = executed(txn, outcome, i);
-            TxnResult.OpResult page = outcome.getResults(i);
+    private static boolean returnsKeys(RequestOp op) {
+        return op.hasRequestRange()
+                || op.getRequestPut().getPrevKv()
+                || op.getRequestDeleteRange().getPrevKv();
+    }
+
+    private void select(TxnRequest txn, TxnResult result, EtcdRead read, List<KeySource> sources) {
+        for (int i = 0; i < result.getResultsCount(); i++) {
+            RequestOp op = executed(txn, result, i);
             if (op.hasRequestTxn()) {
-                collect(op.getRequestTxn(), page.getTxn());
-            } else if (op.hasRequestRange()) {
-                boolean complete =
-                        add(op.getRequestRange(), page, page.getRevision()).isComplete();
-                rangeCutOff |= !complete && written && op.getRequestRange().getRevision() <= 0;
-            } else {
-                add(replacedBy(op), page, page.getRevision() - 1);
-                written |= op.hasRequestPut() || page.getCount() > 0;
-                inexact |= rangeCutOff;
+                select(op.getRequestTxn(), result.getResults(i).getTxn(), read, sources);
+            } else if (returnsKeys(op)) {
+                // For a write, the default request selects all keys of the source.
+                selections.add(new RangeSelection(
+                        read,
+                        op.getRequestRange(),
+                        sources.get(selections.size()),
+                        sources.size() == 1));
             }
         }
     }
 
-    private static RangeRequest replacedBy(RequestOp write) {
-        DeleteRangeRequest delete = write.getRequestDeleteRange();
-        return RangeRequest.newBuilder()
-                .setKey(write.hasRequestPut() ? write.getRequestPut().getKey() : delete.getKey())
-                .setRangeEnd(delete.getRangeEnd())
+    /** Continues as {@link EtcdRead.Answer#prepare} does. Returns whether a response can be had. */
+    boolean prepare(Quota quota) {
+        while (prepared < selections.size() && selections.get(prepared).prepare(quota)) {
+            prepared++;
+        }
+        return prepared == selections.size();
+    }
+
+    /**
+     * Returns a message, or a {@link LargeMessage} that stands for one.
+     *
+     * @param single whether to return the response of the only operation, and not a
+     *     {@link TxnResponse}
+     */
+    Object response(ResponseHeader header, boolean single) {
+        return single
+                ? operation(
+                        request.getSuccess(0), outcome.getResults(0), header, selections.iterator())
+                : transaction(request, outcome, header, selections.iterator());
+    }
+
+    private static Object transaction(
+            TxnRequest txn,
+            TxnResult result,
+            ResponseHeader header,
+            Iterator<RangeSelection> keys) {
+        List<Object> responses = new ArrayList<>(result.getResultsCount());
+        for (int i = 0; i < result.getResultsCount(); i++) {
+            RequestOp op = executed(txn, result, i);
+            TxnResult.OpResult done = result.getResults(i);
+            ResponseHeader own = ResponseHeader.newBuilder()
+                    .setRevision(op.hasRequestTxn() ? 0 : done.getRevision())
+                    .build();
+            responses.add(wrap(op, operation(op, done, own, keys)));
+        }
+        TxnResponse.Builder response =
+                TxnResponse.newBuilder().setHeader(header).setSucceeded(!result.hasFailedCompare());
+        if (responses.stream().anyMatch(LargeMessage.class::isInstance)) {
+            return LargeMessage.of(response.build(), TxnResponse.RESPONSES_FIELD_NUMBER, responses);
+        }
+        responses.forEach(each -> response.addResponses((ResponseOp) each));
+        return response.build();
+    }
+
+    private static Object wrap(RequestOp op, Object response) {
+        if (response instanceof LargeMessage) {
+            // A response has the same field number as its request.
+            return LargeMessage.of(
+                    ResponseOp.getDefaultInstance(),
+                    op.getRequestCase().getNumber(),
+                    List.of(response));
+        }
+        ResponseOp.Builder wrapped = ResponseOp.newBuilder();
+        return (switch (op.getRequestCase()) {
+                    case REQUEST_RANGE -> wrapped.setResponseRange((RangeResponse) response);
+                    case REQUEST_PUT -> wrapped.setResponsePut((PutResponse) response);
+                    case REQUEST_DELETE_RANGE ->
+                        wrapped.setResponseDeleteRange((DeleteRangeResponse) response);
+                    case REQUEST_TXN, REQUEST_NOT_SET ->
+                        wrapped.setResponseTxn((TxnResponse) response);
+                })
                 .build();
     }
 
-    private RangeSelection add(RangeRequest range, TxnResult.OpResult page, long revision) {
-        RangeSelection selection = new RangeSelection(range);
-        selection.add(page);
-        parts.add(new RangePager.Part(selection, revision));
-        return selection;
-    }
-
-    private TxnResponse.Builder response(
-            TxnRequest txn, TxnResult outcome, Iterator<RangePager.Part> remaining) {
-        TxnResponse.Builder response = TxnResponse.newBuilder()
-                .setHeader(ResponseHeader.getDefaultInstance())
-                .setSucceeded(!outcome.hasFailedCompare());
-        for (int i = 0; i < outcome.getResultsCount(); i++) {
-            RequestOp op = executed(txn, outcome, i);
-            TxnResult.OpResult page = outcome.getResults(i);
-            response.addResponses(
-                    op.hasRequestTxn()
-                            ? ResponseOp.newBuilder()
-                                    .setResponseTxn(
-                                            response(op.getRequestTxn(), page.getTxn(), remaining))
-                            : response(op, page.getRevision(), remaining.next().selection()));
+    private static Object operation(
+            RequestOp op,
+            TxnResult.OpResult done,
+            ResponseHeader header,
+            Iterator<RangeSelection> keys) {
+        if (op.hasRequestTxn()) {
+            return transaction(op.getRequestTxn(), done.getTxn(), header, keys);
         }
-        return response;
-    }
-
-    private ResponseOp.Builder response(RequestOp op, long revision, RangeSelection selection) {
-        ResponseHeader header =
-                ResponseHeader.newBuilder().setRevision(revision).build();
-        RangeResponse items = selection.response(header);
         if (op.hasRequestRange()) {
-            return ResponseOp.newBuilder().setResponseRange(items);
+            return keys.next().response(header);
         }
+        LongField<KeyValuePair> previous = returnsKeys(op) ? keys.next().pairs() : null;
+        List<KeyValuePair> pairs = previous == null ? List.of() : previous.elements();
         if (op.hasRequestPut()) {
             PutResponse.Builder put = PutResponse.newBuilder().setHeader(header);
-            items.getKvsList().forEach(put::setPrevKv);
-            return ResponseOp.newBuilder().setResponsePut(put);
+            if (pairs == null) {
+                return requireNonNull(previous)
+                        .large(put.build(), PutResponse.PREV_KV_FIELD_NUMBER, () -> null);
+            }
+            pairs.forEach(put::setPrevKv);
+            return put.build();
         }
-        // Too many items mean that the history returned keys which an earlier operation of this
-        // transaction had already deleted.
-        inexact |= items.getKvsCount() > items.getCount();
-        return ResponseOp.newBuilder()
-                .setResponseDeleteRange(DeleteRangeResponse.newBuilder()
-                        .setHeader(header)
-                        .setDeleted(items.getCount())
-                        .addAllPrevKvs(items.getKvsList()));
+        DeleteRangeResponse.Builder delete =
+                DeleteRangeResponse.newBuilder().setHeader(header).setDeleted(done.getCount());
+        return pairs == null
+                ? requireNonNull(previous)
+                        .large(
+                                delete.build(),
+                                DeleteRangeResponse.PREV_KVS_FIELD_NUMBER,
+                                () -> null)
+                : delete.addAllPrevKvs(pairs).build();
     }
 }

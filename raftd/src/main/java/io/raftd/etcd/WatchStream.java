@@ -13,6 +13,7 @@ import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Request;
+import io.raftd.watch.WatchFeed;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,6 +34,7 @@ final class WatchStream implements RpcListener {
 
     private final EtcdCall call;
     private final Backend backend;
+    private final WatchFeed feed;
     private final Map<Long, StreamedWatch> watches = new HashMap<>();
     private final Map<Long, Long> charges = new HashMap<>();
 
@@ -57,6 +59,7 @@ final class WatchStream implements RpcListener {
             started.fail(error);
         });
         backend = call.backend();
+        feed = call.watchFeed();
         ticking =
                 backend.loop().scheduleWithFixedDelay(this::notifyProgress, 1, 1, TimeUnit.SECONDS);
     }
@@ -107,13 +110,11 @@ final class WatchStream implements RpcListener {
             StreamedWatch watch = new StreamedWatch(call, id, request, () -> ended(id));
             if (!call.watchMemory().take(bytes)) {
                 refuse("raftd: " + call.watchMemory().refusal());
-            } else if (watch.open(keys)) {
+            } else {
+                watch.open(feed, keys);
                 charges.put(id, bytes);
                 watches.put(id, watch);
                 call.rpc().send(response(id).setCreated(true).build());
-            } else {
-                call.watchMemory().release(bytes);
-                refuse(EtcdErrors.BUSY.message());
             }
         }
     }
@@ -181,7 +182,10 @@ final class WatchStream implements RpcListener {
         // reconnect.
         var through =
                 watches.values().stream().mapToLong(StreamedWatch::through).summaryStatistics();
-        if (through.getMin() >= progressDue && through.getMin() == through.getMax()) {
+        if (through.getMin() >= progressDue
+                && through.getMin() == through.getMax()
+                && watches.values().stream().noneMatch(StreamedWatch::isWithinRevision)
+                && call.rpc().hasRoom(0)) {
             progressDue = 0;
             call.rpc()
                     .send(response(NO_WATCH)
@@ -200,7 +204,7 @@ final class WatchStream implements RpcListener {
     @Override
     public void onRoom() {
         call.rpc().pauseInput(false);
-        backend.watches().resume();
+        feed.resume();
     }
 
     @Override

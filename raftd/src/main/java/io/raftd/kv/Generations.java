@@ -25,13 +25,19 @@ final class Generations {
         private final long generation;
         private long retainedBytes;
 
+        /** At least the part of {@link #retainedBytes} that no older pin holds too. */
+        private long ownBytes;
+
         private Pin(long generation) {
             this.generation = generation;
         }
 
-        /** Returns the size of the parts that this pin holds and the structure has dropped. */
+        /**
+         * Returns this pin's share of the parts that the structure has dropped. A part that several
+         * pins hold is charged to the oldest, so the shares add up.
+         */
         long retainedBytes() {
-            return retainedBytes;
+            return ownBytes;
         }
 
         /** Returns a second pin on the same parts. This pin must be open. */
@@ -43,7 +49,12 @@ final class Generations {
         }
 
         void close() {
-            pins.remove(pins.lastIndexOf(this));
+            int position = pins.lastIndexOf(this);
+            pins.remove(position);
+            if (position < pins.size()) {
+                Pin heir = pins.get(position);
+                heir.ownBytes = Math.min(heir.retainedBytes, heir.ownBytes + ownBytes);
+            }
         }
     }
 
@@ -73,8 +84,13 @@ final class Generations {
 
     /** Charges a part that has left the structure to the pins that still hold it. */
     void dropped(long generation, long bytes) {
+        Pin oldest = null;
         for (int i = pins.size() - 1; i >= 0 && pins.get(i).generation >= generation; i--) {
-            pins.get(i).retainedBytes += bytes;
+            oldest = pins.get(i);
+            oldest.retainedBytes += bytes;
+        }
+        if (oldest != null) {
+            oldest.ownBytes += bytes;
         }
     }
 }

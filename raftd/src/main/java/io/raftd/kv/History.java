@@ -182,7 +182,7 @@ final class History {
     long retainedBytes(History current) {
         boolean replaced = current.reclaimed > end;
         long released = replaced ? addedBytes : current.bytesBefore(current.reclaimed);
-        return released - bytesBefore(reclaimed) + tombstones.retainedBytes();
+        return released - bytesBefore(reclaimed);
     }
 
     private long bytesBefore(long position) {

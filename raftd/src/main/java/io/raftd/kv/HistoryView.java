@@ -1,7 +1,5 @@
 package io.raftd.kv;
 
-import java.util.function.Supplier;
-
 /**
  * The store's history up to one revision. Nothing is added to a view or dropped from it. Opening a
  * view costs O(1). Close it as soon as possible; its cursors end with it.
@@ -11,15 +9,14 @@ public final class HistoryView implements AutoCloseable {
     private final long revision;
     private final long oldestRevision;
     private final long base;
-    private final Supplier<History> currentHistory;
+
     private boolean closed;
 
-    HistoryView(KeySpace keys, Supplier<History> currentHistory) {
+    HistoryView(KeySpace keys) {
         history = keys.history().pin();
         revision = keys.revision();
         oldestRevision = keys.oldestReadable();
         base = keys.base();
-        this.currentHistory = currentHistory;
     }
 
     public long revision() {
@@ -47,11 +44,6 @@ public final class HistoryView implements AutoCloseable {
                     "revision " + from + " is older than the oldest, " + oldestRevision);
         }
         return new ChangeCursor(history, base, history.positionOf(from), skip);
-    }
-
-    /** Estimates the memory that this view keeps alive although the store has let it go. */
-    public long retainedBytes() {
-        return history.retainedBytes(currentHistory.get());
     }
 
     @Override

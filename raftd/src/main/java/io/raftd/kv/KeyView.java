@@ -49,11 +49,22 @@ public final class KeyView implements AutoCloseable {
         return keys;
     }
 
-    /** Estimates the memory that this view keeps alive although the store has let it go. */
-    public long retainedBytes() {
-        History history = keys.history();
-        return keys.tree().retainedBytes()
-                + (history == null ? 0 : history.retainedBytes(currentHistory.get()));
+    /**
+     * Estimates the memory that some views keep alive together, although the store has let it go.
+     * They must be all open views, because a page that several hold is charged to only one.
+     */
+    public static long retainedBytes(Iterable<KeyView> views) {
+        long pages = 0;
+        long changes = 0;
+        for (KeyView view : views) {
+            History history = view.keys.history();
+            pages += view.keys.tree().retainedBytes();
+            if (history != null) {
+                pages += history.tombstones().retainedBytes();
+                changes = Math.max(changes, history.retainedBytes(view.currentHistory.get()));
+            }
+        }
+        return pages + changes;
     }
 
     @Override

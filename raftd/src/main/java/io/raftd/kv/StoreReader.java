@@ -59,7 +59,7 @@ public final class StoreReader implements StateMachine.Answer {
     }
 
     public HistoryView history() {
-        return new HistoryView(keys, currentHistory);
+        return new HistoryView(keys);
     }
 
     /**

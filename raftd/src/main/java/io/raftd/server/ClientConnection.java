@@ -19,9 +19,9 @@ import io.raftd.security.Caller;
 import io.raftd.security.Permissions;
 import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.tls.AccessRole;
-import io.raftd.work.Lane;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,14 +38,11 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     static final long MAX_WAITING_BYTES = 8 << 20;
 
-    /** The connection's reads and watches wait while at least this many bytes are unsent. */
-    private static final long MAX_STREAMED_BYTES = 512 << 10;
-
     private final ClientService service;
     private final Caller caller;
     private final Pool.Account account;
     private final ClientWatches watches;
-    private final Lane lane;
+    private final ClientOutput output;
 
     /**
      * Describes each unanswered request that will be recorded in the audit trail. The key is the
@@ -57,7 +54,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     private @Nullable ChannelHandlerContext context;
     private long waitingBytes;
     private ClientService.@Nullable Check check;
-    private long unsent;
+
     private long stuckSince;
     private boolean stuck;
     private boolean full;
@@ -67,9 +64,9 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         this.account = pools.requests().account(caller);
         this.service = service;
         this.caller = caller;
-        StoreServices services = service.requests().services();
-        lane = services.scheduler().lane(() -> unsent < MAX_STREAMED_BYTES);
-        watches = new ClientWatches(this, pools.watches().account(caller), services);
+        output = service.output();
+        watches = new ClientWatches(
+                this, pools.watches().account(caller), service.requests().services());
     }
 
     @Override
@@ -83,8 +80,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     }
 
     @Override
-    public Lane lane() {
-        return lane;
+    public ClientOutput output() {
+        return output;
     }
 
     @Override
@@ -102,9 +99,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
                 .forEach(action -> caller.record(
                         action, ErrorCode.UNKNOWN_OUTCOME, "the client disconnected"));
         audited.clear();
-        service.removeUnsent(unsent);
-        unsent = 0;
-        lane.resume();
+        output.close();
         service.cancel(check);
         service.closed(this);
     }
@@ -194,12 +189,14 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         audit(pending.id(), answer);
         waitingBytes -= pending.bytes();
         Frame frame = answer.frame(pending.id());
-        if (!service.hasRoom(unsent, frame.prefix().rest())) {
+        // A page has waited for its memory already.
+        if (answer.encoded().isEmpty()
+                && !service.hasRoom(output.unsent(), frame.prefix().rest())) {
             ClientResponse sent = pending.isWrite() ? answer.shortened() : ClientResponse.NO_ROOM;
             pending.count(sent);
             frame = sent.frame(pending.id());
         }
-        lane.spend(frame.prefix().rest());
+        output.reads.spend(frame.prefix().rest());
         write(frame);
         updateAutoRead();
     }
@@ -218,10 +215,6 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         write(Frame.of(FrameKind.WELCOME, 0, welcome, Frame.EMPTY));
     }
 
-    boolean hasRoomToStream(long bytes) {
-        return unsent < MAX_STREAMED_BYTES && service.hasRoom(unsent, (int) bytes);
-    }
-
     /** Sends one more response to a watch request, which gets a stream of responses. */
     void stream(long id, ClientResponse response) {
         write(response.frame(id));
@@ -232,8 +225,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         if (ctx == null) {
             return;
         }
-        unsent += frame.prefix().rest();
-        service.addUnsent(frame.prefix().rest());
+        output.queued(frame.prefix().rest());
         ctx.write(frame, ctx.voidPromise());
         if (!dirty) {
             dirty = true;
@@ -254,7 +246,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
         updateUnsent(ctx);
         updateAutoRead();
-        watches.resume();
+
         ctx.fireChannelWritabilityChanged();
     }
 
@@ -264,14 +256,12 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
      */
     private void updateUnsent(ChannelHandlerContext ctx) {
         if (ctx.channel().isWritable()) {
-            service.removeUnsent(unsent);
-            unsent = 0;
             stuck = false;
-            lane.resume();
+            output.drained();
         } else if (!stuck) {
             stuck = true;
             stuckSince = System.nanoTime();
-            checkBy(stuckSince + ClientService.MAX_STUCK_NS);
+            checkBy(stuckSince + ClientService.SHORT_STUCK_NS);
         }
     }
 
@@ -303,10 +293,10 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         }
         watches.reportProgress(now, status.leader() != null);
         flush();
-        if (context != null && stuck && now - stuckSince > ClientService.MAX_STUCK_NS) {
+        if (context != null && stuck && now - stuckSince > service.patience()) {
             context.close();
         } else if (stuck) {
-            checkBy(stuckSince + ClientService.MAX_STUCK_NS);
+            checkBy(now + TimeUnit.SECONDS.toNanos(1));
         }
     }
 

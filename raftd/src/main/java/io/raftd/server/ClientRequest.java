@@ -92,7 +92,7 @@ final class ClientRequest<T> implements Reply<T> {
     /** Runs the query of a confirmed read when it is the client's turn. */
     void serve(Runnable query) {
         confirmed = true;
-        connection.lane().execute(query);
+        connection.output().reads.execute(query);
     }
 
     long id() {
@@ -105,6 +105,11 @@ final class ClientRequest<T> implements Reply<T> {
 
     long deadline() {
         return deadline;
+    }
+
+    /** Returns whether the client has been sent an answer, such as a timeout. */
+    boolean isAnswered() {
+        return counted;
     }
 
     boolean isWrite() {
@@ -149,7 +154,7 @@ final class ClientRequest<T> implements Reply<T> {
 
     private ClientResponse expired(NodeStatus status) {
         if (confirmed) {
-            return ClientResponse.NO_ROOM;
+            return ClientResponse.TOO_LATE;
         }
         return switch (kind) {
             case WRITE ->

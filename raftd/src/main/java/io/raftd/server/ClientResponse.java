@@ -1,11 +1,13 @@
 package io.raftd.server;
 
-import com.google.protobuf.UnsafeByteOperations;
+import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.QueryResult.Got;
-import io.raftd.kv.command.QueryResult.Page;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.TransactionResult;
 import io.raftd.node.port.Refusal;
@@ -24,8 +26,12 @@ import io.raftd.text.Phrases;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** A response to a client. The factory methods convert the node's results to the wire format. */
-record ClientResponse(Response.Builder header, byte[] body) {
+/**
+ * A response to a client. The factory methods convert the node's results to the wire format.
+ *
+ * @param encoded more fields of the header, which are encoded already
+ */
+record ClientResponse(Response.Builder header, ByteString encoded, byte[] body) {
     /** The highest error code that clients of the first release understand. */
     private static final ErrorCode KNOWN_TO_ALL = ErrorCode.REMOVED;
 
@@ -34,6 +40,19 @@ record ClientResponse(Response.Builder header, byte[] body) {
 
     static final ClientResponse NO_ROOM =
             failed(ErrorCode.BUSY, "too many answers are waiting for clients to read them");
+
+    static final ClientResponse TOO_LATE =
+            failed(ErrorCode.BUSY, "the read has waited too long for its turn, or for memory");
+
+    ClientResponse(Response.Builder header, byte[] body) {
+        this(header, ByteString.EMPTY, body);
+    }
+
+    /** Returns a successful response whose result, in the field with this number, is encoded. */
+    static ClientResponse encoded(int field, ByteString result) {
+        return new ClientResponse(
+                Response.newBuilder(), WireBytes.field(field, result), Frame.EMPTY);
+    }
 
     /**
      * Returns the size limit in bytes for one page of results. A page holds log entries, journal
@@ -75,7 +94,23 @@ record ClientResponse(Response.Builder header, byte[] body) {
     }
 
     Frame frame(long id) {
-        return Frame.of(FrameKind.RESPONSE, id, header.build().toByteArray(), body);
+        byte[] fields = header.build().toByteArray();
+        return Frame.of(
+                FrameKind.RESPONSE,
+                id,
+                encoded.isEmpty() ? fields : unsafeWrap(fields).concat(encoded).toByteArray(),
+                body);
+    }
+
+    /** Returns the whole header. */
+    Response response() {
+        try {
+            return encoded.isEmpty()
+                    ? header.build()
+                    : header.clone().mergeFrom(encoded).build();
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("a response was encoded wrongly", e);
+        }
     }
 
     static ClientResponse refused(Refusal refusal) {
@@ -211,26 +246,6 @@ record ClientResponse(Response.Builder header, byte[] body) {
                 .setVersion(item.version())
                 .setRevision(got.revision());
         return new ClientResponse(header, item.value());
-    }
-
-    /** Returns the response to a {@link io.raftd.kv.command.Query.Scan}. */
-    static ClientResponse page(StateMachine.Answer answer) {
-        Page page = (Page) answer;
-        Response.Builder header = Response.newBuilder();
-        header.getPageBuilder()
-                .setMore(page.more())
-                .setRevision(page.revision())
-                .setKeys(page.keys());
-        for (Item item : page.items()) {
-            header.getPageBuilder()
-                    .addItemsBuilder()
-                    .setKey(UnsafeByteOperations.unsafeWrap(item.key()))
-                    .setValue(UnsafeByteOperations.unsafeWrap(item.value()))
-                    .setCreateRevision(item.createRevision())
-                    .setModRevision(item.modRevision())
-                    .setVersion(item.version());
-        }
-        return of(header);
     }
 
     /** Returns the response to a barrier, which is a read whose result is ignored. */

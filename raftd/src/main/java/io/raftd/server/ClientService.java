@@ -10,6 +10,7 @@ import io.raftd.node.NodeStatus;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.security.Caller;
+import io.raftd.work.MemoryPool;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +32,9 @@ public final class ClientService implements AutoCloseable {
 
     /** A connection is closed if its client reads no responses for this long. */
     static final long MAX_STUCK_NS = TimeUnit.SECONDS.toNanos(60);
+
+    /** The same while other clients wait for the memory. */
+    static final long SHORT_STUCK_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long SWEEP_MS = 50;
     private static final int SMALL_RESPONSE_BYTES = 4 << 10;
@@ -55,10 +59,11 @@ public final class ClientService implements AutoCloseable {
     private final TreeSet<Check> checks = new TreeSet<>();
 
     private final Pools pools;
+    private final MemoryPool answers = new MemoryPool(MAX_UNSENT_TOTAL);
     private final LocalRequests local;
     private final Future<?> sweeping;
     private List<ClientConnection> dirty = new ArrayList<>();
-    private long unsentTotal;
+
     private long announcedConfiguration;
     private long checkNumber;
 
@@ -93,10 +98,7 @@ public final class ClientService implements AutoCloseable {
         this.announcedConfiguration = status.get().membership().index();
         this.requests = requests;
         this.pools = pools;
-        local = new LocalRequests(
-                this,
-                requests.services().scheduler().lane(),
-                pools.requests().nodeAccount("the etcd API"));
+        local = new LocalRequests(this, output(), pools.requests().nodeAccount("the etcd API"));
         this.sweeping = loop.scheduleWithFixedDelay(
                         () -> sweep(System.nanoTime()), SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS)
                 .addListener(ended -> {
@@ -214,14 +216,15 @@ public final class ClientService implements AutoCloseable {
     boolean hasRoom(long unsent, int bytes) {
         return bytes <= SMALL_RESPONSE_BYTES
                 || ((unsent == 0 || unsent + bytes <= MAX_UNSENT_PER_CLIENT)
-                        && unsentTotal + bytes <= MAX_UNSENT_TOTAL);
+                        && answers.used() + bytes <= MAX_UNSENT_TOTAL);
     }
 
-    void addUnsent(long bytes) {
-        unsentTotal += bytes;
+    ClientOutput output() {
+        return new ClientOutput(requests.services().scheduler(), answers);
     }
 
-    void removeUnsent(long bytes) {
-        unsentTotal -= bytes;
+    /** Returns how long a client may leave its socket unread, in ns. */
+    long patience() {
+        return answers.isShort() ? SHORT_STUCK_NS : MAX_STUCK_NS;
     }
 }

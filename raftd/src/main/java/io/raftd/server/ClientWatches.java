@@ -1,24 +1,32 @@
 package io.raftd.server;
 
+import com.google.protobuf.ByteString;
 import io.raftd.budget.Pool;
 import io.raftd.budget.Pools;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.LocalStore;
+import io.raftd.kv.StoreReader;
+import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Declined;
+import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangePage;
 import io.raftd.protocol.wire.HistoryOp;
-import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Response;
-import io.raftd.text.Phrases;
+import io.raftd.watch.LargeRevision;
 import io.raftd.watch.Watch;
+import io.raftd.watch.WatchFeed;
+import io.raftd.watch.WatchPage;
 import io.raftd.watch.Watcher;
 import io.raftd.watch.Watches;
+import io.raftd.work.Job;
+import io.raftd.work.Quota;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +35,17 @@ import org.jspecify.annotations.Nullable;
  * opened the watch.
  */
 final class ClientWatches {
+    /** Encodes changes as the first field of a {@link ChangePage}. */
+    private record Encoding() implements Function<List<Change>, ByteString> {
+        @Override
+        public ByteString apply(List<Change> changes) {
+            return ResultEncoder.changes(changes, true).build().toByteString();
+        }
+    }
+
     private final ClientConnection connection;
     private final Pool.Account account;
+    private final WatchFeed feed;
     private final Watches watches;
     private final LocalStore store;
     private final Map<Long, Opened> open = new HashMap<>();
@@ -40,6 +57,9 @@ final class ClientWatches {
         this.account = account;
         watches = services.watches();
         store = services.store();
+        ClientOutput output = connection.output();
+        feed = watches.feed(output.pages::submit, output::hasRoomToStream);
+        output.onRoom(feed::resume);
     }
 
     boolean contains(long id) {
@@ -57,11 +77,7 @@ final class ClientWatches {
             return ClientResponse.failed(ErrorCode.BUSY, account.refusal());
         }
         Sender sender = new Sender(id, request);
-        Watch watch = watches.open(keys, request.getFrom(), request.getPrevious(), sender);
-        if (watch == null) {
-            account.release(bytes);
-            return ClientResponse.failed(ErrorCode.BUSY, "this node has too many watches");
-        }
+        Watch watch = feed.open(keys, request.getFrom(), request.getPrevious(), sender);
         open.put(id, new Opened(watch, sender, bytes));
         sender.scheduleProgress();
         return ClientResponse.of(Response.newBuilder().setChanges(progress(watch)));
@@ -88,8 +104,9 @@ final class ClientWatches {
             if (hasLeader
                     && sender.progressNs != 0
                     && now - sender.sentAt >= sender.progressNs
-                    && sender.hasRoom(0)) {
-                sender.send(Response.newBuilder().setChanges(progress(opened.watch)));
+                    && connection.output().hasRoomToStream()) {
+                sender.send(Response.newBuilder()
+                        .setChanges(progress(opened.watch).setFragment(sender.withinRevision)));
             }
             sender.scheduleProgress();
         }
@@ -101,10 +118,6 @@ final class ClientWatches {
                 .setThrough(watches.through(watch))
                 .setRevision(totals.revision())
                 .setOldest(totals.oldest());
-    }
-
-    void resume() {
-        watches.resume();
     }
 
     void close() {
@@ -122,41 +135,85 @@ final class ClientWatches {
 
     private final class Sender implements Watcher {
         private final long id;
-        private final boolean previous;
+        private final boolean fragments;
         private final long progressNs;
+        private boolean withinRevision;
         private long sentAt = System.nanoTime();
 
         Sender(long id, HistoryOp.Watch request) {
             this.id = id;
-            previous = request.getPrevious();
+            fragments = request.getFragments();
             progressNs =
                     TimeUnit.MILLISECONDS.toNanos(Integer.toUnsignedLong(request.getProgressMs()));
         }
 
         @Override
-        public boolean hasRoom(long bytes) {
-            return connection.hasRoomToStream(bytes);
+        public void changes(WatchPage page) {
+            withinRevision = page.isFragment();
+            send(page.encoded(new Encoding()), page);
         }
 
         @Override
-        public void changes(QueryResult.Changes page) {
-            send(ResultEncoder.changes(page, previous));
+        public boolean takeWhole(LargeRevision revision) {
+            if (!fragments) {
+                connection.output().build(Query.Changes.MAX_BYTES, new WholeRevision(revision));
+            }
+            return !fragments;
+        }
+
+        /** Collects a revision into one frame, for a client that does not take fragments. */
+        private final class WholeRevision implements Job {
+            private final LargeRevision revision;
+            private ByteString changes = ByteString.EMPTY;
+            private @Nullable WatchPage page;
+            private long bytes;
+
+            WholeRevision(LargeRevision revision) {
+                this.revision = revision;
+            }
+
+            @Override
+            public boolean run(Quota quota) {
+                Opened opened = open.get(id);
+                if (opened == null || opened.sender != Sender.this) {
+                    return false;
+                }
+                page = revision.pageAfter(page, quota);
+                bytes += page == null ? 0 : page.bytes();
+                if (page == null || bytes > Query.Changes.MAX_BYTES) {
+                    watches.close(opened.watch);
+                    compacted(Math.max(revision.revision() + 1, store.reader().oldestRevision()));
+                    return false;
+                }
+                changes = changes.concat(page.encoded(new Encoding()));
+                if (!page.isFragment()) {
+                    send(changes, page);
+                    revision.done();
+                }
+                return page.isFragment();
+            }
+        }
+
+        /** Sends encoded changes, which end with those of {@code last}. */
+        private void send(ByteString changes, WatchPage last) {
+            StoreReader reader = store.reader();
+            ByteString rest = ChangePage.newBuilder()
+                    .setThrough(last.through())
+                    .setRevision(reader.revision())
+                    .setOldest(reader.oldestRevision())
+                    .setFragment(last.isFragment())
+                    .build()
+                    .toByteString();
+            sentAt = System.nanoTime();
+            connection.stream(
+                    id,
+                    ClientResponse.encoded(Response.CHANGES_FIELD_NUMBER, changes.concat(rest)));
         }
 
         @Override
         public void compacted(long oldest) {
             forget(id);
             send(ResultEncoder.declined(new Declined(Declined.Cause.COMPACTED, oldest)));
-        }
-
-        @Override
-        public void tooSlow() {
-            forget(id);
-            send(ResultEncoder.rejected(
-                    ErrorCode.FAILED,
-                    Rejection.Cause.SLOW_READER,
-                    "the watch was cancelled, because " + Phrases.size(Watches.MAX_WAITING_BYTES)
-                            + " of changes were waiting to be read"));
         }
 
         void scheduleProgress() {

@@ -17,6 +17,7 @@ import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Txn;
 import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.server.ClientRequest.Kind;
 import java.util.List;
@@ -45,11 +46,9 @@ record CoordinationRequests(
                     Rejection.Cause.DUPLICATE_KEY,
                     "the transaction writes the key '" + new String(duplicate, UTF_8) + "' twice");
         } else if (transaction.isReadOnly()) {
-            dispatcher.read(
-                    arrival,
-                    new Query.ReadOnly(transaction),
-                    request.getTxn().getStale(),
-                    answer -> ClientResponse.written((CommandResult) answer));
+            Txn wire = request.getTxn();
+            dispatcher.readPage(
+                    arrival, wire.getStale(), context -> TxnPage.of(context, wire, transaction));
         } else {
             dispatcher.propose(arrival, request, transaction);
         }
@@ -95,15 +94,15 @@ record CoordinationRequests(
     }
 
     private void readLeases(Arrival arrival, LeaseOp.Read read, byte[] prefix) {
-        Query query = new Query.Leases(
-                read.getId(),
-                read.getKeys() ? KeyRange.prefix(prefix) : null,
-                node.get().machine().clusterTimeMs());
-        dispatcher.read(arrival, query, false, answer -> {
-            QueryResult.Leases found = (QueryResult.Leases) answer;
-            return ClientResponse.of(
-                    ResultEncoder.leases(found.leases(), found.more(), found.revision()));
-        });
+        dispatcher.readPage(
+                arrival,
+                false,
+                context -> new LeasePage(
+                        context,
+                        read,
+                        KeyRange.prefix(prefix),
+                        services.store().reader().leases(),
+                        node.get().machine().clusterTimeMs()));
     }
 
     void history(Arrival arrival, Request request) {

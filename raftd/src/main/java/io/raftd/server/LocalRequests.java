@@ -9,11 +9,9 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.security.Caller;
 import io.raftd.security.Permissions;
-import io.raftd.work.Lane;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Accepts requests from code within this process. Adapters for other protocols, such as etcd's API,
@@ -22,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalRequests {
     private final ClientService service;
-    private final Lane sharedLane;
+    private final ClientOutput output;
     private final Pool.Account account;
     private final Set<ClientRequest<?>> waiting = new LinkedHashSet<>();
 
@@ -32,17 +30,12 @@ public final class LocalRequests {
      */
     public interface Receiver {
         void receive(Response response, byte[] body);
-
-        /** Returns the lane of the client on whose behalf the request is made, if there is one. */
-        default @Nullable Lane lane() {
-            return null;
-        }
     }
 
-    LocalRequests(ClientService service, Lane sharedLane, Pool.Account account) {
+    LocalRequests(ClientService service, ClientOutput output, Pool.Account account) {
         this.account = account;
         this.service = service;
-        this.sharedLane = sharedLane;
+        this.output = output;
     }
 
     /**
@@ -103,8 +96,8 @@ public final class LocalRequests {
         }
 
         @Override
-        public Lane lane() {
-            return Objects.requireNonNullElse(receiver.lane(), sharedLane);
+        public ClientOutput output() {
+            return output;
         }
 
         @Override
@@ -127,7 +120,7 @@ public final class LocalRequests {
 
         @Override
         public void answer(long id, ClientResponse answer) {
-            receiver.receive(answer.header().build(), answer.body());
+            receiver.receive(answer.response(), answer.body());
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.raftd.server;
 
 import com.google.protobuf.ByteString;
+import io.raftd.kv.StoreReader;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CoordinationCommand;
@@ -14,6 +15,7 @@ import io.raftd.node.port.Inbox;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.JournalPage;
 import io.raftd.node.port.Refusal;
+import io.raftd.node.port.Reply;
 import io.raftd.node.port.StateMachine;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.CompareAndSet;
@@ -198,12 +200,7 @@ public final class RequestDispatcher {
                 Query query = new Query.Get(get.getKey().toByteArray());
                 read(arrival, query, get.getStale(), ClientResponse::got);
             }
-            case SCAN ->
-                read(
-                        arrival,
-                        scan(request.getScan()),
-                        request.getScan().getStale(),
-                        ClientResponse::page);
+            case SCAN -> scan(arrival, request.getScan());
             case TXN -> coordination.transaction(arrival, request);
             case LEASE -> coordination.lease(arrival, request);
             case HISTORY -> coordination.history(arrival, request);
@@ -305,12 +302,32 @@ public final class RequestDispatcher {
         return new Command.CompareAndSet(wire.getKey().toByteArray(), expect, body);
     }
 
-    private static Query scan(Scan wire) {
-        return new Query.Scan(
-                wire.getPrefix().toByteArray(),
-                wire.getAfter().toByteArray(),
-                wire.getLimit(),
-                Query.Scan.PAGE_BYTES);
+    private void scan(Arrival arrival, Scan scan) {
+        if (scan.getLimit() < 0) {
+            throw new IllegalArgumentException("the limit " + scan.getLimit() + " is negative");
+        }
+        readPage(arrival, scan.getStale(), context -> new ScanPage(context, scan));
+    }
+
+    /** Answers with a page that is begun once the store is recent enough. */
+    void readPage(Arrival arrival, boolean stale, Function<PageAnswer.Context, PageAnswer> page) {
+        ClientRequest<ClientResponse> pending =
+                new ClientRequest<>(arrival, Kind.READ, response -> response);
+        ClientOutput output = arrival.connection().output();
+        Reply<StateMachine.Answer> confirmed = new Reply<>() {
+            @Override
+            public void done(StateMachine.Answer unused) {
+                served.run();
+                output.reads.continueWith(
+                        page.apply(new PageAnswer.Context(pending, output, services.readers())));
+            }
+
+            @Override
+            public void refused(Refusal refusal) {
+                pending.refused(refusal);
+            }
+        };
+        submit(pending, new Input.Read(StoreReader.QUERY, stale, confirmed, pending::serve));
     }
 
     void read(

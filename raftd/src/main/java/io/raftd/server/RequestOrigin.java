@@ -2,7 +2,6 @@ package io.raftd.server;
 
 import io.raftd.budget.Pool;
 import io.raftd.security.Caller;
-import io.raftd.work.Lane;
 
 /**
  * A source of requests, to which the node also sends the responses. The source is either a client
@@ -13,8 +12,7 @@ interface RequestOrigin {
 
     ClientWatches watches();
 
-    /** Returns the lane in which the reads run. It waits while their answers have no room. */
-    Lane lane();
+    ClientOutput output();
 
     /** Returns the account that pays for pending requests. */
     Pool.Account account();

@@ -59,7 +59,7 @@ public final class ResultEncoder {
         return wire;
     }
 
-    private static KeyValue.Builder item(Item item) {
+    static KeyValue.Builder item(Item item) {
         return KeyValue.newBuilder()
                 .setKey(unsafeWrap(item.key()))
                 .setValue(unsafeWrap(item.value()))
@@ -83,11 +83,16 @@ public final class ResultEncoder {
     }
 
     public static Response.Builder changes(QueryResult.Changes page, boolean previous) {
-        ChangePage.Builder wire = ChangePage.newBuilder()
-                .setThrough(page.through())
-                .setRevision(page.revision())
-                .setOldest(page.oldest());
-        for (Change change : page.changes()) {
+        return Response.newBuilder()
+                .setChanges(changes(page.changes(), previous)
+                        .setThrough(page.through())
+                        .setRevision(page.revision())
+                        .setOldest(page.oldest()));
+    }
+
+    static ChangePage.Builder changes(List<Change> changes, boolean previous) {
+        ChangePage.Builder wire = ChangePage.newBuilder();
+        for (Change change : changes) {
             ChangePage.KeyChange.Builder one = ChangePage.KeyChange.newBuilder()
                     .setItem(
                             change.item() == null
@@ -100,7 +105,7 @@ public final class ResultEncoder {
                             ? one.setPrevious(item(change.previous()))
                             : one);
         }
-        return Response.newBuilder().setChanges(wire);
+        return wire;
     }
 
     public static Response.Builder declined(Declined declined) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.raftd.keys.KeyRange;
 import io.raftd.keys.LockKeys;
 import io.raftd.kv.LocalStore;
+import io.raftd.kv.StoreReader;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
@@ -13,14 +14,18 @@ import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionResult;
 import io.raftd.node.port.Inbox;
 import io.raftd.protocol.wire.CoordinationStatus;
+import io.raftd.read.Readers;
 import io.raftd.watch.Watches;
+import io.raftd.work.MemoryPool;
 import io.raftd.work.Scheduler;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 /**
- * What all clients of a node share when they use the store: the scheduler, the watches, and the
- * batching of lease renewals.
+ * What all clients of a node share when they use the store: the scheduler, the open reads, the
+ * watches, and the batching of lease renewals.
  */
 public final class StoreServices {
     private static final Query LOCKS = new Query.ReadOnly(Transaction.of(new TransactionOp.Range(
@@ -30,23 +35,75 @@ public final class StoreServices {
             TransactionOp.Detail.KEYS,
             false)));
 
+    /** The time between two reviews of what reads and watches keep alive, in ns. */
+    private static final long REVIEW_NS = 100_000_000;
+
+    private static final long HEAP = Runtime.getRuntime().maxMemory();
+
     private final LocalStore store;
+    private final Readers readers;
+    private final MemoryPool sorting = new MemoryPool(HEAP / 16);
+    private final LongSupplier unusedState;
+
+    /** The revisions from which calls have asked to keep the history, and how many calls did. */
+    private final TreeMap<Long, Integer> retained = new TreeMap<>();
+
     private final Scheduler scheduler;
     private final Watches watches;
     private final RenewalBatcher renewals;
+    private long reviewedAt;
 
-    public StoreServices(LocalStore store, Inbox inbox, Runnable requestTurn) {
+    /**
+     * Creates the services.
+     *
+     * @param unusedState how many bytes the state may still grow. Reads and watches may borrow
+     *     them.
+     */
+    public StoreServices(
+            LocalStore store, Inbox inbox, LongSupplier unusedState, Runnable requestTurn) {
         this.store = store;
+        this.unusedState = unusedState;
         scheduler = new Scheduler(requestTurn);
-        watches = new Watches(store, requestTurn, Runtime.getRuntime().maxMemory() / 16);
+        readers = new Readers(store);
+        watches = new Watches(store, scheduler);
         renewals = new RenewalBatcher(inbox);
     }
 
     /** Serves reads and watches after a turn of the node. Returns whether work is left. */
-    public boolean runTurn() {
-        watches.deliver();
+    public boolean runTurn(long now) {
+        boolean changesLeft = watches.scan();
         scheduler.runTurn();
-        return scheduler.hasWork();
+        if (Math.abs(now - reviewedAt) >= REVIEW_NS) {
+            reviewedAt = now;
+            long spare = HEAP / 8 + Math.max(0, unusedState.getAsLong());
+            long overflow = store.reader().overflowBytes();
+            watches.review(now, overflow > spare);
+            readers.review(now, Math.max(HEAP / 8, spare - overflow));
+        }
+        StoreReader reader = store.reader();
+        long needed = Math.min(watches.oldestNeeded(), reader.revision() + 1);
+        reader.retainFrom(retained.isEmpty() ? needed : Math.min(needed, retained.firstKey()));
+        return changesLeft || scheduler.hasWork();
+    }
+
+    /**
+     * Keeps the changes from now on readable on this node, until the result is run. That must be
+     * within seconds.
+     */
+    public Runnable retainHistory() {
+        long from = store.reader().revision() + 1;
+        retained.merge(from, 1, Integer::sum);
+        return () ->
+                retained.computeIfPresent(from, (same, calls) -> calls == 1 ? null : calls - 1);
+    }
+
+    public Readers readers() {
+        return readers;
+    }
+
+    /** Returns the memory for reads that sort. */
+    public MemoryPool sorting() {
+        return sorting;
     }
 
     public LocalStore store() {

@@ -1,56 +1,82 @@
 package io.raftd.watch;
 
-import io.raftd.keys.KeyRange;
-import io.raftd.kv.command.Change;
-import java.util.ArrayList;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The state of one open watch, which is a subscription to the changes in a range of keys.
- * {@link Watches} updates this state, and delivers the changes to the watch's {@link Watcher}.
- */
+/** An open watch: a range of keys, and the position in the history up to which it has delivered. */
 public final class Watch {
-    final KeyRange keys;
+    final WatchedRange range;
     final boolean previous;
+    final WatchFeed feed;
     final Watcher watcher;
 
-    /** The first revision that may still need to be delivered. */
-    long next;
+    /** The first change that may still have to be delivered. */
+    Position next;
 
-    /**
-     * The changes collected in this turn of the event loop. Only a CURRENT watch collects changes.
-     */
-    List<Change> collected = new ArrayList<>();
+    State state = State.RESUMING;
 
-    /** The size of the changes that were collected, or that arrived while the watch was blocked. */
-    long waitingBytes;
+    /** Whether the watcher has got a fragment of the revision at {@link #next}. */
+    boolean withinRevision;
 
-    /** The size of the page of changes that the watcher could not accept yet, or 0. */
-    long blockedPageBytes;
+    /** Whether the watch has asked for a revision that was compacted already. */
+    boolean refused;
 
-    State state = State.CURRENT;
+    /** Whether the history went on without this watch, while its client did not read. */
+    boolean overtaken;
 
-    /**
-     * A CURRENT watch receives changes as they are applied. A LAGGING watch must first catch up
-     * from the store's history. A BLOCKED watch also has to catch up, but its watcher cannot accept
-     * more changes yet.
-     */
+    /** The revision up to which a scan of the past has searched for this watch, or 0. */
+    private long pastThrough;
+
+    /** The last change that this scan has found, or null. */
+    private @Nullable Position lastPastChange;
+
     enum State {
-        CURRENT,
-        LAGGING,
-        BLOCKED,
+        /** Starts in the past, and waits for a scan of the history. */
+        RESUMING,
+        /** Has delivered all changes that the scans have found. */
+        IDLE,
+        /** Has changes to deliver, and waits in its feed. */
+        BEHIND,
+        /** Waits until its watcher is done with a {@link LargeRevision}. */
+        PAUSED,
         CLOSED
     }
 
-    Watch(KeyRange keys, long from, boolean previous, Watcher watcher) {
-        this.keys = keys;
-        this.next = from;
+    Watch(WatchedRange range, long from, boolean previous, WatchFeed feed, Watcher watcher) {
+        this.range = range;
+        this.next = Position.startOf(from);
         this.previous = previous;
+        this.feed = feed;
         this.watcher = watcher;
     }
 
-    /** Returns whether the watch has no older changes left to deliver. */
+    /** Returns whether the watch has no changes left to deliver. */
     public boolean isCurrent() {
-        return state == State.CURRENT;
+        return state == State.IDLE;
+    }
+
+    /** Takes the result of a scan of the past. */
+    void scanned(HistoryScan scan) {
+        HistoryScan.Span span = scan.spans().get(range);
+        pastThrough = scan.through;
+        if (span != null) {
+            next = next.atLeast(span.first());
+            lastPastChange = span.last();
+        }
+    }
+
+    /**
+     * Returns the change up to which the watch has to read, or null if it has read everything.
+     * Moves {@link #next} over revisions that are known to have no change for it.
+     */
+    @Nullable
+    Position readUpTo() {
+        if (lastPastChange != null && !next.isAfter(lastPastChange)) {
+            return lastPastChange;
+        }
+        if (next.revision() <= pastThrough) {
+            next = Position.startOf(pastThrough + 1);
+        }
+        Position last = range.lastChange;
+        return last == null || next.isAfter(last) ? null : last;
     }
 }

@@ -2,51 +2,72 @@ package io.raftd.watch;
 
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.keys.KeyRange;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * An index that finds the watches whose key range contains a given key, without examining every
- * watch. Each watch is filed under the prefix that all keys in its range share. A search therefore
- * costs one lookup for each prefix length in use.
+ * Finds the watched ranges that contain a key, without examining every range. Each range is filed
+ * under the prefix that all of its keys share, so a search costs one lookup for each prefix length
+ * in use.
  */
 final class WatchIndex {
-    private final TreeMap<Integer, Map<ByteBuffer, Set<Watch>>> byLength = new TreeMap<>();
+    private final TreeMap<Integer, Map<ByteBuffer, Map<Bounds, WatchedRange>>> byLength =
+            new TreeMap<>();
 
-    void add(Watch watch) {
-        byte[] prefix = watch.keys.commonPrefix();
-        byLength.computeIfAbsent(prefix.length, length -> new HashMap<>())
-                .computeIfAbsent(ByteBuffer.wrap(prefix), group -> new LinkedHashSet<>())
-                .add(watch);
+    private record Bounds(ByteBuffer key, ByteBuffer end) {
+        static Bounds of(KeyRange keys) {
+            return new Bounds(ByteBuffer.wrap(keys.key()), ByteBuffer.wrap(keys.end()));
+        }
     }
 
-    void remove(Watch watch) {
-        byte[] prefix = watch.keys.commonPrefix();
-        Map<ByteBuffer, Set<Watch>> groups = requireNonNull(byLength.get(prefix.length));
-        groups.computeIfPresent(
-                ByteBuffer.wrap(prefix),
-                (same, group) -> group.remove(watch) && group.isEmpty() ? null : group);
-        if (groups.isEmpty()) {
+    /** Adds a range unless an equal one is there, and returns the one that the index has. */
+    WatchedRange add(WatchedRange range) {
+        byte[] prefix = range.keys.commonPrefix();
+        return byLength.computeIfAbsent(prefix.length, length -> new HashMap<>())
+                .computeIfAbsent(ByteBuffer.wrap(prefix), same -> new LinkedHashMap<>(2))
+                .computeIfAbsent(Bounds.of(range.keys), same -> range);
+    }
+
+    void remove(WatchedRange range) {
+        byte[] prefix = range.keys.commonPrefix();
+        var byPrefix = requireNonNull(byLength.get(prefix.length));
+        var ranges = requireNonNull(byPrefix.get(ByteBuffer.wrap(prefix)));
+        ranges.remove(Bounds.of(range.keys));
+        if (ranges.isEmpty()) {
+            byPrefix.remove(ByteBuffer.wrap(prefix));
+        }
+        if (byPrefix.isEmpty()) {
             byLength.remove(prefix.length);
         }
     }
 
-    void forEach(byte[] key, Consumer<Watch> action) {
-        for (Map.Entry<Integer, Map<ByteBuffer, Set<Watch>>> groups : byLength.entrySet()) {
-            if (groups.getKey() > key.length) {
-                return;
+    /** Passes on each range that contains the key, and returns the number of steps taken. */
+    int forEach(byte[] key, Consumer<WatchedRange> action) {
+        int steps = 0;
+        for (var byPrefix : byLength.entrySet()) {
+            if (byPrefix.getKey() > key.length) {
+                break;
             }
-            for (Watch watch : groups.getValue()
-                    .getOrDefault(ByteBuffer.wrap(key, 0, groups.getKey()), Set.of())) {
-                if (watch.keys.contains(key)) {
-                    action.accept(watch);
+            var ranges = byPrefix.getValue()
+                    .getOrDefault(ByteBuffer.wrap(key, 0, byPrefix.getKey()), Map.of());
+            for (WatchedRange range : ranges.values()) {
+                if (range.keys.contains(key)) {
+                    action.accept(range);
                 }
             }
+            steps += 1 + ranges.size();
         }
+        return steps;
+    }
+
+    void forAll(Consumer<WatchedRange> action) {
+        byLength.values()
+                .forEach(byPrefix ->
+                        byPrefix.values().forEach(ranges -> ranges.values().forEach(action)));
     }
 }

@@ -1,249 +1,298 @@
 package io.raftd.watch;
 
 import io.raftd.keys.KeyRange;
+import io.raftd.kv.HistoryView;
 import io.raftd.kv.LocalStore;
-import io.raftd.kv.command.Change;
-import io.raftd.kv.command.Query;
-import io.raftd.kv.command.QueryResult;
-import io.raftd.kv.command.QueryResult.Changes;
-import io.raftd.kv.command.QueryResult.Totals;
+import io.raftd.kv.StoreReader;
 import io.raftd.watch.Watch.State;
-import java.util.ArrayList;
+import io.raftd.work.Job;
+import io.raftd.work.Lane;
+import io.raftd.work.Quota;
+import io.raftd.work.Scheduler;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds all watches of one node, and delivers the store's changes to their watchers. A "current"
- * watch receives changes as they are applied. A "lagging" watch first catches up from the store's
- * history. A lagging watch is "blocked" while its watcher has no room for more changes.
- *
- * <p>The store must report each change to {@link #changed}. {@link #deliver} must run after each
- * turn of the node's event loop. Use this class only on the event loop.
+ * All watches of one node. {@link #scan} must run after each turn of the node, and the history must
+ * be kept from {@link #oldestNeeded} on. Use this class only on the event loop.
  */
 public final class Watches {
-    /**
-     * A watch ends if more than this many bytes of changes arrive while its watcher has no room.
-     */
-    public static final long MAX_WAITING_BYTES = Query.Changes.MAX_BYTES;
+    /** A client that has no room for this long no longer holds the history back, in ns. */
+    public static final long STALL_NS = 5_000_000_000L;
 
-    private static final int PAGES_PER_TURN = 32;
+    /** The same for a client in the middle of a large revision. */
+    public static final long LONG_STALL_NS = 60_000_000_000L;
 
-    /** The approximate heap size of a watch without its keys. */
-    private static final int WATCH_BYTES = 512;
+    /** The work of one {@link #scan}. It has to keep up with whatever a turn can apply. */
+    private static final long SCAN_WORK = 4L * Scheduler.TURN;
+
+    final PageCache pages;
 
     private final LocalStore store;
-    private final Runnable requestTurn;
-    private final long maxBytes;
+    private final Lane lane;
+    private final WatchFeed internal;
     private final WatchIndex index = new WatchIndex();
-    private final Set<Watch> open = new LinkedHashSet<>();
-    private final Set<Watch> lagging = new LinkedHashSet<>();
-    private List<Watch> touched = new ArrayList<>();
-    private long bytes;
+
+    /** The watches that are not idle. */
+    private final Set<Watch> unsettled = new LinkedHashSet<>();
+
+    /** The watches that start in the past, and wait for the next scan of it. */
+    private Set<Watch> resuming = new LinkedHashSet<>();
+
+    private boolean scanningPast;
+    private @Nullable HistoryScan scan;
+
+    /** The revision up to which the new changes have been scanned. */
+    private long scanned;
+
+    /** No unsettled watch that holds the history back needs an older revision. */
+    private long held = Long.MAX_VALUE;
+
+    private int size;
     private long cancelled;
 
-    /** The revision up to which current watches have delivered their changes. */
-    private long delivered;
-
-    /** The revision up to which the store has reported its changes without a gap. */
-    private long reported;
-
-    /**
-     * Creates an empty set of watches.
-     *
-     * @param store answers queries from the node's own state
-     * @param maxBytes how much memory all watches together may use
-     */
-    public Watches(LocalStore store, Runnable requestTurn, long maxBytes) {
+    public Watches(LocalStore store, Scheduler scheduler) {
         this.store = store;
-        this.requestTurn = requestTurn;
-        this.maxBytes = maxBytes;
-    }
-
-    public int size() {
-        return open.size();
-    }
-
-    /** Returns the number of watches that have ended because their watcher was too slow. */
-    public long cancelled() {
-        return cancelled;
+        pages = new PageCache(store);
+        lane = scheduler.lane();
+        internal = feed(scheduler.lane()::submit, () -> true);
     }
 
     /**
-     * Opens a watch, or returns null if the watches would exceed their memory limit. The watcher is
-     * first called by the next {@link #deliver}.
+     * Returns a feed for a client.
      *
-     * @param from the first revision to deliver, or 0 to start with the store's next revision
-     * @param previous whether the watcher also sends each key's previous item to its client
+     * @param lane runs the feed's jobs in the client's lane
+     * @param hasRoom whether the client can take a page. After returning false, the owner must call
+     *     {@link WatchFeed#resume} when it can.
      */
-    public @Nullable Watch open(KeyRange keys, long from, boolean previous, Watcher watcher) {
-        if (bytes + bytes(keys) > maxBytes) {
-            return null;
+    public WatchFeed feed(Consumer<Job> lane, BooleanSupplier hasRoom) {
+        return new WatchFeed(this, lane, hasRoom);
+    }
+
+    /** Opens a watch whose watcher sends nothing to a client, and so always has room. */
+    public Watch open(KeyRange keys, long from, Watcher watcher) {
+        return internal.open(keys, from, false, watcher);
+    }
+
+    Watch open(WatchFeed feed, KeyRange keys, long from, boolean previous, Watcher watcher) {
+        StoreReader reader = store.reader();
+        if (size++ == 0) {
+            scanned = reader.revision();
+            scan = null;
         }
-        long revision = store.totals().revision();
-        if (open.isEmpty()) {
-            delivered = revision;
-            reported = revision;
-        }
-        Watch watch = new Watch(keys, from == 0 ? revision + 1 : from, previous, watcher);
-        bytes += bytes(keys);
-        open.add(watch);
-        index.add(watch);
-        if (watch.next <= revision) {
-            lag(watch, watch.next);
-            requestTurn.run();
+        WatchedRange range = index.add(new WatchedRange(keys));
+        range.watches++;
+        Watch watch =
+                new Watch(range, from == 0 ? reader.revision() + 1 : from, previous, feed, watcher);
+        if (watch.next.revision() < reader.oldestRevision()
+                && watch.next.revision() <= reader.revision()) {
+            watch.refused = true;
+            fallBehind(watch);
+        } else if (watch.next.revision() <= horizon()) {
+            unsettle(watch);
+            resuming.add(watch);
+            scanPast();
+        } else {
+            settle(watch);
         }
         return watch;
     }
 
-    private static long bytes(KeyRange keys) {
-        return WATCH_BYTES + 2L * keys.key().length + keys.end().length;
+    /** Returns the last revision that the scan of new changes has begun on. */
+    private long horizon() {
+        return scan == null ? scanned : scan.through;
     }
 
     /** Ends a watch, unless it has ended already. Its watcher is not called again. */
     public void close(Watch watch) {
-        if (open.remove(watch)) {
-            bytes -= bytes(watch.keys);
-            index.remove(watch);
-            lagging.remove(watch);
+        if (watch.state != State.CLOSED) {
             watch.state = State.CLOSED;
+            size--;
+            unsettled.remove(watch);
+            resuming.remove(watch);
+            watch.feed.remove(watch);
+            watch.range.idle.remove(watch);
+            if (--watch.range.watches == 0) {
+                index.remove(watch.range);
+            }
         }
     }
 
-    /**
-     * Returns the revision up to which an open watch has delivered all changes that it asked for.
-     */
+    public int size() {
+        return size;
+    }
+
+    /** Returns the number of watches that lost their changes because their client did not read. */
+    public long cancelled() {
+        return cancelled;
+    }
+
+    /** Returns the revision up to which an open watch has delivered all of its changes. */
     public long through(Watch watch) {
-        return watch.isCurrent() ? Math.max(delivered, watch.next - 1) : watch.next - 1;
-    }
-
-    /** Requests a turn of the event loop, in which blocked watches check for room again. */
-    public void resume() {
-        if (!lagging.isEmpty()) {
-            requestTurn.run();
-        }
-    }
-
-    public void changed(Change change) {
-        if (!open.isEmpty()) {
-            reported += change.revision() == reported + 1 ? 1 : 0;
-            index.forEach(change.key(), watch -> collect(watch, change));
-        }
-    }
-
-    private void collect(Watch watch, Change change) {
-        if (watch.state == State.LAGGING || change.revision() < watch.next) {
-            return;
-        }
-        if (watch.isCurrent() && watch.waitingBytes <= MAX_WAITING_BYTES) {
-            if (watch.collected.isEmpty()) {
-                touched.add(watch);
-            }
-            watch.collected.add(change);
-        }
-        watch.waitingBytes += change.bytes(watch.previous);
+        return Math.max(watch.isCurrent() ? scanned : 0, watch.next.revision() - 1);
     }
 
     /**
-     * Delivers the changes of the last turn, and reads a limited number of history pages for the
-     * lagging watches.
+     * Looks at the changes that were applied since the last call, and has their watches served.
+     * Returns whether changes are left for the next turn.
      */
-    public void deliver() {
-        if (open.isEmpty()) {
-            touched.clear();
-            return;
+    public boolean scan() {
+        if (unsettled.isEmpty()) {
+            pages.clear();
+            held = Long.MAX_VALUE;
         }
-        Totals now = store.totals();
-        if (reported != now.revision()) {
-            // A snapshot or a restore has moved the revision without reporting changes.
-            open.stream().filter(Watch::isCurrent).forEach(watch -> lag(watch, through(watch) + 1));
+        if (size == 0) {
+            return false;
         }
-        List<Watch> due = touched;
-        touched = new ArrayList<>();
-        for (Watch watch : due) {
-            if (watch.isCurrent()) {
-                deliverCollected(watch, now);
-            }
+        StoreReader reader = store.reader();
+        if (scan == null && scanned >= reader.revision()) {
+            return false;
         }
-        delivered = now.revision();
-        reported = now.revision();
-        catchUp();
+        HistoryScan current =
+                scan == null ? new HistoryScan(index, scanned + 1, reader.revision()) : scan;
+        scan = current;
+        if (advance(current, new Quota(SCAN_WORK))) {
+            scan = null;
+            scanned = current.through;
+            current.spans().forEach(this::wake);
+        }
+        return scanned < reader.revision();
     }
 
-    private void deliverCollected(Watch watch, Totals now) {
-        List<Change> changes = watch.collected;
-        if (watch.waitingBytes > MAX_WAITING_BYTES || !watch.watcher.hasRoom(watch.waitingBytes)) {
-            lag(watch, changes.get(0).revision());
+    private boolean advance(HistoryScan unfinished, Quota quota) {
+        try (HistoryView history = store.reader().history()) {
+            return unfinished.advance(history, quota);
+        }
+    }
+
+    private void wake(WatchedRange range, HistoryScan.Span span) {
+        range.lastChange = span.last();
+        for (Iterator<Watch> idle = range.idle.iterator(); idle.hasNext(); ) {
+            Watch watch = idle.next();
+            if (!watch.next.isAfter(span.last())) {
+                idle.remove();
+                watch.next = watch.next.atLeast(span.first());
+                fallBehind(watch);
+            }
+        }
+    }
+
+    /** Starts one scan for all watches that are resuming, unless such a scan is under way. */
+    private void scanPast() {
+        if (scanningPast || resuming.isEmpty()) {
+            return;
+        }
+        scanningPast = true;
+        lane.execute(() -> {
+            Set<Watch> group = resuming;
+            resuming = new LinkedHashSet<>();
+            WatchIndex ranges = new WatchIndex();
+            long from = horizon() + 1;
+            for (Watch watch : group) {
+                ranges.add(watch.range);
+                from = Math.min(from, watch.next.revision());
+            }
+            HistoryScan past = new HistoryScan(ranges, from, horizon());
+            lane.continueWith(quota -> !advance(past, quota) || finish(past, group));
+        });
+    }
+
+    private boolean finish(HistoryScan past, Set<Watch> group) {
+        for (Watch watch : group) {
+            if (watch.state == State.RESUMING) {
+                watch.scanned(past);
+                settle(watch);
+            }
+        }
+        scanningPast = false;
+        scanPast();
+        return false;
+    }
+
+    /** Makes a watch idle, or queues it if it has more to deliver. */
+    void settle(Watch watch) {
+        if (watch.readUpTo() == null) {
+            watch.state = State.IDLE;
+            unsettled.remove(watch);
+            watch.range.idle.add(watch);
         } else {
-            watch.collected = new ArrayList<>();
-            send(watch, new Changes(changes, now.revision(), now.revision(), now.oldest()));
+            fallBehind(watch);
         }
     }
 
-    private void lag(Watch watch, long next) {
-        watch.next = next;
-        watch.state = State.LAGGING;
-        watch.collected = new ArrayList<>();
-        watch.waitingBytes = 0;
-        lagging.add(watch);
+    private void fallBehind(Watch watch) {
+        watch.state = State.BEHIND;
+        unsettle(watch);
+        watch.feed.add(watch);
     }
 
-    private void catchUp() {
-        int pages = 0;
-        for (Watch watch : List.copyOf(lagging)) {
-            if (watch.state == State.CLOSED) {
-                continue;
-            }
-            if (!watch.watcher.hasRoom(watch.blockedPageBytes)) {
-                block(watch);
-            } else if (pages++ < PAGES_PER_TURN) {
-                readPage(watch);
-            }
-        }
-        if (pages > 0) {
-            resume();
+    private void unsettle(Watch watch) {
+        unsettled.add(watch);
+        if (!watch.refused) {
+            held = Math.min(held, watch.next.revision());
         }
     }
 
-    private void block(Watch watch) {
-        watch.state = State.BLOCKED;
-        if (watch.waitingBytes > MAX_WAITING_BYTES && !(watch.watcher instanceof Watcher.Patient)) {
-            cancelled++;
+    /** Delivers one page of a watch that is behind. */
+    void deliverPage(Watch watch, Quota quota) {
+        Position last = watch.refused ? null : watch.readUpTo();
+        if (last != null && watch.withinRevision) {
+            last = last.atMost(Position.endOf(watch.next.revision()));
+        }
+        WatchPage page = last == null ? null : pages.read(watch, watch.next, last, quota);
+        if (last == null || page == null) {
             close(watch);
-            watch.watcher.tooSlow();
-        }
-    }
-
-    private void readPage(Watch watch) {
-        QueryResult result = store.query(new Query.Changes(watch.keys, watch.next, watch.previous));
-        if (!(result instanceof Changes page)) {
-            close(watch);
-            watch.watcher.compacted(result.revision());
+            watch.watcher.compacted(store.reader().oldestRevision());
             return;
         }
-        watch.blockedPageBytes = page.changes().stream()
-                .mapToLong(change -> change.bytes(watch.previous))
-                .sum();
-        if (!watch.watcher.hasRoom(watch.blockedPageBytes)) {
-            block(watch);
-            return;
+        boolean due = !page.changes().isEmpty() || watch.withinRevision && !page.isFragment();
+        if (due && page.isFragment() && !watch.withinRevision) {
+            watch.state = State.PAUSED;
+            if (watch.watcher.takeWhole(new LargeRevision(this, watch, last))) {
+                return;
+            }
         }
-        // A watch that still lags moves to the end, so that all watches get their turn.
-        lagging.remove(watch);
-        watch.state = State.CURRENT;
-        if (page.through() < page.revision()) {
-            lag(watch, watch.next);
-        }
-        send(watch, page);
-    }
-
-    private static void send(Watch watch, Changes page) {
-        watch.next = Math.max(watch.next, page.through() + 1);
-        watch.waitingBytes = 0;
-        watch.blockedPageBytes = 0;
-        if (!page.changes().isEmpty()) {
+        watch.withinRevision = page.isFragment() && (due || watch.withinRevision);
+        watch.next = page.next;
+        settle(watch);
+        if (due) {
             watch.watcher.changes(page);
+        }
+    }
+
+    /** Returns the oldest revision that the node should keep for the watches. */
+    public long oldestNeeded() {
+        return size == 0
+                ? Long.MAX_VALUE
+                : Math.min(held, scan == null ? scanned + 1 : scan.needs());
+    }
+
+    /**
+     * Decides anew which watches hold the history back. Call this regularly.
+     *
+     * @param memoryIsShort whether to give up all that the node keeps only for watches
+     */
+    public void review(long now, boolean memoryIsShort) {
+        StoreReader reader = store.reader();
+        long oldest = memoryIsShort ? reader.oldestRevision() : reader.oldestRetained();
+        held = Long.MAX_VALUE;
+        for (Watch watch : unsettled) {
+            long needed = watch.next.revision();
+            boolean stalled = watch.state == State.BEHIND
+                    && watch.feed.isStalled(now, watch.withinRevision ? LONG_STALL_NS : STALL_NS);
+            if (needed >= oldest && !stalled && !watch.refused) {
+                held = Math.min(held, needed);
+            } else if (needed < reader.oldestRetained()
+                    && stalled
+                    && !watch.refused
+                    && !watch.overtaken) {
+                watch.overtaken = true;
+                cancelled++;
+            }
         }
     }
 }

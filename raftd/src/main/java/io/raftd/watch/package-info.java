@@ -1,12 +1,16 @@
 /**
- * Delivers the changes of the key-value store to watchers, which pass the changes on to clients in
- * any protocol.
+ * Delivers the changes of the store to watchers, which pass them on to clients in any protocol.
  *
- * <p>A watch is either current or lagging. A current watch collects changes while they are applied,
- * and delivers them at the end of each turn of the node's event loop. A lagging watch reads pages
- * from the store's history until it is current again. A watch lags if it starts in the past, if its
- * watcher has no room for more changes, or if the node has installed a snapshot. Nothing is queued
- * for a slow watcher, so a slow watcher uses no extra memory and delays no other watch.
+ * <p>A watch is a position in the store's history. Nothing is queued for it, so a slow watcher
+ * costs no memory and delays nobody.
+ *
+ * <pre>
+ *   history --HistoryScan--> which ranges have changed --> their watches fall behind
+ *   a watch that is behind --WatchFeed, when its client has room--> WatchPage --> Watcher
+ * </pre>
+ *
+ * <p>After each turn, one scan looks at the new changes for all watches. Watches that start in the
+ * past share a scan too. Watches on the same range share their pages, and the encoded bytes.
  */
 @NullMarked
 package io.raftd.watch;

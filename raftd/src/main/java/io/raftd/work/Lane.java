@@ -40,6 +40,16 @@ public final class Lane implements Executor {
         });
     }
 
+    /**
+     * Runs a job within the slice that is running in this lane, and queues it only if that is not
+     * enough. Short jobs thus finish before they hold anything across a turn.
+     */
+    public void continueWith(Job job) {
+        if (job.run(quota)) {
+            submit(job);
+        }
+    }
+
     /** Charges work to the slice that is running in this lane, if there is one. */
     public void spend(long work) {
         quota.spend(work);

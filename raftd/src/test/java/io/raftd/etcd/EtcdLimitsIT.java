@@ -160,7 +160,9 @@ class EtcdLimitsIT {
                 .addSuccess(read)
                 .addSuccess(QueueKeys.delete(copyFromUtf8("big/l")))
                 .build();
-        assertThatThrownBy(() -> client.txn(between)).hasMessageContaining("the write took effect");
+        assertThat(numbers(
+                        client.txn(between).getResponses(1).getResponseRange().getKvsList()))
+                .isEqualTo(first(KEYS));
     }
 
     private static void deletionReturnsAllItems(EtcdTestClient client) throws Exception {

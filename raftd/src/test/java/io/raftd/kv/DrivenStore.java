@@ -29,6 +29,11 @@ public final class DrivenStore {
         store.apply(log.raise());
     }
 
+    /** Returns a way to whichever store is current. */
+    public LocalStore local() {
+        return query -> store.query(query);
+    }
+
     public QueryResult query(Query query) {
         return store.query(query);
     }

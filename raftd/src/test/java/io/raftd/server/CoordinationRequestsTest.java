@@ -6,7 +6,6 @@ import com.google.protobuf.TextFormat;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.raftd.kv.DrivenStore;
 import io.raftd.kv.command.CoordinationCommand;
-import io.raftd.kv.command.Query;
 import io.raftd.node.port.Input;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -28,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class CoordinationRequestsTest {
     private final ServerFixture server = new ServerFixture();
     private final Watches watches = server.services.watches();
-    private final DrivenStore store = new DrivenStore(server.store.listen(watches::changed));
+    private final DrivenStore store = new DrivenStore(server.store);
     private EmbeddedChannel client = server.client();
 
     private void send(long id, String text) throws IOException {
@@ -42,11 +41,10 @@ class CoordinationRequestsTest {
                 assertThat(write.featureLevel()).isEqualTo(CoordinationCommand.LEVEL);
                 write.reply().done(store.apply(write.command()));
             } else if (input instanceof Input.Read read) {
-                read.reply().done(store.query((Query) read.query()));
+                read.executor().execute(() -> read.reply().done(server.store.query(read.query())));
             }
         }
-        watches.deliver();
-        server.service.flush();
+        server.work();
     }
 
     private Response call(String text, ErrorCode expected) throws IOException {

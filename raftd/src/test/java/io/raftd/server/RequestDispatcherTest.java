@@ -12,11 +12,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.raftd.kv.DrivenStore;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandResult;
-import io.raftd.kv.command.Item;
 import io.raftd.kv.command.Query;
-import io.raftd.kv.command.QueryResult.Page;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.protocol.ErrorCode;
@@ -159,6 +158,7 @@ class RequestDispatcherTest {
 
     @Test
     void scanReturnsPage() {
+        new DrivenStore(server.store).put(2, "a", "pa", "pb", "pc", "pd", "pe", "q");
         ask(
                 Request.newBuilder()
                         .setScan(Scan.newBuilder()
@@ -166,15 +166,14 @@ class RequestDispatcherTest {
                                 .setAfter(bytes("pa"))
                                 .setLimit(3)),
                 Frame.EMPTY);
-        assertThat(((Input.Read) Objects.requireNonNull(server.inputs.peek())).query())
-                .usingRecursiveComparison()
-                .isEqualTo(new Query.Scan(
-                        new byte[] {'p'}, new byte[] {'p', 'a'}, 3, Query.Scan.PAGE_BYTES));
-        server.read(new Page(List.of(new Item(KEY, VALUE, 1, 2, 3)), true, 9, 7));
-        Response response = expect(client, 1, ErrorCode.OK);
-        assertThat(response.getPage().getMore()).isTrue();
-        assertThat(response.getPage().getKeys()).isEqualTo(7);
-        assertThat(response.getPage().getItems(0).getValue()).isEqualTo(bytes("vv"));
+        server.read();
+        var page = expect(client, 1, ErrorCode.OK).getPage();
+        assertThat(page.getMore()).isTrue();
+        assertThat(page.getKeys()).isEqualTo(7);
+        assertThat(page.getItemsList())
+                .map(item -> item.getKey().toStringUtf8())
+                .containsExactly("pb", "pc", "pd");
+        assertThat(page.getItems(0).getValue()).hasSize(2);
     }
 
     @Test

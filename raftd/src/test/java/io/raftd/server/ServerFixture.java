@@ -89,6 +89,9 @@ final class ServerFixture {
     private final @Nullable FaultInjection faults;
     int served;
 
+    /** The time that the turns are given, in ns. */
+    long now;
+
     @Nullable
     RuntimeException brokenBy;
 
@@ -102,8 +105,8 @@ final class ServerFixture {
      */
     final KeyValueStore store = new KeyValueStore();
 
-    final StoreServices services =
-            new StoreServices(store::query, input -> !inboxFull && inputs.add(input), () -> {});
+    final StoreServices services = new StoreServices(
+            store::query, input -> !inboxFull && inputs.add(input), () -> 0, () -> {});
 
     final Pools pools = Pools.of(448 << 20, 100);
 
@@ -305,6 +308,21 @@ final class ServerFixture {
     void write(CommandResult result) {
         ((Input.Propose) inputs.remove()).reply().done(result);
         service.flush();
+    }
+
+    /** Confirms the oldest read, and lets the server answer it from {@link #store}. */
+    void read() {
+        Input.Read read = (Input.Read) inputs.remove();
+        read.executor().execute(() -> read.reply().done(store.query(read.query())));
+        work();
+    }
+
+    /** Runs turns until the reads and watches have nothing more to do. */
+    void work() {
+        do {
+            services.runTurn(now);
+            service.flush();
+        } while (services.scheduler().hasWork());
     }
 
     void read(QueryResult answer) {

@@ -1,15 +1,13 @@
 package io.raftd.sim;
 
 import io.raftd.kv.KeyValueStore;
-import io.raftd.kv.LocalStore;
-import io.raftd.kv.command.Query;
-import io.raftd.kv.command.QueryResult;
 import io.raftd.node.Node;
 import io.raftd.node.NodeOptions;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Ports;
 import io.raftd.node.port.RecoveredState;
+import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
@@ -18,8 +16,8 @@ import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.LogSummary;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.server.StoreServices;
 import io.raftd.storage.DataDirectory;
-import io.raftd.watch.Watches;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,7 +44,8 @@ final class Incarnation {
     private final Invariants.Watched watched;
     private final RecoveredState recovered;
     private final Node node;
-    private final Watches watches = new Watches(this::query, this::scheduleTurn, 1 << 20);
+    private final StoreServices services =
+            new StoreServices(this::query, this::offer, () -> 0, this::scheduleTurn);
     private final List<Runnable> answers = new ArrayList<>();
 
     /**
@@ -85,8 +84,7 @@ final class Incarnation {
         }
         world.releases().stored(machine, log);
         watched.durableState().recovered(recovered, log);
-        KeyValueStore store =
-                (KeyValueStore) opened.restore(new KeyValueStore().listen(watches::changed));
+        KeyValueStore store = (KeyValueStore) opened.restore(new KeyValueStore());
         watched.restarted(recovered.snapshot(), store.digest());
         Ports ports = new Ports(
                 new WatchedStorage(opened.storage(), watched.durableState(), world.timeline()),
@@ -120,16 +118,12 @@ final class Incarnation {
         return log;
     }
 
-    private QueryResult query(Query query) {
-        return (QueryResult) node.query(query);
+    private StateMachine.Answer query(StateMachine.Query query) {
+        return node.query(query);
     }
 
-    LocalStore store() {
-        return this::query;
-    }
-
-    Watches watches() {
-        return watches;
+    StoreServices services() {
+        return services;
     }
 
     private long localNow() {
@@ -328,7 +322,9 @@ final class Incarnation {
         List<Runnable> replies = List.copyOf(answers);
         answers.clear();
         replies.forEach(Runnable::run);
-        watches.deliver();
+        if (services.runTurn(localNow())) {
+            scheduleTurn();
+        }
         planWake();
     }
 

@@ -1,13 +1,14 @@
 package io.raftd.sim;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
-import io.raftd.kv.command.QueryResult;
 import io.raftd.watch.Watch;
+import io.raftd.watch.WatchFeed;
+import io.raftd.watch.WatchPage;
 import io.raftd.watch.Watcher;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -63,14 +64,14 @@ final class SimWatcher {
         disconnect();
         SimNode node = world.anyNode(random);
         Incarnation process = node.process();
-        if (process != null && process.store().totals().keepsHistory()) {
+        if (process != null && process.services().store().totals().keepsHistory()) {
             current = new Subscription(node, process);
         }
     }
 
     private void disconnect() {
         if (current != null) {
-            current.process.watches().close(current.watch);
+            current.process.services().watches().close(current.watch);
             current = null;
         }
     }
@@ -82,7 +83,9 @@ final class SimWatcher {
     private final class Subscription implements Watcher {
         private final SimNode node;
         private final Incarnation process;
+        private final WatchFeed feed;
         private final Watch watch;
+        private final List<Change> fragments = new ArrayList<>();
         private boolean reading = true;
         private long sent;
         private long received;
@@ -90,14 +93,17 @@ final class SimWatcher {
         Subscription(SimNode node, Incarnation process) {
             this.node = node;
             this.process = process;
-            watch = requireNonNull(process.watches().open(keys, next, true, this));
+            feed = process.services()
+                    .watches()
+                    .feed(process.services().scheduler().lane()::submit, () -> reading);
+            watch = feed.open(keys, next, true, this);
         }
 
         /** Asks for a progress report, and stops or resumes reading. */
         void poll() {
-            send(List.of(), process.watches().through(watch));
+            send(List.of(), process.services().watches().through(watch));
             reading = random.withProbability(0.8);
-            process.watches().resume();
+            feed.resume();
         }
 
         private void send(List<Change> page, long through) {
@@ -120,13 +126,12 @@ final class SimWatcher {
         }
 
         @Override
-        public boolean hasRoom(long bytes) {
-            return reading;
-        }
-
-        @Override
-        public void changes(QueryResult.Changes page) {
-            send(page.changes(), page.through());
+        public void changes(WatchPage page) {
+            fragments.addAll(page.changes());
+            if (!page.isFragment()) {
+                send(List.copyOf(fragments), page.through());
+                fragments.clear();
+            }
         }
 
         @Override
@@ -141,11 +146,6 @@ final class SimWatcher {
                 next = oldest;
                 move();
             });
-        }
-
-        @Override
-        public void tooSlow() {
-            throw new Violation("Watch: " + node.id() + " cancels a watch with a small backlog");
         }
     }
 }

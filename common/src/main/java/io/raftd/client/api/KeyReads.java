@@ -1,7 +1,6 @@
 package io.raftd.client.api;
 
 import com.google.protobuf.ByteString;
-
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangePage;
 import io.raftd.protocol.wire.Get;
@@ -9,7 +8,6 @@ import io.raftd.protocol.wire.Got;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Txn;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +67,18 @@ final class KeyReads {
     }
 
     CompletableFuture<KeyListing> page(TxnOp.Read read) {
-        return calls.send(request(read))
+        return page(request(read), read);
+    }
+
+    /** Reads a page, and has the node keep its revision for the page that will follow. */
+    CompletableFuture<KeyListing> pageOfList(TxnOp.Read read) {
+        Request.Builder request = request(read);
+        request.getTxnBuilder().getThenBuilder(0).getRangeBuilder().setHold(true);
+        return page(request, read);
+    }
+
+    private CompletableFuture<KeyListing> page(Request.Builder request, TxnOp.Read read) {
+        return calls.send(request)
                 .thenApply(response -> listing(response, read.wire.getRange().getRevision()));
     }
 
@@ -95,7 +104,7 @@ final class KeyReads {
     }
 
     private CompletableFuture<KeyListing> collect(TxnOp.Read read, List<KeyItem> items) {
-        return page(read).thenCompose(page -> {
+        return pageOfList(read).thenCompose(page -> {
             items.addAll(page.items());
             return page.more()
                     ? collect(read.after(page), items)

@@ -43,6 +43,15 @@ public final class KeyWatch implements AutoCloseable {
     }
 
     /**
+     * Returns why the nodes keep refusing this watch, for example because they have too many. The
+     * watch delivers nothing meanwhile, but keeps trying and loses no change that the history
+     * keeps.
+     */
+    public Optional<RaftdException> refusal() {
+        return source.refusal();
+    }
+
+    /**
      * Waits for the next batch.
      *
      * @throws CompactedException if the cluster no longer has the next changes

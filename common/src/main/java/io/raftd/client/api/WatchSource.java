@@ -42,6 +42,10 @@ final class WatchSource implements ClusterCalls.Resource {
                 calls.wire, request, this::changed, outcome -> fail(RaftdException.of(outcome)));
     }
 
+    Optional<RaftdException> refusal() {
+        return Optional.ofNullable(feed.refusal()).map(RaftdException::of);
+    }
+
     /** Starts or continues fetching. Any thread may call this. */
     void resume() {
         calls.wire.execute(this::fetch);
@@ -56,7 +60,7 @@ final class WatchSource implements ClusterCalls.Resource {
             feed.start();
         } else {
             calls.when(
-                    calls.reads.page(TxnOp.get(keys).at(revision)),
+                    calls.reads.pageOfList(TxnOp.get(keys).at(revision)),
                     page -> listed(keys, page),
                     error -> calls.retry(error, this::fetch, this::fail));
         }

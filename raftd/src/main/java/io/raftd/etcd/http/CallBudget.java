@@ -30,10 +30,6 @@ final class CallBudget {
         return requests.used() + responses;
     }
 
-    int maxResponseBytes() {
-        return Math.toIntExact(2 * limit);
-    }
-
     /**
      * Returns whether memory for responses is low. If so, streams must wait, and clients that do
      * not read their responses are disconnected.
@@ -68,9 +64,20 @@ final class CallBudget {
             responses += bytes;
         }
 
-        /** Returns whether a stream that has {@code queued} bytes should produce a response. */
+        /**
+         * Returns whether a stream that has {@code queued} bytes should produce a response. While
+         * memory is short, a client that has read everything still gets one response at a time.
+         */
         boolean hasRoom(long queued, int bytes) {
-            return isShortForResponses() ? isSmall(queued, 2L * bytes) : queued < STREAM_BYTES;
+            if (!isShortForResponses()) {
+                return queued < STREAM_BYTES;
+            }
+            return isSmall(queued, 2L * bytes) || ownResponses == 0 && responses < limit;
+        }
+
+        /** Returns whether the connection has read enough of its responses to start more work. */
+        boolean mayWork() {
+            return ownResponses < limit / 4;
         }
 
         /**

@@ -13,6 +13,7 @@ import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.grpc.GrpcFormat;
 import io.raftd.etcd.grpc.Http2Link;
 import io.raftd.etcd.grpc.LinkStream;
+import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcStatus;
@@ -114,11 +115,31 @@ final class GrpcCall extends IncomingCall implements LinkStream.Receiver {
 
     @Override
     void writeResponse(Message response) {
+        write(GrpcFormat.encode(response, connection.channel.alloc()));
+    }
+
+    @Override
+    PieceEncoder encoder(LargeMessage response) {
+        return new GrpcEncoder(response, this::write);
+    }
+
+    private void write(ByteBuf bytes) {
         if (!responding) {
             responding = true;
             stream.sendHeaders(RESPONSE);
         }
-        stream.send(GrpcFormat.encode(response, connection.channel.alloc()));
+        stream.send(bytes);
+    }
+
+    /** A watch resumes only after a disconnect, but a unary call can be told why it ends. */
+    @Override
+    void cutOff(RpcStatus status) {
+        if (method().kind() == RpcMethod.Kind.UNARY) {
+            output.clear();
+            writeStatus(status);
+        } else {
+            super.cutOff(status);
+        }
     }
 
     @Override

@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.etcd.wire.AlarmRequest;
 import io.raftd.etcd.wire.AlarmResponse;
@@ -111,6 +112,11 @@ final class HealthPage {
         @Override
         void writeResponse(Message response) {
             next.accept(response);
+        }
+
+        @Override
+        PieceEncoder encoder(LargeMessage response) {
+            throw new IllegalStateException(method().path() + " has no large response");
         }
 
         @Override

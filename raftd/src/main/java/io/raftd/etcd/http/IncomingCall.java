@@ -10,12 +10,18 @@ import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.grpc.GrpcFormat;
 import io.raftd.etcd.grpc.InputBuffer;
 import io.raftd.etcd.grpc.OutputQueue;
+import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.RpcCall;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcListener;
 import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcService;
 import io.raftd.etcd.rpc.RpcStatus;
+import io.raftd.etcd.rpc.SharedElements;
+import io.raftd.work.Job;
+import io.raftd.work.Quota;
+import io.raftd.work.Scheduler;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +62,9 @@ abstract class IncomingCall implements RpcCall {
     /** The service's listener, or null if the service gets no more events. */
     private @Nullable RpcListener listener;
 
+    /** The large response that is being sent, or null. */
+    private @Nullable Transfer transfer;
+
     private long timeoutMillis;
     private long reserved;
     private int holds;
@@ -90,9 +99,16 @@ abstract class IncomingCall implements RpcCall {
     /** Lets the client send more. */
     void readMore() {}
 
-    abstract void writeResponse(Message response) throws GrpcException;
+    abstract void writeResponse(Message response);
+
+    abstract PieceEncoder encoder(LargeMessage response);
 
     abstract void writeStatus(RpcStatus status);
+
+    /** Ends the call in the middle of a response, so that the client cannot take it for whole. */
+    void cutOff(RpcStatus status) {
+        connection.channel.close();
+    }
 
     /** Passes the call to a service. {@code timeout} is the header {@code grpc-timeout}. */
     final void start(
@@ -172,7 +188,9 @@ abstract class IncomingCall implements RpcCall {
         return open
                 && expectsInput
                 && isBidirectional()
-                && (paused || !connection.account.hasRoom(output.bytes() / 2, 0));
+                && (paused
+                        || transfer != null
+                        || !connection.account.hasRoom(output.bytes() / 2, 0));
     }
 
     private boolean isBidirectional() {
@@ -232,6 +250,9 @@ abstract class IncomingCall implements RpcCall {
      * next response. If either step is not possible yet, the call keeps waiting.
      */
     final void resume() {
+        if (transfer != null) {
+            transfer.resume();
+        }
         receive(Unpooled.EMPTY_BUFFER, false);
         if (roomWanted != NO_ROOM_WANTED && hasRoom(roomWanted)) {
             roomWanted = NO_ROOM_WANTED;
@@ -273,8 +294,9 @@ abstract class IncomingCall implements RpcCall {
     /** Ends the call on behalf of the transport, and tells the service. */
     final void abort(RpcStatus status) {
         if (open) {
+            boolean cut = isWithinResponse();
             cancel();
-            writeStatus(status);
+            finish(status, cut);
         }
     }
 
@@ -299,6 +321,21 @@ abstract class IncomingCall implements RpcCall {
         open = false;
         listener = null;
         input.clear();
+        if (transfer != null) {
+            transfer.end();
+        }
+    }
+
+    private boolean isWithinResponse() {
+        return transfer != null && transfer.encoder.hasBegun();
+    }
+
+    private void finish(RpcStatus status, boolean cut) {
+        if (cut) {
+            cutOff(status);
+        } else {
+            writeStatus(status);
+        }
     }
 
     @Override
@@ -318,7 +355,7 @@ abstract class IncomingCall implements RpcCall {
 
     @Override
     public final boolean hasRoom(int bytes) {
-        if (open && !connection.account.hasRoom(output.bytes(), bytes)) {
+        if (open && (transfer != null || !connection.account.hasRoom(output.bytes(), bytes))) {
             roomWanted = Math.max(0, bytes);
             connection.waiting.add(this);
             return false;
@@ -328,29 +365,51 @@ abstract class IncomingCall implements RpcCall {
 
     @Override
     public final void send(Message response) {
-        if (!open) {
-            return;
-        }
-        int bytes = response.getSerializedSize();
-        try {
-            if (bytes < 0 || bytes > connection.server.budget.maxResponseBytes()) {
-                throw responseTooLarge();
-            }
-            if (connection.account.accepts(output.bytes(), bytes)) {
-                writeResponse(response);
-            } else {
-                abortFromService(UNREAD);
-            }
-        } catch (GrpcException e) {
-            abortFromService(e.status());
+        if (maySend(response.getSerializedSize())) {
+            writeResponse(response);
         }
     }
 
-    final GrpcException responseTooLarge() {
-        return new GrpcException(
-                RpcCode.RESOURCE_EXHAUSTED,
-                "raftd: the answer is larger than " + connection.server.budget.maxResponseBytes()
-                        + " bytes; next: read the keys in pages, with a limit");
+    @Override
+    public final void send(Message head, int field, SharedElements elements) {
+        if (maySend(head.getSerializedSize())) {
+            try {
+                encoder(LargeMessage.of(head, field, List.of(elements)))
+                        .encode(new Quota(Long.MAX_VALUE));
+            } catch (GrpcException e) {
+                abortFromService(e.status());
+            }
+        }
+    }
+
+    @Override
+    public final void send(LargeMessage response, Runnable ended) {
+        checkNoTransfer();
+        if (open) {
+            transfer = new Transfer(encoder(response), ended);
+            transfer.resume();
+        } else {
+            ended.run();
+        }
+    }
+
+    private void checkNoTransfer() {
+        if (transfer != null) {
+            throw new IllegalStateException("a response of " + method().path() + " is under way");
+        }
+    }
+
+    private boolean maySend(int bytes) {
+        checkNoTransfer();
+        if (open && !connection.account.accepts(output.bytes(), bytes)) {
+            abortFromService(UNREAD);
+        }
+        return open;
+    }
+
+    @Override
+    public final void submit(Job job) {
+        connection.submit(job);
     }
 
     /** Ends the call now, but tells the service only after the service's method has returned. */
@@ -371,9 +430,59 @@ abstract class IncomingCall implements RpcCall {
     @Override
     public final void close(RpcStatus status) {
         boolean wasOpen = open;
+        boolean cut = isWithinResponse();
         end();
         if (wasOpen) {
-            writeStatus(status);
+            finish(status, cut);
+        }
+    }
+
+    /** Encodes a large response whenever the call's output has room. */
+    private final class Transfer implements Job {
+        private final PieceEncoder encoder;
+        private final Runnable ended;
+        private boolean submitted;
+
+        Transfer(PieceEncoder encoder, Runnable ended) {
+            this.encoder = encoder;
+            this.ended = ended;
+        }
+
+        void resume() {
+            if (!submitted && mayContinue()) {
+                submitted = true;
+                submit(this);
+            }
+        }
+
+        private boolean mayContinue() {
+            boolean room = connection.account.hasRoom(output.bytes(), Scheduler.SLICE);
+            if (!room) {
+                connection.waiting.add(IncomingCall.this);
+            }
+            return room;
+        }
+
+        @Override
+        public boolean run(Quota quota) {
+            submitted = transfer == this && mayContinue();
+            try {
+                if (submitted && encoder.encode(quota)) {
+                    end();
+                }
+            } catch (GrpcException e) {
+                abort(e.status());
+            } catch (LargeMessage.Lost e) {
+                abort(e.status());
+            }
+            return submitted && transfer == this;
+        }
+
+        void end() {
+            if (transfer == this) {
+                transfer = null;
+                ended.run();
+            }
         }
     }
 }

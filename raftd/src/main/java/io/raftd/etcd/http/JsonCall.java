@@ -6,7 +6,6 @@ import com.google.gson.JsonObject;
 import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Message;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufOutputStream;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObjectDecoder;
@@ -15,12 +14,13 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.grpc.GrpcFormat;
+import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcStatus;
 import java.io.IOException;
-import java.io.OutputStreamWriter;
-import java.io.Writer;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +38,10 @@ final class JsonCall extends IncomingCall {
     private final HttpRequest request;
     private final JsonSplitter splitter;
     private boolean streaming;
+
+    /** Whether the length of the response is unknown when its head is written. */
+    private boolean unsized;
+
     private boolean responding;
 
     JsonCall(JsonConnection http, HttpRequest request) {
@@ -52,6 +56,7 @@ final class JsonCall extends IncomingCall {
 
     void begin(RpcMethod called) {
         streaming = called.kind() != RpcMethod.Kind.UNARY;
+        unsized = streaming;
         start(
                 http.service,
                 called,
@@ -101,22 +106,29 @@ final class JsonCall extends IncomingCall {
     }
 
     @Override
-    void writeResponse(Message response) throws GrpcException {
-        int limit = http.server.budget.maxResponseBytes();
-        ByteBuf body = http.channel
-                .alloc()
-                .ioBuffer(Math.min(limit, response.getSerializedSize() / 2 * 3), limit);
+    void writeResponse(Message response) {
+        StringWriter text = new StringWriter().append(prefix());
         try {
-            Writer text = new OutputStreamWriter(new ByteBufOutputStream(body), UTF_8);
-            text.write(streaming ? "{\"result\":" : "");
             JsonCodec.write(response, new JsonWriter(text));
-            text.write(streaming ? "}\n" : "");
-            text.flush();
-        } catch (IOException | IndexOutOfBoundsException full) {
-            body.release();
-            throw responseTooLarge();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        write(HttpResponseStatus.OK, JSON, body);
+        write(HttpResponseStatus.OK, JSON, bytes(text.append(suffix()).toString()));
+    }
+
+    @Override
+    PieceEncoder encoder(LargeMessage response) {
+        unsized = true;
+        return new JsonEncoder(
+                response, prefix(), suffix(), piece -> write(HttpResponseStatus.OK, JSON, piece));
+    }
+
+    private String prefix() {
+        return streaming ? "{\"result\":" : "";
+    }
+
+    private String suffix() {
+        return streaming ? "}\n" : "";
     }
 
     @Override
@@ -172,7 +184,7 @@ final class JsonCall extends IncomingCall {
      * ends when the connection closes.
      */
     private boolean isChunked() {
-        return streaming && request.protocolVersion().isKeepAliveDefault();
+        return unsized && request.protocolVersion().isKeepAliveDefault();
     }
 
     private void write(HttpResponseStatus status, String type, ByteBuf body) {
@@ -199,7 +211,7 @@ final class JsonCall extends IncomingCall {
                 .add("Content-Type: " + type);
         if (isChunked()) {
             head.add("Transfer-Encoding: chunked");
-        } else if (!streaming) {
+        } else if (!unsized) {
             head.add("Content-Length: " + length);
         }
         if (status.equals(HttpResponseStatus.METHOD_NOT_ALLOWED)) {

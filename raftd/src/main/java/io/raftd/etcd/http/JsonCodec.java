@@ -133,15 +133,17 @@ final class JsonCodec {
     }
 
     static void write(Message message, JsonWriter out) throws IOException {
-        out.beginObject();
-        for (Map.Entry<FieldDescriptor, Object> entry : message.getAllFields().entrySet()) {
-            writeValue(entry.getKey(), entry.getValue(), out.name(entry.getKey().getName()));
-        }
+        writeFields(message, out.beginObject());
         out.endObject();
     }
 
-    private static void writeValue(FieldDescriptor field, Object value, JsonWriter out)
-            throws IOException {
+    static void writeFields(Message message, JsonWriter out) throws IOException {
+        for (Map.Entry<FieldDescriptor, Object> entry : message.getAllFields().entrySet()) {
+            writeValue(entry.getKey(), entry.getValue(), out.name(entry.getKey().getName()));
+        }
+    }
+
+    static void writeValue(FieldDescriptor field, Object value, JsonWriter out) throws IOException {
         if (value instanceof List<?> elements) {
             out.beginArray();
             for (Object element : elements) {

@@ -7,6 +7,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.raftd.etcd.rpc.RpcService;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.security.Caller;
+import io.raftd.work.Job;
+import io.raftd.work.Lane;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,6 +38,7 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
     final Channel channel;
     final RpcService service;
     final CallBudget.Account account;
+    private final Lane lane;
 
     /** The calls that are open or have queued output. */
     final Set<IncomingCall> calls = new LinkedHashSet<>();
@@ -62,6 +65,7 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
         this.channel = channel;
         service = server.api.connect(caller);
         account = server.budget.new Account(caller);
+        lane = server.api.scheduler().lane(account::mayWork);
     }
 
     /** Returns the handler that comes before this one in the pipeline. */
@@ -106,7 +110,20 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /** Runs a job in this connection's lane. If the job throws, only this connection ends. */
+    final void submit(Job job) {
+        lane.submit(quota -> {
+            try {
+                return job.run(quota);
+            } catch (RuntimeException e) {
+                fail(e);
+                return false;
+            }
+        });
+    }
+
     private void resumeCalls() {
+        lane.resume();
         if (!waiting.isEmpty()) {
             List<IncomingCall> due = List.copyOf(waiting);
             waiting.clear();
@@ -158,6 +175,7 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
         server.closed(this);
         countUnwritten();
         List.copyOf(calls).forEach(IncomingCall::release);
+        lane.resume();
         service.disconnected();
     }
 

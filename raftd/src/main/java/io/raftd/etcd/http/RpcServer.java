@@ -11,7 +11,12 @@ import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcService;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.security.Caller;
+import io.raftd.work.Job;
+import io.raftd.work.Lane;
+import io.raftd.work.Quota;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,12 +43,15 @@ final class RpcServer {
 
     private final EventLoop loop;
     private final Set<RpcConnection> connections = new LinkedHashSet<>();
+    private final Lane lane;
     private @Nullable Future<?> sweeping;
+    private Iterator<RpcConnection> unswept = Collections.emptyIterator();
 
     /** Creates a server. Unread responses may use as much memory as requests, up to 64 MiB. */
     RpcServer(EventLoop loop, RpcApi api, Pool requests) {
         this.loop = loop;
         this.api = api;
+        lane = api.scheduler().lane();
         ownService = api.connect(Caller.ANYONE);
         budget = new CallBudget(requests);
         for (RpcMethod method : api.methods()) {
@@ -62,7 +70,7 @@ final class RpcServer {
         channel.pipeline().addLast(connection.decoder(), connection);
         if (sweeping == null) {
             sweeping = loop.scheduleWithFixedDelay(
-                    () -> sweep(System.nanoTime()), SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS);
+                    this::beginSweep, SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -79,8 +87,24 @@ final class RpcServer {
         List.copyOf(connections).forEach(connection -> connection.close(STOPPED));
     }
 
-    void sweep(long now) {
-        List.copyOf(connections).forEach(connection -> connection.sweep(now));
+    private void beginSweep() {
+        if (!unswept.hasNext()) {
+            lane.submit(sweep(System.nanoTime()));
+        }
+    }
+
+    /** Returns a job that checks the timeouts of all connections and their calls. */
+    Job sweep(long now) {
+        Iterator<RpcConnection> rest = List.copyOf(connections).iterator();
+        unswept = rest;
+        return quota -> {
+            while (rest.hasNext() && !quota.isUsedUp()) {
+                RpcConnection connection = rest.next();
+                quota.spend(Quota.KEY * (1L + connection.calls.size()));
+                connection.sweep(now);
+            }
+            return rest.hasNext();
+        };
     }
 
     void closed(RpcConnection connection) {

@@ -2,6 +2,7 @@ package io.raftd.etcd.rpc;
 
 import io.raftd.monitoring.Page;
 import io.raftd.security.Caller;
+import io.raftd.work.Scheduler;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,8 @@ public interface RpcApi {
     default @Nullable CompletableFuture<Page> page(String path, List<String> parameters) {
         return null;
     }
+    /** Returns the scheduler that runs the long work of all calls. */
+    Scheduler scheduler();
 
     /** Creates the service for a new connection. */
     RpcService connect(Caller caller);

@@ -1,6 +1,7 @@
 package io.raftd.etcd.rpc;
 
 import com.google.protobuf.Message;
+import io.raftd.work.Job;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,19 @@ public interface RpcCall {
      * first. For work that refers to the request and cannot be cancelled.
      */
     Runnable holdMemory();
+    /** Queues a response whose field number {@code field} has elements that others get too. */
+    void send(Message head, int field, SharedElements elements);
+
+    /**
+     * Sends a response piece by piece, as fast as the client reads. Until it is queued whole, the
+     * call has no room, nothing else may be sent, and {@link #close} cuts the response off.
+     *
+     * @param ended runs when the response is queued whole or the call has ended, perhaps at once
+     */
+    void send(LargeMessage response, Runnable ended);
+
+    /** Runs a job in the lane of the call's connection, even if the call ends meanwhile. */
+    void submit(Job job);
 
     /** Pauses or resumes the delivery of a bidirectional call's requests. */
     void pauseInput(boolean paused);

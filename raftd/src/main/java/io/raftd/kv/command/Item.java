@@ -28,6 +28,11 @@ public record Item(
      * {@value #OVERHEAD} bytes for the metadata.
      */
     public long bytes() {
-        return (long) key.length + value.length + OVERHEAD;
+        return bytes(key.length, value.length);
+    }
+
+    /** Returns {@link #bytes()} for an item with these lengths. */
+    public static long bytes(int keyLength, int valueLength) {
+        return (long) keyLength + valueLength + OVERHEAD;
     }
 }

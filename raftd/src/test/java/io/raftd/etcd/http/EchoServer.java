@@ -29,6 +29,8 @@ import io.raftd.etcd.wire.PutRequest;
 import io.raftd.protocol.Endpoint;
 import io.raftd.security.Caller;
 import io.raftd.transport.accept.ProtocolDetector;
+import io.raftd.work.Quota;
+import io.raftd.work.Scheduler;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -60,6 +62,7 @@ final class EchoServer implements RpcApi, AutoCloseable {
 
     private final EventLoopGroup group =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    private final Scheduler scheduler = new Scheduler(this::requestTurn);
     private final Channel listener;
 
     EchoServer() {
@@ -114,9 +117,28 @@ final class EchoServer implements RpcApi, AutoCloseable {
      */
     void skip(int seconds) {
         onLoop(() -> {
-            rpc.sweep(System.nanoTime());
-            rpc.sweep(System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds));
+            rpc.sweep(System.nanoTime()).run(new Quota(Long.MAX_VALUE));
+            rpc.sweep(System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds))
+                    .run(new Quota(Long.MAX_VALUE));
         });
+    }
+
+    private void requestTurn() {
+        if (!group.isShuttingDown()) {
+            group.schedule(this::turn, 0, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void turn() {
+        scheduler.runTurn();
+        if (scheduler.hasWork()) {
+            requestTurn();
+        }
+    }
+
+    @Override
+    public Scheduler scheduler() {
+        return scheduler;
     }
 
     @Override

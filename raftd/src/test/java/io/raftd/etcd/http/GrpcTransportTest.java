@@ -202,10 +202,12 @@ class GrpcTransportTest {
         assertEchoes(1 << 20);
         try (var flood = client.stream("/Flood", PutRequest.parser())) {
             flood.send(message(50_000));
-            server.skip(3);
             assertThat(flood.next(BOUND)).isNotNull();
-            assertThat(server.cancelled).hasValue(100);
+            assertThat(server.cancelled).hasValue(0);
         }
+        await().atMost(BOUND).untilAsserted(() -> assertThat(server.cancelled).hasValue(1));
+        server.skip(3);
+        await().atMost(BOUND).untilAsserted(() -> assertThat(server.cancelled).hasValue(101));
     }
 
     @Test

@@ -1,0 +1,80 @@
+package io.raftd.etcd;
+
+import com.google.protobuf.Message;
+import io.raftd.etcd.rpc.LargeMessage;
+import io.raftd.read.Walk;
+import io.raftd.work.Quota;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A repeated field whose elements come from a walk. If they are few, they are collected, and the
+ * response is an ordinary message. Otherwise they are walked again when the response is sent.
+ */
+final class LongField<T> {
+    private final EtcdRead read;
+    private final Supplier<Walk<T>> walks;
+    private final ToIntFunction<T> size;
+    private @Nullable Walk<T> walk;
+    private @Nullable List<T> collected = new ArrayList<>();
+
+    /** {@code walks} must yield the same elements each time. */
+    LongField(EtcdRead read, Supplier<Walk<T>> walks, ToIntFunction<T> size) {
+        this.read = read;
+        this.walks = walks;
+        this.size = size;
+    }
+
+    /** Continues until the quota is used up. Returns whether it is known if the field is short. */
+    boolean collect(Quota quota) {
+        while (collected != null && (walk == null || !walk.isDone())) {
+            if (quota.isUsedUp()) {
+                return false;
+            }
+            walk = walk == null ? walks.get() : walk;
+            T element = walk.isDone() ? null : walk.next(quota);
+            if (element != null) {
+                int bytes = Quota.KEY + size.applyAsInt(element);
+                quota.spend(bytes);
+                collected.add(element);
+                if (!read.keeps(bytes)) {
+                    collected = null;
+                    walk = null;
+                }
+            }
+        }
+        return true;
+    }
+
+    /** Returns the elements of a short field, or null for a long one. */
+    @Nullable
+    List<T> elements() {
+        return collected;
+    }
+
+    /** Returns the response for a long field. {@code tail} is asked at the end of each pass. */
+    LargeMessage large(Message head, int field, Supplier<@Nullable Message> tail) {
+        return new LargeMessage(head, field, () -> {
+            Walk<T> pass = walks.get();
+            return new LargeMessage.Elements() {
+                @Override
+                public @Nullable Object next(Quota quota) {
+                    return pass.next(quota);
+                }
+
+                @Override
+                public boolean isDone() {
+                    return pass.isDone();
+                }
+
+                @Override
+                public @Nullable Message tail() {
+                    return tail.get();
+                }
+            };
+        });
+    }
+}

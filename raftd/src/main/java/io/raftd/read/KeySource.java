@@ -1,0 +1,148 @@
+package io.raftd.read;
+
+import static java.util.Objects.requireNonNull;
+
+import io.raftd.keys.KeyRange;
+import io.raftd.kv.KeyCount;
+import io.raftd.kv.KeyCursor;
+import io.raftd.kv.KeyView;
+import io.raftd.kv.command.Item;
+import io.raftd.kv.command.TransactionOp;
+import io.raftd.work.Quota;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of a range as one operation of a transaction saw them: the keys of a view, changed by
+ * the writes that came before the operation.
+ *
+ * <p>A transaction writes no key twice. So a key that an earlier operation has put is as in the
+ * view after the transaction, and one that an earlier operation has deleted is gone.
+ */
+public final class KeySource {
+    private final Reader reader;
+    private final KeyRange range;
+    private final KeyView before;
+    private final KeyView after;
+    private final List<TransactionOp> writes;
+
+    /** Returns the keys at a revision that the reader can show. */
+    public static KeySource at(Reader reader, long revision, KeyRange range) {
+        KeyView view = reader.view(revision);
+        return new KeySource(reader, range, view, view, List.of());
+    }
+
+    KeySource(
+            Reader reader,
+            KeyRange range,
+            KeyView before,
+            KeyView after,
+            List<TransactionOp> writes) {
+        this.reader = reader;
+        this.range = range;
+        this.before = before;
+        this.after = after;
+        this.writes = writes;
+    }
+
+    /** Returns the item of a key that {@link #keys} has found. */
+    public Item get(byte[] key) {
+        reader.touch();
+        boolean put = writes.stream()
+                .anyMatch(op ->
+                        op instanceof TransactionOp.Put write && Arrays.equals(write.key(), key));
+        return requireNonNull((put ? after : before).get(key));
+    }
+
+    /** Walks the keys in ascending order. An element is valid until the next step. */
+    public Walk<KeyCursor> keys() {
+        return new Keys();
+    }
+
+    /** Returns a walk whose only element, in its last step, is the number of keys. */
+    public Walk<Long> count() {
+        KeyCount quick = writes.isEmpty() ? before.count(range) : null;
+        Keys keys = quick == null ? new Keys() : null;
+        return new Walk<>() {
+            private long seen;
+            private boolean done;
+
+            @Override
+            public @Nullable Long next(Quota quota) {
+                if (quick != null) {
+                    reader.touch();
+                    quota.spend(Quota.KEY);
+                    done = !quick.advance();
+                    seen = quick.value();
+                } else {
+                    seen += requireNonNull(keys).next(quota) == null ? 0 : 1;
+                    done = keys.isDone();
+                }
+                return done ? seen : null;
+            }
+
+            @Override
+            public boolean isDone() {
+                return done;
+            }
+        };
+    }
+
+    private final class Keys implements Walk<KeyCursor> {
+        private final KeyCursor old = before.cursor(range);
+        private final PriorityQueue<byte[]> put = new PriorityQueue<>(1, Arrays::compareUnsigned);
+        private final List<KeyRange> deleted = new ArrayList<>();
+
+        /** Whether {@link #old} stands on a key that has not been returned or skipped yet. */
+        private boolean pending;
+
+        private boolean exhausted;
+
+        Keys() {
+            for (TransactionOp op : writes) {
+                if (op instanceof TransactionOp.Delete delete) {
+                    deleted.add(delete.keys());
+                } else if (op instanceof TransactionOp.Put write && range.contains(write.key())) {
+                    put.add(write.key());
+                }
+            }
+        }
+
+        @Override
+        public @Nullable KeyCursor next(Quota quota) {
+            reader.touch();
+            quota.spend(Quota.KEY + (long) deleted.size() * Quota.KEY / 8);
+            if (!pending && !exhausted) {
+                pending = old.advance();
+                exhausted = !pending;
+            }
+            int order = put.isEmpty()
+                    ? 1
+                    : pending ? Arrays.compareUnsigned(put.peek(), old.key()) : -1;
+            if (order <= 0) {
+                pending &= order < 0;
+                KeyCursor written = after.cursor(KeyRange.of(put.remove()));
+                return written.advance() && written.exists() ? written : null;
+            }
+            boolean found = pending && old.exists() && !isDeleted();
+            pending = false;
+            return found ? old : null;
+        }
+
+        private boolean isDeleted() {
+            if (deleted.isEmpty()) {
+                return false;
+            }
+            byte[] key = old.key();
+            return deleted.stream().anyMatch(keys -> keys.contains(key));
+        }
+
+        @Override
+        public boolean isDone() {
+            return exhausted && put.isEmpty();
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.raftd.read;
+
+import io.raftd.kv.KeyView;
+import io.raftd.kv.StoreReader;
+import io.raftd.kv.command.Declined;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One read, with the views that it holds. It must be closed. */
+public final class Reader implements AutoCloseable {
+    private final Readers readers;
+    final Map<Long, KeyView> views = new HashMap<>(2);
+    private Consumer<Readers.Loss> lost;
+    private boolean moved = true;
+    private long movedAt;
+    private boolean closed;
+
+    Reader(Readers readers, Consumer<Readers.Loss> lost) {
+        this.readers = readers;
+        this.lost = lost;
+    }
+
+    /** Returns the store's newest revision. */
+    public long revision() {
+        return readers.store.reader().revision();
+    }
+
+    /** Returns why a client may not read at a revision, or null if it may. */
+    public @Nullable Declined check(long revision) {
+        return views.containsKey(revision) ? null : readers.store.reader().check(revision);
+    }
+
+    /** Returns whether this node can show a revision, even one that clients have compacted. */
+    public boolean canShow(long revision) {
+        StoreReader store = readers.store.reader();
+        return views.containsKey(revision)
+                || revision == store.revision()
+                || revision < store.revision()
+                        && revision >= Math.max(1, store.oldestRetained() - 1);
+    }
+
+    /** Returns the keys at a revision that this reader {@link #canShow}. */
+    public KeyView view(long revision) {
+        if (closed) {
+            throw new IllegalStateException("the read has ended");
+        }
+        KeyView view = views.get(revision);
+        if (view == null) {
+            StoreReader store = readers.store.reader();
+            view = store.keys(revision == store.revision() ? 0 : revision);
+            views.put(revision, view);
+        }
+        return view;
+    }
+
+    /** Notes that the read has made progress. */
+    public void touch() {
+        moved = true;
+    }
+
+    /** Passes the read to another owner, who is told if it loses its views. */
+    public void handOver(Consumer<Readers.Loss> owner) {
+        lost = owner;
+        touch();
+    }
+
+    public boolean isClosed() {
+        return closed;
+    }
+
+    boolean isStalled(long now) {
+        if (moved) {
+            moved = false;
+            movedAt = now;
+        }
+        return now - movedAt > Readers.STALL_NS;
+    }
+
+    void lose(Readers.Loss loss) {
+        if (!closed) {
+            close();
+            lost.accept(loss);
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        readers.open.remove(this);
+        views.values().forEach(KeyView::close);
+        views.clear();
+    }
+}

@@ -1,0 +1,75 @@
+package io.raftd.read;
+
+import io.raftd.kv.KeyView;
+import io.raftd.kv.LocalStore;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The reads that hold views of the store. A view keeps alive what later writes replace, so a read
+ * loses its views if it stands still, or if the views together keep too much.
+ */
+public final class Readers {
+    /** How long a read may stand still, in ns. */
+    public static final long STALL_NS = 60_000_000_000L;
+
+    /** Why a read has lost its views. */
+    public enum Loss {
+        STALLED("the client read nothing for 60 s"),
+        OUTDATED("too much was written while the answer was being read");
+
+        private final String text;
+
+        Loss(String text) {
+            this.text = text;
+        }
+
+        public String text() {
+            return text;
+        }
+    }
+
+    final LocalStore store;
+
+    /** The oldest read comes first. */
+    final Set<Reader> open = new LinkedHashSet<>();
+
+    public Readers(LocalStore store) {
+        this.store = store;
+    }
+
+    /** Starts a read. If it loses its views, {@code lost} must drop its cursors and end it. */
+    public Reader open(Consumer<Loss> lost) {
+        Reader reader = new Reader(this, lost);
+        open.add(reader);
+        return reader;
+    }
+
+    public int size() {
+        return open.size();
+    }
+
+    /**
+     * Ends the reads that stand still, and then the oldest ones until the views keep no more than
+     * {@code maxBytes} alive. Call this regularly.
+     */
+    public void review(long now, long maxBytes) {
+        for (Reader reader : List.copyOf(open)) {
+            if (reader.isStalled(now)) {
+                reader.lose(Loss.STALLED);
+            }
+        }
+        while (!open.isEmpty() && retainedBytes() > maxBytes) {
+            List<Reader> oldest = open.stream().limit(1 + open.size() / 16).toList();
+            oldest.forEach(reader -> reader.lose(Loss.OUTDATED));
+        }
+    }
+
+    /** Returns the memory that the reads keep alive, although the store has let it go. */
+    public long retainedBytes() {
+        return KeyView.retainedBytes(
+                open.stream().flatMap(reader -> reader.views.values().stream()).toList());
+    }
+}

@@ -1,0 +1,67 @@
+package io.raftd.watch;
+
+import io.raftd.kv.ChangeCursor;
+import io.raftd.kv.HistoryView;
+import io.raftd.work.Quota;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * One look at some revisions on behalf of many watches. It finds the first and the last change in
+ * each watched range, so that a watch reads only between these two, and not at all if its keys were
+ * quiet.
+ */
+final class HistoryScan {
+    /** The last revision to scan. */
+    final long through;
+
+    private final WatchIndex index;
+    private final Map<WatchedRange, Span> spans = new LinkedHashMap<>();
+    private Position next;
+
+    /** A part of the history outside of which a range has not changed. */
+    record Span(Position first, Position last) {}
+
+    HistoryScan(WatchIndex index, long from, long through) {
+        this.index = index;
+        this.through = through;
+        next = Position.startOf(from);
+    }
+
+    /** Returns the oldest revision that the scan still needs. */
+    long needs() {
+        return next.revision();
+    }
+
+    /** Continues until the quota is used up. Returns whether the scan is complete. */
+    boolean advance(HistoryView history, Quota quota) {
+        if (next.revision() < history.oldestRevision()) {
+            // These revisions are gone, so any range may have changed in them.
+            Position lost = next;
+            Position end = Position.endOf(Math.min(through, history.oldestRevision() - 1));
+            index.forAll(range -> found(range, lost, end));
+            next = Position.startOf(history.oldestRevision());
+        }
+        ChangeCursor cursor = history.cursor(next.revision(), next.index());
+        while (cursor.advance() && cursor.revision() <= through) {
+            Position at = Position.of(cursor);
+            if (quota.isUsedUp()) {
+                next = at;
+                return false;
+            }
+            int steps = index.forEach(cursor.key(), range -> found(range, at, at));
+            quota.spend(Quota.KEY + (long) steps * Quota.KEY / 4);
+        }
+        return true;
+    }
+
+    private void found(WatchedRange range, Position first, Position last) {
+        Span known = spans.get(range);
+        spans.put(range, new Span(known == null ? first : known.first, last));
+    }
+
+    /** Returns the ranges that have changed. */
+    Map<WatchedRange, Span> spans() {
+        return spans;
+    }
+}

@@ -1,0 +1,68 @@
+package io.raftd.watch;
+
+import io.raftd.kv.HistoryView;
+import io.raftd.kv.LocalStore;
+import io.raftd.kv.StoreReader;
+import io.raftd.work.Quota;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads pages from the history, and keeps the latest ones for other watches on the same range. */
+final class PageCache {
+    /** The limit for the changes in the cache. Their encodings take a few times as much. */
+    private static final long MAX_BYTES = 2 << 20;
+
+    private final LocalStore store;
+    private final Map<Key, WatchPage> pages = new LinkedHashMap<>(16, 0.75f, true);
+    private long bytes;
+
+    /** A page that starts at the same place serves any watch, wherever that one would stop. */
+    private record Key(WatchedRange range, Position from, boolean previous, boolean oneRevision) {}
+
+    PageCache(LocalStore store) {
+        this.store = store;
+    }
+
+    /** Returns a page, or null if the history no longer has it. See {@link WatchPage#read}. */
+    @Nullable
+    WatchPage read(Watch watch, Position from, Position last, Quota quota) {
+        StoreReader reader = store.reader();
+        if (from.revision() < reader.oldestRetained()) {
+            return null;
+        }
+        Key key = new Key(watch.range, from, watch.previous, last.revision() == from.revision());
+        WatchPage page = pages.get(key);
+        if (page != null) {
+            quota.spend(page.bytes());
+            return page;
+        }
+        try (HistoryView history = reader.history()) {
+            page = WatchPage.read(history, watch.range.keys, from, last, watch.previous, quota);
+        }
+        if (watch.range.watches > 1) {
+            keep(key, page);
+        }
+        return page;
+    }
+
+    private void keep(Key key, WatchPage page) {
+        for (Iterator<WatchPage> oldest = pages.values().iterator();
+                bytes > MAX_BYTES;
+                oldest.remove()) {
+            bytes -= size(oldest.next());
+        }
+        pages.put(key, page);
+        bytes += size(page);
+    }
+
+    private static long size(WatchPage page) {
+        return 2L * Quota.KEY + page.bytes();
+    }
+
+    void clear() {
+        pages.clear();
+        bytes = 0;
+    }
+}

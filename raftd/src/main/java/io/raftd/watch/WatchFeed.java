@@ -1,0 +1,84 @@
+package io.raftd.watch;
+
+import io.raftd.keys.KeyRange;
+import io.raftd.work.Job;
+import io.raftd.work.Quota;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * The watches that share one way to a client, such as a connection or a stream. While that way has
+ * room, the watches that are behind take turns, a page each.
+ */
+public final class WatchFeed {
+    private final Watches watches;
+    private final Consumer<Job> lane;
+    private final BooleanSupplier hasRoom;
+    private final Set<Watch> behind = new LinkedHashSet<>();
+    private boolean submitted;
+
+    /** Whether the feed has found room since {@link #isStalled} last looked. */
+    private boolean moved;
+
+    private long movedAt;
+
+    WatchFeed(Watches watches, Consumer<Job> lane, BooleanSupplier hasRoom) {
+        this.watches = watches;
+        this.lane = lane;
+        this.hasRoom = hasRoom;
+    }
+
+    /**
+     * Opens a watch. The watcher is not called within this method.
+     *
+     * @param from the first revision to deliver, or 0 to start with the store's next revision
+     * @param previous whether the watcher needs each key's previous item
+     */
+    public Watch open(KeyRange keys, long from, boolean previous, Watcher watcher) {
+        return watches.open(this, keys, from, previous, watcher);
+    }
+
+    /** Continues the delivery. The owner calls this when it has room again. */
+    public void resume() {
+        if (!submitted && !behind.isEmpty()) {
+            submitted = true;
+            lane.accept(this::deliver);
+        }
+    }
+
+    void add(Watch watch) {
+        moved |= behind.isEmpty();
+        behind.add(watch);
+        resume();
+    }
+
+    void remove(Watch watch) {
+        behind.remove(watch);
+    }
+
+    /** Returns whether the client has had no room for this long. Call this regularly. */
+    boolean isStalled(long now, long patience) {
+        if (moved) {
+            moved = false;
+            movedAt = now;
+        }
+        return now - movedAt > patience;
+    }
+
+    private boolean deliver(Quota quota) {
+        while (!behind.isEmpty() && hasRoom.getAsBoolean()) {
+            moved = true;
+            if (quota.isUsedUp()) {
+                return true;
+            }
+            Watch first = behind.iterator().next();
+            behind.remove(first);
+            watches.deliverPage(first, quota);
+            quota.spend(4L * Quota.KEY);
+        }
+        submitted = false;
+        return false;
+    }
+}
