@@ -258,6 +258,15 @@ class AlertFaultsIT {
                     .write(Frame.encode(FrameKind.REQUEST, 1, watch.build(), Frame.EMPTY));
             cluster.awaitValue("n1", "raftd_watches", open -> open == 1);
             cluster.writeMegabytes(40);
+            try (ClusterClient client = daemons.client(ProcessCluster.BOUND)) {
+                long newest = client.put(MonitoredCluster.LARGE_KEY, ByteString.EMPTY)
+                        .response()
+                        .getWritten()
+                        .getRevision();
+                Request.Builder compact = Request.newBuilder();
+                compact.getHistoryBuilder().getCompactBuilder().setRevision(newest);
+                assertThat(client.call(compact.build(), ByteString.EMPTY).ok()).isTrue();
+            }
             cluster.awaitValue("n1", "raftd_watches", open -> open == 0);
         }
     }

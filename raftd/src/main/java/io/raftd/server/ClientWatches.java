@@ -1,5 +1,7 @@
 package io.raftd.server;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.protobuf.ByteString;
 import io.raftd.budget.Pool;
 import io.raftd.budget.Pools;
@@ -13,6 +15,7 @@ import io.raftd.kv.command.QueryResult;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangePage;
 import io.raftd.protocol.wire.HistoryOp;
+import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Response;
 import io.raftd.watch.LargeRevision;
 import io.raftd.watch.Watch;
@@ -214,6 +217,16 @@ final class ClientWatches {
         public void compacted(long oldest) {
             forget(id);
             send(ResultEncoder.declined(new Declined(Declined.Cause.COMPACTED, oldest)));
+        }
+
+        @Override
+        public void overtaken() {
+            watches.close(requireNonNull(forget(id)).watch);
+            send(ResultEncoder.rejected(
+                    ErrorCode.FAILED,
+                    Rejection.Cause.SLOW_READER,
+                    "the watch was cancelled, because the history has dropped changes that were"
+                            + " waiting to be read"));
         }
 
         void scheduleProgress() {

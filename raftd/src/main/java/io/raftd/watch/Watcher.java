@@ -15,4 +15,10 @@ public interface Watcher {
 
     /** Reports that the watch has ended, because the changes before {@code oldest} are gone. */
     void compacted(long oldest);
+
+    /**
+     * Reports, without waiting for room, that the history has dropped the watch's next change while
+     * the client did not read. Unless the watch is closed, {@link #compacted} follows.
+     */
+    default void overtaken() {}
 }

@@ -11,6 +11,7 @@ import io.raftd.work.Quota;
 import io.raftd.work.Scheduler;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -280,18 +281,19 @@ public final class Watches {
         StoreReader reader = store.reader();
         long oldest = memoryIsShort ? reader.oldestRevision() : reader.oldestRetained();
         held = Long.MAX_VALUE;
-        for (Watch watch : unsettled) {
+        for (Watch watch : List.copyOf(unsettled)) {
             long needed = watch.next.revision();
             boolean stalled = watch.state == State.BEHIND
                     && watch.feed.isStalled(now, watch.withinRevision ? LONG_STALL_NS : STALL_NS);
             if (needed >= oldest && !stalled && !watch.refused) {
                 held = Math.min(held, needed);
-            } else if (needed < reader.oldestRetained()
+            } else if (needed < reader.oldestRevision()
                     && stalled
                     && !watch.refused
                     && !watch.overtaken) {
                 watch.overtaken = true;
                 cancelled++;
+                watch.watcher.overtaken();
             }
         }
     }

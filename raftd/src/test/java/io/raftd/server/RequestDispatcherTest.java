@@ -203,10 +203,10 @@ class RequestDispatcherTest {
         assertThat(server.inputs).isEmpty();
         Status status = expect(client, 1, ErrorCode.OK).getStatus();
         assertThat(status.getAllFields().keySet())
-                .as("every field is set except joint, learners, faults, backup_time_ms and"
-                        + " held_back_by. The check skips uptime_ms, which may be 0.")
+                .as("every field is set except joint, learners, faults, backup_time_ms,"
+                        + " joiners and held_back_by. The check skips uptime_ms, which may be 0.")
                 .filteredOn(field -> !field.getName().equals("uptime_ms"))
-                .hasSize(Status.getDescriptor().getFields().size() - 6);
+                .hasSize(Status.getDescriptor().getFields().size() - 7);
         assertThat(status.getLearnersCount()).isZero();
         assertThat(status.getSnapshotIndex()).isEqualTo(12);
         assertThat(status.getSnapshotTerm()).isEqualTo(2);

@@ -144,9 +144,8 @@ class WatchesTest {
         brief.allow(1);
         pass(6);
         assertThat(brief.seen).containsExactly("a@2");
-        store.put(1, "other");
-        pass(1);
         assertThat(watches.cancelled()).isOne();
+        store.put(1, "other");
         stuck.allow(1);
         settle();
         assertThat(stuck.seen).containsExactly("compacted 3");
