@@ -208,6 +208,7 @@ final class Daemon {
         node = new Node(
                 opened.recovered(), options, new Random()::nextLong, ports, System.nanoTime());
         node.observe(tracer);
+        node.prioritize(config.leaderPriority());
         nodeLoop = new NodeLoop(loop, node, this::afterTurn, this.fatal);
         report = new StatusReport(
                 this::status, metrics, housekeeping, faults, version, services::status, pools);
@@ -406,6 +407,16 @@ final class Daemon {
                 loop.scheduleWithFixedDelay(
                                 this::checkStatus, CHECK_MS, CHECK_MS, TimeUnit.MILLISECONDS)
                         .addListener(ended -> fatal.accept(ended.cause()));
+            }
+        });
+    }
+
+    /** Changes the node's leader priority. Any thread may call this. */
+    void prioritize(int priority) {
+        loop.execute(() -> {
+            if (status().leadership().priority() != priority) {
+                log.info("leader priority reloaded: {}", priority);
+                node.prioritize(priority);
             }
         });
     }

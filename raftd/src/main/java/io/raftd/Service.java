@@ -81,8 +81,8 @@ final class Service {
     private volatile @Nullable Daemon daemon;
 
     /**
-     * Whether a SIGHUP has arrived. A SIGHUP during start-up cannot reload the TLS files, so the
-     * reload is repeated once the node has started.
+     * Whether a SIGHUP has arrived. A SIGHUP during start-up cannot reach the node, so the reload
+     * is repeated once the node has started.
      */
     private volatile boolean reloadRequested;
 
@@ -240,7 +240,7 @@ final class Service {
             throw notBound(Setting.LISTEN, config.listen(), bound.cause());
         }
         daemon = made;
-        if (reloadRequested && made.tls() != null) {
+        if (reloadRequested) {
             reload();
         }
         String line = readyLine(loop.submit(made::status).get());
@@ -327,6 +327,10 @@ final class Service {
                 log.warn("deny and [roles] have no effect without TLS");
             }
             Level level = DaemonConfig.level(current);
+            int priority = DaemonConfig.leaderPriority(current);
+            if (running != null) {
+                running.prioritize(priority);
+            }
             LogWriter.setLevel(level);
             log.info("log level reloaded: {}", level.name().toLowerCase(Locale.ROOT));
             warnOfChanges(current);

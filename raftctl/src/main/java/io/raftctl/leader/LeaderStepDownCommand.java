@@ -4,7 +4,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import java.util.concurrent.Callable;
 
-/** {@code raftctl leader step-down} transfers leadership to the most up-to-date follower. */
+/** {@code raftctl leader step-down} transfers leadership to the best follower. */
 final class LeaderStepDownCommand extends Verb implements Callable<Integer> {
     private boolean dryRun;
 
@@ -12,8 +12,8 @@ final class LeaderStepDownCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Hand leadership to the best follower",
-                "The best follower is the one with the most entries. Prints the id of"
-                        + " the new leader.");
+                "That is the up-to-date follower with the highest --leader-priority, or else the"
+                        + " one with the most entries. Prints the id of the new leader.");
         syntax.option("--dry-run")
                 .about("show the plan and change nothing")
                 .flag(on -> dryRun = on);

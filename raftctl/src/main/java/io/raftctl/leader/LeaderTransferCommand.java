@@ -7,8 +7,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code raftctl leader transfer} transfers leadership to a given voter, or by default to the most
- * up-to-date follower.
+ * {@code raftctl leader transfer} transfers leadership to a given voter, or by default to the best
+ * follower.
  */
 final class LeaderTransferCommand extends Verb implements Callable<Integer> {
     private @Nullable String target;
@@ -21,8 +21,8 @@ final class LeaderTransferCommand extends Verb implements Callable<Integer> {
                 "Prints the id of the new leader, or 'unchanged' if the voter that you name"
                         + " is already the leader.");
         syntax.optionalParameter("ID")
-                .about("id or address of the voter (default: the follower with the most"
-                        + " entries)")
+                .about("id or address of the voter (default: the up-to-date follower with"
+                        + " the highest priority)")
                 .takes(String.class, value -> target = MemberArguments.normalize(value));
         syntax.option("--dry-run")
                 .about("show the plan and change nothing")

@@ -4,6 +4,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.member.ChangeDescription;
+import io.raftctl.member.LeaderPriority;
 import io.raftctl.member.MemberArguments;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
@@ -14,7 +15,9 @@ import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Transferred;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the leader to transfer leadership to another voter, and prints the result. */
@@ -30,7 +33,7 @@ final class LeadershipTransfer {
     /**
      * Transfers leadership and returns the exit code.
      *
-     * @param name the target's id or address, or null for the most up-to-date follower
+     * @param name the target's id or address, or null to let the leader choose
      */
     int to(@Nullable String name) {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
@@ -48,14 +51,35 @@ final class LeadershipTransfer {
                         false,
                         from,
                         view.term());
+                warnOfHigherPriority(view, target);
             } else {
                 Transferred done = check(probe.client().transfer(target), view, target);
                 globals.changed();
                 print(List.of(done.getLeader()), true, done.getLeader(), done.getTerm());
                 explain(done.getLeader() + " leads now, in term " + done.getTerm());
+                warnOfHigherPriority(view, done.getLeader());
             }
             return 0;
         }
+    }
+
+    /** Says that the transfer will not last, if another voter has a higher priority. */
+    private void warnOfHigherPriority(ClusterView view, String target) {
+        NodeView successor = target.isEmpty() ? null : view.member(target);
+        Integer own = successor == null ? null : LeaderPriority.of(successor);
+        if (own == null) {
+            return;
+        }
+        view.members().stream()
+                .filter(node -> node.isVoter() && priority(node) > own)
+                .max(Comparator.comparingInt(LeadershipTransfer::priority))
+                .ifPresent(higher -> globals.say("This will not last: " + target + " has priority "
+                        + own + " and will hand over to " + higher.name() + ", which has "
+                        + priority(higher) + "; to keep it, change --leader-priority"));
+    }
+
+    private static int priority(NodeView node) {
+        return Objects.requireNonNullElse(LeaderPriority.of(node), 0);
     }
 
     private static Transferred check(Outcome outcome, ClusterView view, String target) {

@@ -12,8 +12,10 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Progress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +41,8 @@ final class MemberListCommand extends Verb implements Callable<Integer> {
                 "List the members",
                 "MATCH is the last index that a member has confirmed to the leader. LAG is"
                         + " the number of entries that the member lacks. -o wide adds the"
-                        + " disk id, which identifies the member's data directory.");
+                        + " disk id, which identifies the member's data directory.",
+                "PRIORITY appears if the members differ in raftd's --leader-priority.");
         syntax.examples("raftctl member list", "raftctl member list -o json");
     }
 
@@ -53,7 +56,7 @@ final class MemberListCommand extends Verb implements Callable<Integer> {
                 @Override
                 public void text(TextPage page) {
                     page.table(
-                            COLUMNS,
+                            columns(view),
                             view.members().stream()
                                     .sorted(Comparator.comparing(NodeView::name))
                                     .toList());
@@ -70,6 +73,19 @@ final class MemberListCommand extends Verb implements Callable<Integer> {
         }
     }
 
+    private static List<Column<NodeView>> columns(ClusterView view) {
+        List<Column<NodeView>> columns = new ArrayList<>(COLUMNS);
+        if (view.members().stream()
+                        .map(LeaderPriority::of)
+                        .filter(Objects::nonNull)
+                        .distinct()
+                        .count()
+                > 1) {
+            columns.add(Column.of("PRIORITY", LeaderPriority::of));
+        }
+        return columns;
+    }
+
     private static void member(Json json, NodeView node) {
         Progress progress = node.progress();
         json.put("id", node.id())
@@ -80,7 +96,8 @@ final class MemberListCommand extends Verb implements Callable<Integer> {
                 .put("learner", node.isLearner())
                 .put("reachable", node.isReachable())
                 .put("matchIndex", progress == null ? null : progress.matchIndex())
-                .put("lagEntries", progress == null ? null : progress.lag());
+                .put("lagEntries", progress == null ? null : progress.lag())
+                .put("leaderPriority", LeaderPriority.of(node));
     }
 
     private static @Nullable String role(NodeView node) {

@@ -46,7 +46,8 @@ class MemberCommandTest {
                         "learner",
                         "reachable",
                         "matchIndex",
-                        "lagEntries");
+                        "lagEntries",
+                        "leaderPriority");
     }
 
     @Test

@@ -34,7 +34,7 @@ final class ConfigurationPage {
                         + " key is unknown or a value is invalid, raftd reports the line"
                         + " and exits with status 2.")
                 .paragraph("`raftd check --config FILE` checks the file without starting a "
-                        + "node. On SIGHUP, a running node reloads `log-level`, "
+                        + "node. On SIGHUP, a running node reloads `log-level`, `leader-priority`, "
                         + "the access rules and its TLS files.");
         page.section("KEYS");
         for (DaemonFacts.Key key : DaemonFacts.keys()) {

@@ -39,6 +39,7 @@ public record DaemonConfig(
         Path data,
         Seeds seeds,
         Timing timing,
+        int leaderPriority,
         Limits limits,
         Logging logging,
         Markers markers,
@@ -128,6 +129,7 @@ public record DaemonConfig(
                         options.get(
                                 Setting.SLOW_WRITE,
                                 text -> Setting.SLOW_WRITE.within(text, Quantities::duration))),
+                leaderPriority(options),
                 new Limits(
                         size(options, Setting.SEGMENT_SIZE),
                         new SnapshotPolicy(
@@ -210,6 +212,14 @@ public record DaemonConfig(
     /** Parses the value of {@code --log-level}. */
     public static Level level(SettingValues options) {
         return options.choice(Setting.LOG_LEVEL, List.of(Level.values()));
+    }
+
+    /** Parses the value of {@code --leader-priority}. */
+    public static int leaderPriority(SettingValues options) {
+        return options.get(
+                        Setting.LEADER_PRIORITY,
+                        text -> Setting.LEADER_PRIORITY.within(text, Quantities::integer))
+                .intValue();
     }
 
     private static Endpoint advertise(

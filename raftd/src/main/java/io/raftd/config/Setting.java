@@ -79,6 +79,14 @@ public enum Setting {
             "100ms",
             "The time between heartbeats of a leader. It must be at most a third of the"
                     + " election timeout."),
+    LEADER_PRIORITY(
+            "NUMBER",
+            "50",
+            "0",
+            "100",
+            "A leader hands over to a voter of higher priority that has kept up for ten seconds."
+                    + " A node of priority 0 leads only if no other can. The node reloads this"
+                    + " setting on SIGHUP."),
     SLOW_WRITE(
             "DURATION",
             "100ms",

@@ -83,7 +83,8 @@ public final class SettingValues {
      */
     public List<String> needRestart(SettingValues running) {
         Stream<String> changed = Arrays.stream(Setting.values())
-                .filter(setting -> setting != Setting.LOG_LEVEL)
+                .filter(setting ->
+                        setting != Setting.LOG_LEVEL && setting != Setting.LEADER_PRIORITY)
                 .filter(setting -> !Objects.equals(text(setting), running.text(setting)))
                 .map(Setting::key);
         boolean sameInterval = backupInterval().equals(running.backupInterval());

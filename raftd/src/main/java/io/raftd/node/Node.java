@@ -15,6 +15,7 @@ import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.PeerView;
+import io.raftd.raft.Priorities;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
@@ -80,6 +81,7 @@ public final class Node {
     private TurnObserver observer = TurnObserver.NONE;
     private long inboxBytes;
     private @Nullable Cluster cluster;
+    private int priority = Priorities.DEFAULT;
     private boolean forming;
     private boolean removed;
     private long diskBusyAt;
@@ -180,6 +182,7 @@ public final class Node {
                 .filter(e -> e.index() == 1)
                 .findFirst()
                 .orElse(null);
+        raft.priorities().set(priority);
         cluster = new Cluster(id, genesis, raft, ports, options);
         cluster.admitAt = now;
         use(cluster, raft.configuration());
@@ -216,6 +219,14 @@ public final class Node {
         inbox.add(input);
         observer.queued(input);
         return true;
+    }
+
+    /** Sets the leader priority of this node. */
+    public void prioritize(int leaderPriority) {
+        priority = leaderPriority;
+        if (cluster != null) {
+            cluster.raft.priorities().set(priority);
+        }
     }
 
     /** Sets the observer of all later turns. */
@@ -516,7 +527,7 @@ public final class Node {
                 options.address(),
                 bootstrap.state(),
                 null,
-                new NodeStatus.Leadership(null, 0, null, null),
+                new NodeStatus.Leadership(null, 0, null, null, priority),
                 new LogPosition(0, 0, 0, 0, 0, 0),
                 new NodeStatus.Membership(0, null, List.of(), Map.of(self, options.capabilities())),
                 new NodeStatus.Snapshots(null, null),
@@ -539,7 +550,8 @@ public final class Node {
                 options.address(),
                 state(raft),
                 c.id,
-                new NodeStatus.Leadership(raft.roleName(), raft.term(), raft.vote(), raft.leader()),
+                new NodeStatus.Leadership(
+                        raft.roleName(), raft.term(), raft.vote(), raft.leader(), priority),
                 new LogPosition(
                         raft.firstIndex(),
                         raft.lastIndex(),

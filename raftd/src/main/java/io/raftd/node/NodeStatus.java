@@ -47,12 +47,14 @@ public record NodeStatus(
      * The node's role, vote and leader in the current term.
      *
      * @param role null while the node has no cluster
+     * @param priority the node's leader priority
      */
     public record Leadership(
             @Nullable RoleName role,
             long term,
             @Nullable ReplicaId votedFor,
-            @Nullable ReplicaId leader) {}
+            @Nullable ReplicaId leader,
+            int priority) {}
 
     /**
      * The members of the cluster, as this node knows them.

@@ -8,6 +8,7 @@ import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Event.LeaderContact;
 import io.raftd.raft.model.Event.VoteCast;
 import io.raftd.raft.model.Event.VoteReceived;
+import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message.PreVote;
 import io.raftd.raft.model.Message.PreVoteReply;
@@ -168,17 +169,18 @@ final class Election {
 
     private void countPreVotes(Tally tally) {
         if (Majority.reached(raft.configuration(), tally.granted::contains)) {
-            campaign(tally);
+            campaign(tally, HandoverCause.OTHER);
         }
     }
 
     /** Starts an election without a pre-vote, as the target of a leadership transfer (3.10). */
-    void takeOver() {
-        campaign(new Tally(raft.now(), raft.now(), raft.recorder().hearing(), true));
+    void takeOver(HandoverCause cause) {
+        raft.priorities().campaigns(raft.self(), raft.term() + 1, cause);
+        campaign(new Tally(raft.now(), raft.now(), raft.recorder().hearing(), true), cause);
     }
 
     /** Increments the term, votes for this replica, and requests the other votes. */
-    private void campaign(Tally preVotes) {
+    private void campaign(Tally preVotes, HandoverCause cause) {
         if (!preVotes.transfer && raft.hearsLeader()) {
             throw new IllegalStateException(
                     "this replica must not campaign, because it has recently heard from a leader");
@@ -198,7 +200,8 @@ final class Election {
                         raft.term(),
                         log.lastIndex(),
                         log.lastTerm(),
-                        tally.transfer)));
+                        tally.transfer,
+                        cause)));
         requested(raft.term(), false, tally);
     }
 

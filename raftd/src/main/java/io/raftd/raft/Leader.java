@@ -11,6 +11,7 @@ import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.Event.StepDownReason;
 import io.raftd.raft.model.Fetch;
+import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
@@ -37,6 +38,7 @@ final class Leader implements Role {
     private final Map<ReplicaId, Progress> peers = new TreeMap<>();
     private final LeaderReads reads;
     private final SnapshotTransfers transfers;
+    private final Succession succession;
     private final long electedAt;
     private final long clusterTimeAtStart;
 
@@ -60,12 +62,13 @@ final class Leader implements Role {
     private boolean timeoutNowEverSent;
 
     /** A leadership transfer in progress. It is aborted at {@code deadline}, in ns. */
-    private record Handover(ReplicaId target, long deadline) {}
+    private record Handover(ReplicaId target, long deadline, HandoverCause cause) {}
 
     Leader(Raft raft, long clusterTimeMs) {
         this.raft = raft;
         this.reads = new LeaderReads(raft, this);
         this.transfers = new SnapshotTransfers(raft, this, peers);
+        this.succession = new Succession(raft, this, peers);
         this.electedAt = raft.now();
         this.clusterTimeAtStart = clusterTimeMs;
         this.firstOwnIndex = raft.log().lastIndex() + 1;
@@ -181,8 +184,9 @@ final class Leader implements Role {
             timeoutNowSent = false;
             ReplicaId better = handover == null ? betterLeader() : null;
             if (better != null) {
-                handOverTo(better);
+                handOverTo(better, HandoverCause.OTHER);
             }
+            yieldToPriority();
         }
         if (noticeAt != null && now - noticeAt >= 0) {
             peers.forEach((peer, p) -> {
@@ -191,6 +195,24 @@ final class Leader implements Role {
                 }
             });
             noticeAt = null;
+        }
+    }
+
+    private void yieldToPriority() {
+        succession.check();
+        ReplicaId preferred = succession.preferred();
+        boolean settled = hasCommittedMembers() && !raft.configuration().isJoint();
+        if (preferred != null && settled && handover == null) {
+            succession.tries(preferred);
+            handOverTo(preferred, HandoverCause.PRIORITY);
+        }
+    }
+
+    /** Notes that a peer's process has exited. */
+    void gone(ReplicaId peer) {
+        Progress p = peers.get(peer);
+        if (p != null) {
+            p.faltered(raft.now());
         }
     }
 
@@ -359,6 +381,7 @@ final class Leader implements Role {
         }
         p.heard(raft.now(), m.round());
         raft.diskSpace().report(m.from(), m.full());
+        p.priority(m.priority());
         Installation pending = p.installation();
         p.matched(m.match());
         transfers.settle(p);
@@ -517,14 +540,15 @@ final class Leader implements Role {
         return handover != null;
     }
 
-    void handOverTo(ReplicaId target) {
+    void handOverTo(ReplicaId target, HandoverCause cause) {
         raft.outbox()
                 .event(new Event.HandoverBegun(
                         raft.term(),
                         target,
                         isDiskStalled(),
-                        raft.diskSpace().isFull(raft.self())));
-        handover = new Handover(target, raft.now() + raft.settings().electionTimeout());
+                        raft.diskSpace().isFull(raft.self()),
+                        cause));
+        handover = new Handover(target, raft.now() + raft.settings().electionTimeout(), cause);
         timeoutNowSent = false;
         timeoutNowEverSent = false;
     }
@@ -558,12 +582,14 @@ final class Leader implements Role {
 
     private void sendTimeoutNow(ReplicaId successor) {
         reads.forgoLease();
-        raft.outbox().send(new Message.TimeoutNow(raft.self(), successor, raft.term()));
+        HandoverCause cause = handover == null ? HandoverCause.OTHER : handover.cause;
+        raft.outbox().send(new Message.TimeoutNow(raft.self(), successor, raft.term(), cause));
     }
 
     /**
-     * Returns the responsive voter with the highest match index, or null if there is none. A voter
-     * does not qualify if it is being removed, or if it is rebuilding a lost log.
+     * Returns the responsive voter with the highest priority among those that keep up, or else with
+     * the highest match index, or null if there is none. A voter does not qualify if it is being
+     * removed, or if it is rebuilding a lost log.
      */
     @Nullable
     ReplicaId bestSuccessor() {
@@ -584,6 +610,6 @@ final class Leader implements Role {
                 furthest = p.match();
             }
         }
-        return best;
+        return best == null ? null : succession.orHigher(best, fit);
     }
 }

@@ -39,6 +39,9 @@ final class MessageDispatcher implements Message.Handler<Boolean> {
 
     @Override
     public Boolean requestVote(RequestVote m) {
+        if (m.term() > raft.term() && raft.isMember(m.from())) {
+            raft.priorities().campaigns(m.from(), m.term(), m.cause());
+        }
         raft.election().answer(m);
         return true;
     }
@@ -86,7 +89,7 @@ final class MessageDispatcher implements Message.Handler<Boolean> {
         if (raft.isRebuilding()) {
             return false;
         }
-        raft.election().takeOver();
+        raft.election().takeOver(m.cause());
         return true;
     }
 

@@ -74,6 +74,9 @@ final class Progress {
 
     private @Nullable Installation installation;
 
+    private int priority = Priorities.DEFAULT;
+    private long steadySince;
+
     /** The last index and the size of one batch in flight. */
     private record Sent(long last, long bytes) {}
 
@@ -88,6 +91,7 @@ final class Progress {
         this.next = next;
         this.contact = now;
         this.restUntil = now;
+        this.steadySince = now;
     }
 
     long match() {
@@ -147,6 +151,24 @@ final class Progress {
     /** Returns whether the peer has ever responded to this leader. */
     boolean hasAnswered() {
         return answered;
+    }
+
+    /** Returns the leader priority that the peer reported last. */
+    int priority() {
+        return priority;
+    }
+
+    void priority(int reported) {
+        priority = reported;
+    }
+
+    /** Returns when the peer was last found to be down or behind. */
+    long steadySince() {
+        return steadySince;
+    }
+
+    void faltered(long now) {
+        steadySince = now;
     }
 
     /** Returns the snapshot transfer in progress, or null. */

@@ -13,6 +13,7 @@ import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.Event.StepDownReason;
 import io.raftd.raft.model.Fetch;
+import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
@@ -50,6 +51,7 @@ public final class Raft {
     private final Election election = new Election(this);
     private final Replication replication = new Replication(this);
     private final DiskSpace diskSpace = new DiskSpace(this);
+    private final Priorities priorities = new Priorities(this);
     private final Rebuilding rebuilding;
     private final MessageDispatcher dispatcher = new MessageDispatcher(this);
     private final EventRecorder recorder;
@@ -213,7 +215,7 @@ public final class Raft {
         if (!configuration().isLastingVoter(successor)) {
             return TransferOutcome.NOT_A_VOTER;
         }
-        l.handOverTo(successor);
+        l.handOverTo(successor, target == null ? HandoverCause.OTHER : HandoverCause.REQUESTED);
         return TransferOutcome.STARTED;
     }
 
@@ -296,6 +298,9 @@ public final class Raft {
      * because the leader may only be unreachable and still be serving reads under its lease.
      */
     public void gone(ReplicaId peer) {
+        if (role instanceof Leader l) {
+            l.gone(peer);
+        }
         boolean isLeader = role instanceof Follower f && peer.equals(f.leader());
         if (isLeader && configuration().lease() == null) {
             leaderHeardAt = now - settings.electionTimeout();
@@ -350,6 +355,10 @@ public final class Raft {
 
     public DiskSpace diskSpace() {
         return diskSpace;
+    }
+
+    public Priorities priorities() {
+        return priorities;
     }
 
     Settings settings() {
@@ -574,6 +583,7 @@ public final class Raft {
     /** Records contact with the leader and updates the estimate of cluster time. */
     void heardLeader(ReplicaId leader, long leaderClusterTimeMs) {
         recorder.heard(leader);
+        priorities.heardLeader(leader);
         leaderHeardAt = now;
         clusterTime = clusterTime.updated(leaderClusterTimeMs, now);
     }

@@ -245,7 +245,13 @@ final class Replication {
             boolean full = raft.diskSpace().isFull(raft.self());
             raft.outbox()
                     .send(new AppendReply(
-                            raft.self(), leader, raft.term(), match, confirmedRound(f), full));
+                            raft.self(),
+                            leader,
+                            raft.term(),
+                            match,
+                            confirmedRound(f),
+                            full,
+                            raft.priorities().own()));
         }
         raft.rebuilding().flush(f, leader);
         if (f.mustAsk(raft.now())) {

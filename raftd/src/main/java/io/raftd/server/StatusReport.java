@@ -90,6 +90,7 @@ public final class StatusReport {
                 .setTerm(now.term())
                 .setVotedFor(name(now.leadership().votedFor()))
                 .setLeader(name(now.leader()))
+                .setLeaderPriority(now.leadership().priority())
                 .setCommitIndex(log.commitIndex())
                 .setAppliedIndex(log.appliedIndex())
                 .setFirstIndex(log.firstIndex())

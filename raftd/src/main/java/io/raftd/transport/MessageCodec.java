@@ -6,6 +6,7 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FramePrefix;
 import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
@@ -15,6 +16,7 @@ import io.raftd.trace.FollowerTimes;
 import io.raftd.transport.wire.AppendEntries;
 import io.raftd.transport.wire.AppendRejected;
 import io.raftd.transport.wire.AppendReply;
+import io.raftd.transport.wire.Cause;
 import io.raftd.transport.wire.InstallReply;
 import io.raftd.transport.wire.InstallSnapshot;
 import io.raftd.transport.wire.LogEnd;
@@ -93,7 +95,26 @@ final class MessageCodec {
         if (m.full() != null) {
             reply.setFull(m.full());
         }
+        if (m.priority() != Message.AppendReply.DEFAULT_PRIORITY) {
+            reply.setPriority(m.priority());
+        }
         return reply;
+    }
+
+    private static Cause toWire(HandoverCause cause) {
+        return switch (cause) {
+            case OTHER -> Cause.OTHER;
+            case REQUESTED -> Cause.REQUESTED;
+            case PRIORITY -> Cause.PRIORITY;
+        };
+    }
+
+    private static HandoverCause cause(Cause wire) {
+        return switch (wire) {
+            case OTHER, UNRECOGNIZED -> HandoverCause.OTHER;
+            case REQUESTED -> HandoverCause.REQUESTED;
+            case PRIORITY -> HandoverCause.PRIORITY;
+        };
     }
 
     private static @Nullable FollowerTimes times(AppendReply m) {
@@ -166,7 +187,8 @@ final class MessageCodec {
                     .setRequestVote(RequestVote.newBuilder()
                             .setLastIndex(m.lastIndex())
                             .setLastTerm(m.lastTerm())
-                            .setTransfer(m.transfer()));
+                            .setTransfer(m.transfer())
+                            .setCause(toWire(m.cause())));
         }
 
         @Override
@@ -223,7 +245,8 @@ final class MessageCodec {
 
         @Override
         public PeerMessage.Builder timeoutNow(Message.TimeoutNow m) {
-            return PeerMessage.newBuilder().setTimeoutNow(TimeoutNow.getDefaultInstance());
+            return PeerMessage.newBuilder()
+                    .setTimeoutNow(TimeoutNow.newBuilder().setCause(toWire(m.cause())));
         }
 
         @Override
@@ -265,7 +288,9 @@ final class MessageCodec {
                 case APPEND_REJECTED -> appendRejected(wire.getAppendRejected());
                 case INSTALL_SNAPSHOT -> installSnapshot(wire.getInstallSnapshot(), body);
                 case INSTALL_REPLY -> installReply(wire.getInstallReply());
-                case TIMEOUT_NOW -> new Message.TimeoutNow(from, to, term);
+                case TIMEOUT_NOW ->
+                    new Message.TimeoutNow(
+                            from, to, term, cause(wire.getTimeoutNow().getCause()));
                 case READ_INDEX_REQUEST -> readIndexRequest(wire.getReadIndexRequest());
                 case READ_INDEX_REPLY -> readIndexReply(wire.getReadIndexReply());
                 case LOG_LOST ->
@@ -292,7 +317,8 @@ final class MessageCodec {
         private Message requestVote(RequestVote m) {
             long lastIndex = number("last index", m.getLastIndex());
             long lastTerm = number("last term", m.getLastTerm());
-            return new Message.RequestVote(from, to, term, lastIndex, lastTerm, m.getTransfer());
+            return new Message.RequestVote(
+                    from, to, term, lastIndex, lastTerm, m.getTransfer(), cause(m.getCause()));
         }
 
         private Message voteReply(VoteReply m) {
@@ -358,8 +384,9 @@ final class MessageCodec {
         private Message appendReply(AppendReply m) {
             long match = number("match index", m.getMatch());
             Boolean full = m.hasFull() ? m.getFull() : null;
+            int priority = m.hasPriority() ? m.getPriority() : Message.AppendReply.DEFAULT_PRIORITY;
             return new Message.AppendReply(
-                    from, to, term, match, number("round", m.getRound()), full);
+                    from, to, term, match, number("round", m.getRound()), full, priority);
         }
 
         private Message appendRejected(AppendRejected m) {

@@ -68,7 +68,7 @@ class DiskSpaceTest {
         for (int i = 0; i < 20; i++) {
             cluster.elapse(TestCluster.HEARTBEAT);
             for (ReplicaId old : new ReplicaId[] {N2, N3}) {
-                cluster.step(new AppendReply(old, N1, 1, 2, 0, null));
+                cluster.step(new AppendReply(old, N1, 1, 2, 0, null, 50));
             }
         }
         assertThat(cluster.leader()).isEqualTo("n1");

@@ -8,6 +8,7 @@ import io.raftd.raft.model.ElectionResult;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Event.LeaderContact;
 import io.raftd.raft.model.Event.StepDownReason;
+import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
@@ -84,7 +85,8 @@ class EventsTest {
         cluster.turn("n1", raft -> raft.transferLeadership(N3));
         cluster.settle();
         assertThat(of("n1", Event.HandoverBegun.class))
-                .containsExactly(new Event.HandoverBegun(1, N3, false, false));
+                .containsExactly(
+                        new Event.HandoverBegun(1, N3, false, false, HandoverCause.REQUESTED));
         assertThat(of("n1", Event.SteppedDown.class))
                 .containsExactly(new Event.SteppedDown(1, StepDownReason.HANDED_OVER, N3));
         assertThat(of("n1", Event.VoteCast.class))

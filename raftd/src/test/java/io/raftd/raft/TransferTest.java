@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
 import io.raftd.raft.model.Event.RoleName;
+import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
 import io.raftd.raft.model.Message.TimeoutNow;
@@ -37,7 +38,8 @@ class TransferTest {
     void targetIsElectedImmediately() {
         TestCluster cluster = led();
         assertThat(transfer(cluster, "n1", N3)).isEqualTo(TransferOutcome.STARTED);
-        assertThat(cluster.network).containsExactly(new TimeoutNow(N1, N3, 1));
+        assertThat(cluster.network)
+                .containsExactly(new TimeoutNow(N1, N3, 1, HandoverCause.REQUESTED));
         cluster.settle();
         assertThat(cluster.leader()).isEqualTo("n3");
         assertThat(cluster.raft("n3").term()).isEqualTo(2);

@@ -177,7 +177,7 @@ final class ServerFixture {
                 "127.0.0.1:7001",
                 State.MEMBER,
                 new UUID(1, 2),
-                new NodeStatus.Leadership(RoleName.LEADER, 3, N1, leader),
+                new NodeStatus.Leadership(RoleName.LEADER, 3, N1, leader, 50),
                 new LogPosition(1, 20, 3, 19, 18, 17),
                 new NodeStatus.Membership(
                         configurationIndex,

@@ -13,6 +13,7 @@ import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Event.RoleName;
+import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.LogSummary;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
@@ -106,6 +107,11 @@ final class Incarnation {
                 MixedReleases.capabilities(machine.release()),
                 world.state());
         node = new Node(recovered, options, random.fork("core"), ports, localNow());
+        node.prioritize(machine.priority());
+    }
+
+    void prioritize(int priority) {
+        node.prioritize(priority);
     }
 
     private static List<Entry> read(DataDirectory.Opened opened) {
@@ -209,6 +215,9 @@ final class Incarnation {
         }
         if (event instanceof Event.RoleChanged e && e.to() == RoleName.CANDIDATE) {
             world.invariants().elections().begins(e.term(), recovered.self());
+        }
+        if (event instanceof Event.HandoverBegun e && e.cause() == HandoverCause.PRIORITY) {
+            world.priorities().handedTo(e.target().node());
         }
         if (event instanceof Event.ConfigurationChanged e) {
             checkLevel(e.configuration());

@@ -78,7 +78,8 @@ class InvariantsTest {
                         s.role(),
                         term,
                         term == s.term() ? s.leadership().votedFor() : null,
-                        s.leader()),
+                        s.leader(),
+                        s.leadership().priority()),
                 log,
                 new NodeStatus.Membership(
                         s.membership().index(),

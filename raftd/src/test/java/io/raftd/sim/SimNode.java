@@ -6,6 +6,7 @@ import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
 import io.raftd.node.port.StorageFailure;
+import io.raftd.raft.Priorities;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.storage.Identity;
@@ -61,6 +62,7 @@ final class SimNode {
 
     private Runnable whenLost = () -> {};
     private int starts;
+    private int priority = Priorities.DEFAULT;
 
     /** The installed raftd release, identified by the highest feature level that it supports. */
     private int release = MixedReleases.NEW;
@@ -251,6 +253,19 @@ final class SimNode {
     private boolean mustBeNew() {
         Identity identity = Identity.read(files);
         return identity != null && identity.format() > MixedReleases.OLD;
+    }
+
+    int priority() {
+        return priority;
+    }
+
+    /** Sets the leader priority, as a SIGHUP does. It also applies to later starts. */
+    void prioritize(int next) {
+        note("gets priority " + next);
+        priority = next;
+        if (process != null) {
+            process.prioritize(next);
+        }
     }
 
     int release() {

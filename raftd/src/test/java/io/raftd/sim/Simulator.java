@@ -48,6 +48,7 @@ public final class Simulator {
     private final Map<Fault, Long> faultCounts = new EnumMap<>(Fault.class);
     private final SimOperator operator;
     private final RestoreClient restores = new RestoreClient(this);
+    private final SimPriorities priorities = new SimPriorities(this);
     private final CrashPoints crashPoints = new CrashPoints();
     private final List<FaultInstance> activeFaults = new ArrayList<>();
     private StateBudget state = StateBudget.UNLIMITED;
@@ -127,6 +128,10 @@ public final class Simulator {
 
     RestoreClient restores() {
         return restores;
+    }
+
+    SimPriorities priorities() {
+        return priorities;
     }
 
     Workload workload() {
@@ -367,9 +372,11 @@ public final class Simulator {
     public RunStatistics runPlan() {
         faulty = true;
         plan.faults().forEach(fault -> plan(fault, random.fork(fault.streamName()), 0));
+        priorities.shuffle(random.fork("priorities"));
         events.after(0, this::start);
         run(plan.duration());
         faulty = false;
+        priorities.level();
         endAllFaults();
         recover();
         long done = workload.done();

@@ -11,6 +11,7 @@ import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.VoteReason;
@@ -40,8 +41,10 @@ class MessageCodecTest {
                         new Message.RequestVote(A, B, 7, 12, 6, true),
                         new Message.RequestVote(A, B, 1, 1, 0, false),
                         new Message.AppendReply(A, B, 7, 12, 99),
-                        new Message.AppendReply(A, B, 7, 12, 99, true),
-                        new Message.AppendReply(A, B, 7, 12, 99, null),
+                        new Message.AppendReply(A, B, 7, 12, 99, true, 0),
+                        new Message.TimeoutNow(A, B, 7, HandoverCause.PRIORITY),
+                        new Message.RequestVote(A, B, 7, 12, 6, true, HandoverCause.REQUESTED),
+                        new Message.AppendReply(A, B, 7, 12, 99, null, 100),
                         new Message.AppendRejected(A, B, 7, 12, 11, 5, 99),
                         new Message.AppendRejected(A, B, 7, 12, 11, 5, 99, true),
                         new Message.LogLost(A, B, 7, 0x1122334455667788L),

@@ -98,7 +98,7 @@ final class SampleMessages {
                 address,
                 cluster == null ? State.FORMING : State.MEMBER,
                 cluster,
-                new NodeStatus.Leadership(null, 3, null, cluster == null ? null : N1),
+                new NodeStatus.Leadership(null, 3, null, cluster == null ? null : N1, 50),
                 new LogPosition(1, configurationIndex, 0, 1, 1, 1),
                 new NodeStatus.Membership(
                         configurationIndex,

@@ -157,12 +157,15 @@ final class CauseFinder {
         if (former(EventTypes.STOPPING) != null) {
             return new ElectionCause(Cause.LEADER_STOPPED, who + " handed over before it stopped");
         }
-        String disk = handover != null && toWinner ? disk(handover) : "";
-        return new ElectionCause(Cause.TRANSFER, who + HANDED_OVER + disk);
+        String motive = handover != null && toWinner ? motive(handover) : "";
+        return new ElectionCause(Cause.TRANSFER, who + HANDED_OVER + motive);
     }
 
-    /** Returns a phrase for the disk problem that caused a transfer, or an empty string. */
-    private static String disk(NodeEvent handover) {
+    /** Returns a phrase for why a leader handed over by itself, or an empty string. */
+    private static String motive(NodeEvent handover) {
+        if (handover.flag("priority")) {
+            return " (priority)";
+        }
         if (handover.flag("diskStalled")) {
             return " (disk stalled)";
         }

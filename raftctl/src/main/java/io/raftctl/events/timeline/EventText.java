@@ -35,7 +35,8 @@ public final class EventText {
                     case EventTypes.TRANSFER_STARTED ->
                         "to " + field(e, "target")
                                 + (e.flag("diskStalled") ? " (disk stalled)" : "")
-                                + (e.flag("diskFull") ? " (disk full)" : "");
+                                + (e.flag("diskFull") ? " (disk full)" : "")
+                                + (e.flag("priority") ? " (priority)" : "");
                     case EventTypes.TRANSFER_FAILED -> field(e, "target") + " did not take over";
                     case "config_changed" -> configuration(e);
                     case EventTypes.STARTED ->

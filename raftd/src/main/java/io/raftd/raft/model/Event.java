@@ -124,7 +124,8 @@ public sealed interface Event {
      * @param diskStalled whether the leader's disk has stalled
      * @param diskFull whether the leader's disk has no space for new entries
      */
-    record HandoverBegun(long term, ReplicaId target, boolean diskStalled, boolean diskFull)
+    record HandoverBegun(
+            long term, ReplicaId target, boolean diskStalled, boolean diskFull, HandoverCause cause)
             implements Event {}
 
     /**

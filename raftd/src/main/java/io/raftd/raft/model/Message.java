@@ -50,6 +50,7 @@ public sealed interface Message {
      *
      * @param transfer whether the leader requested this campaign. If so, the receiver may vote
      *     although it has recently heard from the leader (3.10).
+     * @param cause why the leader requested it
      */
     record RequestVote(
             ReplicaId from,
@@ -57,8 +58,20 @@ public sealed interface Message {
             long term,
             long lastIndex,
             long lastTerm,
-            boolean transfer)
+            boolean transfer,
+            HandoverCause cause)
             implements Message {
+        /** Creates a request without a particular cause. */
+        public RequestVote(
+                ReplicaId from,
+                ReplicaId to,
+                long term,
+                long lastIndex,
+                long lastTerm,
+                boolean transfer) {
+            this(from, to, term, lastIndex, lastTerm, transfer, HandoverCause.OTHER);
+        }
+
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.requestVote(this);
@@ -163,6 +176,7 @@ public sealed interface Message {
      * @param round the highest round that the sender has received
      * @param full whether the sender's disk is full. Null if the sender runs an older raftd
      *     version.
+     * @param priority the sender's leader priority
      */
     record AppendReply(
             ReplicaId from,
@@ -170,10 +184,15 @@ public sealed interface Message {
             long term,
             long match,
             long round,
-            @Nullable Boolean full) implements Message {
-        /** Creates a reply from a replica whose disk is not full. */
+            @Nullable Boolean full,
+            int priority)
+            implements Message {
+        /** The priority of a replica that has none configured, or that runs an older version. */
+        public static final int DEFAULT_PRIORITY = 50;
+
+        /** Creates a reply from a replica of the default priority whose disk is not full. */
         public AppendReply(ReplicaId from, ReplicaId to, long term, long match, long round) {
-            this(from, to, term, match, round, false);
+            this(from, to, term, match, round, false, DEFAULT_PRIORITY);
         }
 
         @Override
@@ -256,7 +275,13 @@ public sealed interface Message {
     }
 
     /** Asks the target of a leadership transfer to start an election immediately (3.10). */
-    record TimeoutNow(ReplicaId from, ReplicaId to, long term) implements Message {
+    record TimeoutNow(ReplicaId from, ReplicaId to, long term, HandoverCause cause)
+            implements Message {
+        /** Creates a request without a particular cause. */
+        public TimeoutNow(ReplicaId from, ReplicaId to, long term) {
+            this(from, to, term, HandoverCause.OTHER);
+        }
+
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.timeoutNow(this);

@@ -6,6 +6,7 @@ import io.raftd.protocol.wire.JournalEvent.Texts;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ElectionResult;
 import io.raftd.raft.model.Event;
+import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.VoteReason;
@@ -110,7 +111,8 @@ final class EventFields {
             return new EventFields("transfer_started", e.term())
                     .put("target", e.target())
                     .put("diskStalled", e.diskStalled())
-                    .put("diskFull", e.diskFull());
+                    .put("diskFull", e.diskFull())
+                    .put("priority", e.cause() == HandoverCause.PRIORITY);
         } else if (source instanceof Event.HandoverFailed e) {
             return new EventFields("transfer_failed", e.term()).put("target", e.target());
         }

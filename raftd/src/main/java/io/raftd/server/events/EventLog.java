@@ -2,6 +2,7 @@ package io.raftd.server.events;
 
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Event;
+import io.raftd.raft.model.HandoverCause;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -42,7 +43,11 @@ public final class EventLog implements Consumer<Event> {
         } else if (event instanceof Event.QuorumLost e) {
             line.addKeyValue("silent", e.silent()).log("this leader lost its quorum");
         } else if (event instanceof Event.HandoverBegun e) {
-            line.addKeyValue("target", e.target()).log("handing leadership over");
+            line.addKeyValue("target", e.target())
+                    .log(
+                            e.cause() == HandoverCause.PRIORITY
+                                    ? "handing leadership over to a node of higher priority"
+                                    : "handing leadership over");
         } else if (event instanceof Event.HandoverFailed e) {
             line.addKeyValue("target", e.target()).log("handover failed; this node still leads");
         } else if (event instanceof Event.LogTruncated e) {

@@ -1,0 +1,11 @@
+package io.raftd.raft.model;
+
+/** Why a leader transfers leadership. It never affects a vote. */
+public enum HandoverCause {
+    /** The leader is stopping or unfit to lead, or an older version did not say why. */
+    OTHER,
+    /** An operator named the successor. */
+    REQUESTED,
+    /** The successor has a higher priority than the leader. */
+    PRIORITY
+}
