@@ -38,6 +38,8 @@ _raftd_takes() {
     *:--segment-size) values='' ;;
     *:--snapshot-log-size) values='' ;;
     *:--snapshot-entries) values='' ;;
+    *:--keep-log) values='' ;;
+    *:--keep-log-size) values='' ;;
     *:--max-request) values='' ;;
     *:--max-state) values='' ;;
     *:--etcd) values='true false' ;;
@@ -53,7 +55,7 @@ _raftd_takes() {
 
 # Sets $verbs, $options and $arguments for verb $1. $rest holds the values of any further arguments.
 _raftd_place() {
-    verbs='' options='-h --help -V --version --config --id --listen --advertise --data --bootstrap --join --tls --cacert --cert --key --accept-plain --insecure --election-timeout --heartbeat --leader-priority --slow-write --segment-size --snapshot-log-size --snapshot-entries --max-request --max-state --etcd --metrics-listen --log-level --log-format --endpoints-file --pid-file --ready-file --enable-fault-injection' arguments=() rest=''
+    verbs='' options='-h --help -V --version --config --id --listen --advertise --data --bootstrap --join --tls --cacert --cert --key --accept-plain --insecure --election-timeout --heartbeat --leader-priority --slow-write --segment-size --snapshot-log-size --snapshot-entries --keep-log --keep-log-size --max-request --max-state --etcd --metrics-listen --log-level --log-format --endpoints-file --pid-file --ready-file --enable-fault-injection' arguments=() rest=''
     case $1 in
     '')
         verbs='check'

@@ -34,6 +34,7 @@ import io.raftd.raft.Settings;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.security.AuditTrail;
 import io.raftd.security.NodeTls;
+import io.raftd.server.ArchiveRequests;
 import io.raftd.server.ClientService;
 import io.raftd.server.RequestDispatcher;
 import io.raftd.server.StatusReport;
@@ -120,6 +121,7 @@ final class Daemon {
     private final WriteTracer tracer;
     private final UpgradeGrace grace;
     private final Housekeeping housekeeping;
+    private final ArchiveRequests archive;
     private final String version;
 
     /** Describes the repairs that were made when the data directory was opened. */
@@ -212,12 +214,15 @@ final class Daemon {
         nodeLoop = new NodeLoop(loop, node, this::afterTurn, this.fatal);
         report = new StatusReport(
                 this::status, metrics, housekeeping, faults, version, services::status, pools);
+        archive = new ArchiveRequests(
+                storage.archive(), new DiskThread("raftd-archive", this.fatal), this::answerOnLoop);
         requests = new RequestDispatcher(
                 nodeLoop,
                 report,
                 services,
                 faults,
                 journal,
+                archive,
                 links::moved,
                 maxRequest,
                 metrics::markServed);
@@ -388,6 +393,7 @@ final class Daemon {
         housekeeping.observe(status());
         grace.observe(status().log(), status().machine().size());
         tracer.tick();
+        archive.prune();
         logWarnings();
     }
 

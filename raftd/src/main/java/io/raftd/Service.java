@@ -214,7 +214,7 @@ final class Service {
         DataDirectory.Opened opened = DataDirectory.open(
                 files,
                 config.id(),
-                new DataDirectory.Options(config.limits().segmentSize()),
+                new DataDirectory.Options(config.limits().segmentSize(), config.retention()),
                 UUID::randomUUID);
         String missingSeeds = opened.recovered().cluster() == null ? config.missingSeeds() : null;
         if (missingSeeds != null) {

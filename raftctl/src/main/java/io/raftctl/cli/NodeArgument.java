@@ -15,13 +15,23 @@ public final class NodeArgument {
      * {@code fallback} as the default.
      */
     public void describe(Syntax syntax, String fallback) {
+        describe(syntax, fallback, "");
+    }
+
+    /** Works like {@link #describe(Syntax, String)}, and adds {@code more} to the help text. */
+    public void describe(Syntax syntax, String fallback, String more) {
         syntax.optionalParameter("ID")
-                .about("id or address of the node (default: " + fallback + ")")
+                .about("id or address of the node (default: " + fallback + ")" + more)
                 .takes(String.class, value -> parameter = value);
         syntax.option("--node")
                 .label("ID")
                 .about("another way to give ID")
                 .takes(String.class, value -> option = value);
+    }
+
+    /** Returns the positional parameter unchecked, or null if there is none or also a --node. */
+    public @Nullable String typed() {
+        return option == null ? parameter : null;
     }
 
     /** Returns the node's id or address, or null if the user named no node. */

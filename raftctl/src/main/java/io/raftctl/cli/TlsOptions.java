@@ -7,6 +7,7 @@ import io.raftd.text.ShellWord;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,28 @@ public final class TlsOptions {
 
     private static String typed(String option, @Nullable Object value) {
         return value == null ? "" : " " + option + " " + ShellWord.of(value);
+    }
+
+    /**
+     * For a verb with which people type {@code --key} and mean a key of the store. If the value
+     * cannot be meant as a private key, forgets the option and returns the value as typed.
+     */
+    public @Nullable String takeStoreKey() {
+        if (key == null
+                || certificate != null
+                || Files.isRegularFile(key)
+                || key.toString().matches(".*\\.(key|pem)|/dev/.*")) {
+            return null;
+        }
+        List<String> words = globals.arguments();
+        for (int i = 0; i < words.size(); i++) {
+            boolean separate = words.get(i).equals("--key") && i + 1 < words.size();
+            if (separate || words.get(i).startsWith("--key=")) {
+                key = null;
+                return separate ? words.get(i + 1) : words.get(i).substring("--key=".length());
+            }
+        }
+        return null;
     }
 
     private boolean isOnCommandLine() {

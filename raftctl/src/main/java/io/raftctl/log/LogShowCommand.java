@@ -4,6 +4,8 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.LogEntry;
+import io.raftctl.offline.RecordDecoder;
+import io.raftctl.offline.StoppedArchive;
 import io.raftctl.offline.StoppedNode;
 import io.raftctl.output.Column;
 import io.raftctl.output.Json;
@@ -11,15 +13,20 @@ import io.raftctl.output.Listing;
 import io.raftctl.output.OutputFormat;
 import io.raftctl.output.Text;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.protocol.wire.LogStatsResult;
+import io.raftd.text.InvalidInputException;
+import io.raftd.units.Times;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl log show}: lists the log entries of a running or stopped node. */
@@ -37,6 +44,11 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                     .put("committed", row.committed)
                     .time("time", row.entry.timeMs())
                     .put("summary", row.entry.summary());
+        }
+
+        @Nullable
+        String committedText() {
+            return committed == null ? null : committed ? "yes" : "no";
         }
 
         String summary() {
@@ -65,13 +77,28 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                     Column.of("TERM", row -> row.entry.term()),
                     Column.of("TYPE", row -> row.entry.type()),
                     Column.of("SIZE", row -> Text.size(row.entry.sizeBytes())),
-                    Column.of(
-                            "COMMITTED",
-                            row -> row.committed == null ? null : row.committed ? "yes" : "no"),
+                    Column.of("COMMITTED", Row::committedText),
                     Column.wide(
                             "TIME",
                             row -> Text.clockWithMillis(
                                     row.entry.timeMs(), System.currentTimeMillis())),
+                    Column.narrow("WHAT", Row::shortSummary),
+                    Column.wide("WHAT", Row::summary)),
+            Row::json);
+
+    /** Somebody who searches by time or key wants to see the time. */
+    private static final Listing.Shape<Row> SEARCH_SHAPE = new Listing.Shape<>(
+            "entries",
+            List.of(
+                    Column.of("INDEX", row -> row.entry.index()),
+                    Column.of(
+                            "TIME",
+                            row -> Text.clockWithMillis(
+                                    row.entry.timeMs(), System.currentTimeMillis())),
+                    Column.of("TERM", row -> row.entry.term()),
+                    Column.of("TYPE", row -> row.entry.type()),
+                    Column.wide("SIZE", row -> Text.size(row.entry.sizeBytes())),
+                    Column.wide("COMMITTED", Row::committedText),
                     Column.narrow("WHAT", Row::shortSummary),
                     Column.wide("WHAT", Row::summary)),
             Row::json);
@@ -81,6 +108,9 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
     private @Nullable Long from;
     private @Nullable Long to;
     private @Nullable Integer last;
+    private @Nullable String since;
+    private long sinceMs = Long.MIN_VALUE;
+    private byte @Nullable [] prefix;
     private boolean follow;
 
     @Override
@@ -89,7 +119,9 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 "List the entries of a log",
                 "The oldest entry comes first. The column WHAT summarizes each entry."
                         + " -o wide shows that column in full and adds the time of each entry.",
-                "For a stopped node, the column COMMITTED shows '-', which means" + " unknown.");
+                "For a stopped node, the column COMMITTED shows '-', which means unknown.",
+                "--from, --to, --since and --prefix also search the older entries that the node"
+                        + " keeps because of raftd's --keep-log.");
         source.describe(syntax);
         syntax.option("--from")
                 .label("INDEX")
@@ -103,11 +135,21 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 .label("N")
                 .about("show only the newest N entries")
                 .takes(Integer.class, value -> last = value);
+        syntax.option("--since")
+                .label("TIME")
+                .about("start at this time (UTC), such as 10:41, or 15m for 15 minutes ago")
+                .takes(String.class, value -> since = value);
+        syntax.option("--prefix")
+                .label("PREFIX")
+                .about("show only the entries that may change a key with this prefix; the end of a"
+                        + " lease does not count. --key PREFIX works too, unless PREFIX is a file")
+                .takes(String.class, value -> prefix = value.getBytes(StandardCharsets.UTF_8));
         syntax.option("--follow")
                 .about("keep printing entries as they are committed")
                 .flag(on -> follow = on);
         syntax.examples(
                 "raftctl log show --last 10",
+                "raftctl log show --since 15m --prefix app/",
                 "raftctl log show --from 100 --to 200 -o jsonl",
                 "raftctl log show --node n2 --follow",
                 "raftctl log show --data-dir /var/lib/raftd");
@@ -115,22 +157,17 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        String key = prefix == null ? globals().tls().takeStoreKey() : null;
+        if (key != null) {
+            prefix = key.getBytes(StandardCharsets.UTF_8);
+        }
         checkOptions();
         Path directory = source.directory();
         if (directory != null) {
             return showStopped(directory);
         }
         try (RemoteLog log = source.open(globals())) {
-            Listing<Row> listing = globals().output().listing(SHAPE);
-            LogStatsResult stats = log.stats();
-            long end = follow ? stats.getCommitIndex() : Math.min(stats.getLastIndex(), end());
-            long next = print(log, listing, first(stats), end, stats);
-            while (follow) {
-                globals().pause(INTERVAL);
-                LogStatsResult now = log.stats();
-                next = print(log, listing, next, now.getCommitIndex(), now);
-            }
-            listing.end();
+            showRunning(log);
             return 0;
         }
     }
@@ -155,6 +192,13 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
             throw Failure.usage("--follow cannot be used with --to or --data-dir")
                     .withNext("omit --follow");
         }
+        if (since != null) {
+            try {
+                sinceMs = Times.parseStart(since, Instant.now()).toEpochMilli();
+            } catch (InvalidInputException e) {
+                throw e.at("--since");
+            }
+        }
         if (follow && globals().format() == OutputFormat.JSON) {
             throw Failure.usage("--follow cannot be used with -o json").withNext("-o jsonl");
         }
@@ -168,51 +212,162 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         return to == null ? Long.MAX_VALUE : to;
     }
 
-    private long first(LogStatsResult stats) {
-        long begin = last == null ? begin() : stats.getLastIndex() - last + 1;
-        return Math.max(begin, stats.getFirstIndex());
+    /** Returns whether the options ask for entries that the node may have compacted away. */
+    private boolean looksBack() {
+        return from != null || to != null || isSearch();
+    }
+
+    private boolean isSearch() {
+        return since != null || prefix != null;
+    }
+
+    private void showRunning(RemoteLog log) {
+        LogStatsResult stats = log.stats();
+        long oldest = stats.getFirstIndex();
+        if (looksBack() && begin() < oldest) {
+            ArchiveListed reach = log.reach();
+            oldest = reach == null ? oldest : Math.min(oldest, reach.getFirstIndex());
+        }
+        long end = follow ? stats.getCommitIndex() : Math.min(stats.getLastIndex(), end());
+        long first = Math.max(
+                oldest, last == null || prefix != null ? begin() : stats.getLastIndex() - last + 1);
+        if (since != null) {
+            first = firstSince(log, first, end, stats);
+        }
+        Rows rows = new Rows(prefix == null ? null : last);
+        long next = print(log, rows, first, end, stats);
+        rows.flush();
+        while (follow) {
+            globals().pause(INTERVAL);
+            LogStatsResult now = log.stats();
+            next = print(log, rows, next, now.getCommitIndex(), now);
+            rows.flush();
+        }
+        rows.listing.end();
+        if (since == null || first == oldest) {
+            sayWhereItBegins(log.node(), oldest);
+        }
+    }
+
+    /** Finds the first entry that is not older than {@code --since}, by binary search. */
+    private long firstSince(RemoteLog log, long first, long end, LogStatsResult stats) {
+        long low = first;
+        for (long high = end + 1; low < high; ) {
+            long middle = (low + high) >>> 1;
+            if (RecordDecoder.read(records(log, middle, 1, stats), middle)
+                            .get(0)
+                            .timeMs()
+                    < sinceMs) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
     /**
      * Prints the entries from {@code first} to {@code end}, and returns the next index to print.
      */
-    private long print(
-            RemoteLog log, Listing<Row> listing, long first, long end, LogStatsResult stats) {
+    private long print(RemoteLog log, Rows rows, long first, long end, LogStatsResult stats) {
         long next = first;
         while (next <= end) {
-            List<LogEntry> entries = log.read(next);
-            List<Row> rows = entries.stream()
-                    .filter(entry -> entry.index() <= end)
-                    .map(entry -> new Row(entry, entry.index() <= stats.getCommitIndex()))
-                    .toList();
-            listing.add(rows);
-            next += rows.size();
-            if (entries.isEmpty()) {
-                throw new Failure(ErrorCode.FAILED, log.node() + " no longer has entry " + next)
-                        .withNext("raftctl log stats --node " + log.node());
-            }
+            byte[] records = records(log, next, RemoteLog.PAGE_BYTES, stats);
+            long after = RecordDecoder.read(records, next, prefix, entry -> {
+                if (entry.index() <= end) {
+                    rows.add(new Row(entry, entry.index() <= stats.getCommitIndex()));
+                }
+            });
+            next = Math.min(after, end + 1);
+            rows.endPage();
         }
         return next;
     }
 
+    private static byte[] records(RemoteLog log, long from, int maxBytes, LogStatsResult stats) {
+        byte[] records = log.records(from, maxBytes, from < stats.getFirstIndex());
+        if (records.length == 0) {
+            throw new Failure(ErrorCode.FAILED, log.node() + " no longer has entry " + from)
+                    .withNext("raftctl log stats --node " + log.node());
+        }
+        return records;
+    }
+
+    private void sayWhereItBegins(@Nullable String node, long oldest) {
+        if (looksBack() && begin() < oldest) {
+            globals()
+                    .say("The log of " + node + " begins at index " + oldest
+                            + "; earlier entries were compacted");
+        }
+    }
+
     private int showStopped(Path directory) {
-        Listing<Row> listing = globals().output().listing(SHAPE);
-        Deque<Row> newest = new ArrayDeque<>();
-        StoppedNode.Contents contents = StoppedNode.read(directory, entry -> {
-            if (entry.index() >= begin() && entry.index() <= end()) {
-                newest.add(new Row(entry, null));
+        Rows rows = new Rows(last);
+        boolean[] sawOlder = {false};
+        Consumer<LogEntry> show = entry -> {
+            sawOlder[0] |= entry.timeMs() < sinceMs;
+            if (entry.index() >= begin() && entry.index() <= end() && entry.timeMs() >= sinceMs) {
+                rows.add(new Row(entry, null));
             }
-            if (last != null && newest.size() > last) {
-                newest.remove();
+            if (rows.waiting.size() >= BATCH) {
+                rows.endPage();
             }
-            if (last == null && newest.size() >= BATCH) {
-                listing.add(new ArrayList<>(newest));
-                newest.clear();
-            }
-        });
-        listing.add(new ArrayList<>(newest));
-        listing.end();
+        };
+        long oldest = looksBack() && StoppedArchive.exists(directory)
+                ? showArchived(directory, show)
+                : Long.MAX_VALUE;
+        StoppedNode.Contents contents = StoppedNode.read(directory, prefix, show);
+        rows.flush();
+        rows.listing.end();
+        if (!sawOlder[0]) {
+            sayWhereItBegins(contents.node(), Math.min(oldest, contents.firstIndex()));
+        }
         DefectReport.check(globals(), contents);
         return 0;
+    }
+
+    /** Passes on the entries that precede a stopped node's log, and returns the oldest index. */
+    private long showArchived(Path directory, Consumer<LogEntry> show) {
+        try (StoppedArchive archive = StoppedArchive.open(directory)) {
+            long oldest = archive.reach().getFirstIndex();
+            for (long next = Math.max(oldest, begin());
+                    next < archive.logStart() && next <= end(); ) {
+                next = RecordDecoder.read(archive.records(next), next, prefix, show);
+            }
+            return oldest;
+        }
+    }
+
+    /** Prints rows page by page, or holds back the newest ones until {@link #flush}. */
+    private final class Rows {
+        private final Listing<Row> listing =
+                globals().output().listing(isSearch() ? SEARCH_SHAPE : SHAPE);
+        private final Deque<Row> waiting = new ArrayDeque<>();
+        private @Nullable Integer onlyNewest;
+
+        Rows(@Nullable Integer onlyNewest) {
+            this.onlyNewest = onlyNewest;
+        }
+
+        void add(Row row) {
+            waiting.add(row);
+            if (onlyNewest != null && waiting.size() > onlyNewest) {
+                waiting.remove();
+            }
+        }
+
+        void endPage() {
+            if (onlyNewest == null) {
+                flush();
+            }
+        }
+
+        void flush() {
+            onlyNewest = null;
+            if (!waiting.isEmpty()) {
+                listing.add(new ArrayList<>(waiting));
+                waiting.clear();
+            }
+        }
     }
 }

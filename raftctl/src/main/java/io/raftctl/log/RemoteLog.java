@@ -7,6 +7,8 @@ import io.raftctl.offline.RecordDecoder;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.ArchiveListed;
+import io.raftd.protocol.wire.ArchiveRead;
 import io.raftd.protocol.wire.LogRead;
 import io.raftd.protocol.wire.LogStats;
 import io.raftd.protocol.wire.LogStatsResult;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the log of a running node over the network. */
 final class RemoteLog implements Closeable {
-    private static final int PAGE_BYTES = 1 << 20;
+    static final int PAGE_BYTES = 1 << 20;
 
     private final ClusterProbe probe;
     private final String node;
@@ -58,9 +60,31 @@ final class RemoteLog implements Closeable {
      * exceeds that limit.
      */
     List<LogEntry> read(long from, int maxBytes) {
+        return RecordDecoder.read(records(from, maxBytes, false), from);
+    }
+
+    /** Returns what the node's archive adds to its log, or null if its version has no archive. */
+    @Nullable
+    ArchiveListed reach() {
+        Request request = Request.newBuilder()
+                .setArchiveRead(ArchiveRead.getDefaultInstance())
+                .build();
+        Outcome outcome = probe.client().ask(node, request);
+        return outcome.code() == ErrorCode.INVALID
+                ? null
+                : Failure.check(outcome).response().getArchive();
+    }
+
+    /** Reads one page of records from the log, or from the archive. */
+    byte[] records(long from, int maxBytes, boolean archived) {
         LogRead read = LogRead.newBuilder().setFrom(from).setMaxBytes(maxBytes).build();
-        Outcome outcome = ask(Request.newBuilder().setLogRead(read));
-        return RecordDecoder.read(outcome.body().toByteArray(), from);
+        if (!archived) {
+            return ask(Request.newBuilder().setLogRead(read)).body().toByteArray();
+        }
+        Request request = Request.newBuilder()
+                .setArchiveRead(ArchiveRead.newBuilder().setLog(read))
+                .build();
+        return Failure.check(probe.client().ask(node, request)).body().toByteArray();
     }
 
     /** Asks the node to verify a part of its log, starting at {@code from}. */

@@ -3,6 +3,8 @@ package io.raftctl.offline;
 import io.raftd.raft.model.Entry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes a sequence of log records. Nodes use the same record format on disk and on the network.
@@ -16,7 +18,31 @@ public final class RecordDecoder {
      * @throws DamageException if a record is corrupt or has the wrong index
      */
     public static List<LogEntry> read(byte[] bytes, long first) {
-        List<LogEntry> entries = new ArrayList<>();
+        return entries(bytes, first).stream().map(LogEntry::of).toList();
+    }
+
+    /**
+     * Works like {@link #read}, but passes only the entries that may change a key with the prefix,
+     * or all entries if it is null. Returns the index after the last record.
+     */
+    public static long read(
+            byte[] bytes, long first, byte @Nullable [] prefix, Consumer<LogEntry> to) {
+        List<Entry> entries = entries(bytes, first);
+        entries.forEach(decoding(prefix, to));
+        return first + entries.size();
+    }
+
+    static Consumer<Entry> decoding(byte @Nullable [] prefix, Consumer<LogEntry> to) {
+        WrittenKeys keys = prefix == null ? null : new WrittenKeys(prefix);
+        return entry -> {
+            if (keys == null || keys.matches(entry)) {
+                to.accept(LogEntry.of(entry));
+            }
+        };
+    }
+
+    static List<Entry> entries(byte[] bytes, long first) {
+        List<Entry> entries = new ArrayList<>();
         int at = 0;
         while (at < bytes.length) {
             long index = first + entries.size();
@@ -28,7 +54,7 @@ public final class RecordDecoder {
             if (entry.index() != index) {
                 throw damaged(index, "the record has index " + entry.index());
             }
-            entries.add(LogEntry.of(entry));
+            entries.add(entry);
             at += entry.length();
         }
         return entries;

@@ -73,7 +73,13 @@ public final class StoppedNode {
      * @throws DirectoryException if the directory is unreadable or its node is running
      */
     public static Contents read(Path directory, Consumer<LogEntry> entries) {
-        return scan(directory, entry -> entries.accept(LogEntry.of(entry)));
+        return read(directory, null, entries);
+    }
+
+    /** Passes only the entries that may change a key with the prefix, unless it is null. */
+    public static Contents read(
+            Path directory, byte @Nullable [] prefix, Consumer<LogEntry> entries) {
+        return scan(directory, RecordDecoder.decoding(prefix, entries));
     }
 
     /** Works like {@link #read}, but does not decode the entries. */

@@ -1,15 +1,9 @@
 package io.raftctl.snapshot;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.offline.DamageException;
-import io.raftctl.offline.DirectoryException;
-import io.raftctl.offline.InputFile;
-import io.raftctl.offline.SnapshotFile;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
-
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -110,14 +104,11 @@ final class BackupDirectory {
     }
 
     private static boolean isGood(Path file, Consumer<String> warn) {
-        try {
-            SnapshotFile.read(new InputFile(file, InputStream.nullInputStream()));
-            return true;
-        } catch (DamageException | DirectoryException e) {
-            Failure.checkInterrupted();
-            warn.accept(e.getMessage() + "; it does not count as a backup");
-            return false;
+        String error = SavedBackup.read(file).error();
+        if (error != null) {
+            warn.accept(error + "; it does not count as a backup");
         }
+        return error == null;
     }
 
     private List<Path> newestFirst(String ending) throws IOException {

@@ -12,7 +12,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Page;
 import io.raftd.protocol.wire.Scan;
 import io.raftd.text.Phrases;
-
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
@@ -62,8 +62,7 @@ final class OnlineRestore {
     }
 
     private RestoreDocument plan(ClusterProbe probe, RestoreSource source) {
-        ClusterView view =
-                probe.view(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
+        ClusterView view = view(probe);
         UUID cluster = view.clusterId();
         if (cluster == null) {
             throw new Failure(ErrorCode.NO_QUORUM, view.reasons().get(0).message())
@@ -73,6 +72,20 @@ final class OnlineRestore {
         Page now = Failure.check(probe.client().scan(any)).response().getPage();
         return new RestoreDocument(
                 file, source, cluster.toString(), now.getKeys(), now.getRevision(), null);
+    }
+
+    private ClusterView view(ClusterProbe probe) {
+        try {
+            return probe.view(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
+        } catch (Failure e) {
+            if (e.code() != ErrorCode.UNREACHABLE) {
+                throw e;
+            }
+            List<String> next = new ArrayList<>(e.next());
+            next.add("if all nodes are lost, create a new cluster from the file:");
+            next.add("add --data-dir DIR --id ID --listen HOST:PORT to this command");
+            throw e.withNext(next.toArray(String[]::new));
+        }
     }
 
     /**
@@ -85,7 +98,7 @@ final class OnlineRestore {
         try (interrupts;
                 ProgressReporter progress = globals.progress()) {
             stage(steps, source, progress);
-            return steps.commit();
+            return steps.commit(source);
         }
     }
 

@@ -121,6 +121,12 @@ final class RemoteSnapshots {
         return bytes;
     }
 
+    /** Sends a request. The time since the last one does not count as a stall of the node. */
+    Outcome askAfterPause(Request.Builder request) {
+        deadline.recordProgress();
+        return ask(request);
+    }
+
     private Outcome ask(Request.Builder request) {
         return ask(request, () -> {});
     }

@@ -2,7 +2,6 @@ package io.raftctl.snapshot;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.RestoreSource;
@@ -12,8 +11,8 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Restore;
+import io.raftd.protocol.wire.Restoring;
 import io.raftd.text.Advice;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,11 +120,17 @@ final class RestoreSteps {
      * Commits the restore and returns the revision of the restored keys. Fails with UNKNOWN_OUTCOME
      * if the commit may have taken effect without being confirmed.
      */
-    long commit() {
-        Restore commit = step().setCommit(Restore.Commit.getDefaultInstance()).build();
+    long commit(RestoreSource source) {
+        Request commit = Request.newBuilder()
+                .setRestore(step().setCommit(Restore.Commit.getDefaultInstance()))
+                .setRestoring(Restoring.newBuilder()
+                        .setIndex(source.contents().index())
+                        .setKeys(source.keys()))
+                .build();
         boolean mayBeCommitted = false;
         while (true) {
-            Outcome outcome = call(commit, ByteString.EMPTY, deadline.requestTimeout());
+            Outcome outcome =
+                    probe.client().call(commit, ByteString.EMPTY, deadline.requestTimeout());
             if (outcome.ok()) {
                 return outcome.response().getWritten().getRevision();
             }

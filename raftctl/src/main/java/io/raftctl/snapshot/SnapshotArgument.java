@@ -6,7 +6,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.RewindableFile;
 import io.raftctl.offline.SnapshotFile;
-
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The FILE parameter of the {@code raftctl snapshot} commands that read a snapshot file. */
@@ -14,9 +14,19 @@ final class SnapshotArgument {
     private Path path = Path.of("");
 
     void describe(Syntax syntax) {
-        syntax.parameter("FILE")
-                .about("snapshot file, or - for stdin")
-                .takes(Path.class, value -> path = value);
+        describe(syntax, "snapshot file, or - for stdin");
+    }
+
+    void describe(Syntax syntax, String about) {
+        syntax.parameter("FILE").about(about).takes(Path.class, value -> path = value);
+    }
+
+    /** Replaces a directory with the newest intact backup in it. */
+    void resolveDirectory(Globals globals) {
+        if (!InputFile.isStream(path) && Files.isDirectory(path)) {
+            path = SavedBackup.newestIn(path, globals);
+            globals.say("The newest intact backup is " + path);
+        }
     }
 
     /** Verifies and summarizes the file. */

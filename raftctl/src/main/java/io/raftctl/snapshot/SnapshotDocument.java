@@ -29,7 +29,7 @@ record SnapshotDocument(String file, Contents contents) implements Document {
                         new Field("cluster", c.clusterId()),
                         new Field("index", c.index()),
                         new Field("term", c.term()),
-                        new Field("created", Text.clock(c.timeMs(), System.currentTimeMillis())),
+                        new Field("last-write", Text.clock(c.timeMs(), System.currentTimeMillis())),
                         new Field("members", members(c.members())),
                         new Field("read-lease", lease(c.leaseMs())),
                         new Field("keys", c.keys()),

@@ -17,6 +17,8 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.protocol.wire.SnapshotSend;
 import io.raftd.protocol.wire.SnapshotSent;
+import io.raftd.text.ShellWord;
+import java.io.File;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.UUID;
@@ -53,10 +55,16 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (name.endsWith(".snap") && new File(name).isFile()) {
+            throw notABackup();
+        }
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
             NodeView member = view.member(name);
+            if (member == null && (name.endsWith(".snap") || new File(name).exists())) {
+                throw notABackup();
+            }
             if (member == null) {
                 throw new Failure(ErrorCode.NOT_FOUND, "no member '" + name + "'")
                         .withNext("raftctl member list");
@@ -74,6 +82,13 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
             }
             return 0;
         }
+    }
+
+    private Failure notABackup() {
+        return new Failure(
+                        ErrorCode.NOT_FOUND,
+                        "'" + name + "' is a file, but 'snapshot install' takes a member")
+                .withNext("to restore a backup: raftctl snapshot restore " + ShellWord.of(name));
     }
 
     private static SnapshotSent send(ClusterProbe probe, NodeView member) {

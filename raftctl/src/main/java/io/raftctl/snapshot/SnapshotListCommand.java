@@ -6,49 +6,96 @@ import io.raftctl.cli.NodeArgument;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.offline.StoppedArchive;
 import io.raftctl.offline.StoppedNode;
+import io.raftctl.output.Column;
+import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
+import io.raftctl.output.Tone;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
+import io.raftd.files.TypedPath;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.ArchiveListed;
+import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.text.Phrases;
 import io.raftd.text.ShellWord;
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** {@code raftctl snapshot list}: lists the snapshots of running nodes or of a data directory. */
+/** {@code raftctl snapshot list}: lists the snapshots of nodes, or the backups in a directory. */
 final class SnapshotListCommand extends Verb implements Callable<Integer> {
+    /** A snapshot, and the earliest moment of its node, or null if that is unknown. */
+    private record Row(SnapshotRow snapshot, @Nullable SnapshotInfo earliest) {
+        static final Listing.Shape<Row> SHAPE =
+                new Listing.Shape<>("snapshots", columns(), Row::json);
+
+        private static List<Column<Row>> columns() {
+            List<Column<Row>> columns = new ArrayList<>();
+            for (Column<SnapshotRow> c : SnapshotRow.SHAPE.columns()) {
+                columns.add(new Column<>(
+                        c.header(),
+                        c.width(),
+                        row -> c.cell().apply(row.snapshot),
+                        row -> Tone.PLAIN));
+            }
+            columns.add(Column.of(
+                    "REACHES-BACK-TO",
+                    row -> row.earliest == null
+                            ? null
+                            : Moment.clock(row.earliest.getWallTimeMs())));
+            return columns;
+        }
+
+        private static void json(Json json, Row row) {
+            SnapshotInfo earliest = row.earliest;
+            SnapshotRow.json(json, row.snapshot);
+            json.put(
+                            "earliestIndex",
+                            earliest == null ? null : (Long) Math.max(1, earliest.getIndex()))
+                    .time("earliestTime", earliest == null ? null : earliest.getWallTimeMs());
+        }
+    }
+
     private final NodeArgument node = new NodeArgument();
     private @Nullable Path directory;
 
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "List the snapshots of the nodes",
+                "List the snapshots of the nodes, or backups",
                 "Shows the newest snapshot of each running node.",
                 "With --data-dir, it lists and verifies all snapshots of a stopped node.",
-                "CREATED is the time of the last entry in the snapshot.",
+                "With a directory in place of ID, it lists and verifies the backups there.",
+                "LAST-WRITE is the time of the last entry in the snapshot.",
+                "REACHES-BACK-TO is the earliest time for 'raftctl snapshot save --at'.",
                 "CHECKSUM (-o wide) is the file's SHA-256. Snapshots taken at the same"
                         + " log index are identical on all nodes.",
                 "Exit code 9: a snapshot in DIR is damaged.");
-        node.describe(syntax, "all that answer");
+        node.describe(syntax, "all that answer", ", or DIR/ for a directory of backups");
         syntax.option("--data-dir")
                 .label("DIR")
                 .about("data directory of a stopped node")
                 .takes(Path.class, value -> directory = value);
         syntax.examples(
                 "raftctl snapshot list",
+                "raftctl snapshot list backups/",
                 "raftctl snapshot list --node n2 -o json",
                 "raftctl snapshot list --data-dir /var/lib/raftd -o wide");
     }
 
     @Override
     public Integer call() {
-        if (directory == null) {
+        String typed = node.typed();
+        if (directory == null && typed != null && isBackupDirectory(typed)) {
+            listBackups(TypedPath.parse(typed, "raftctl"));
+        } else if (directory == null) {
             listRunning(node.name());
         } else {
             node.checkAbsent("--data-dir");
@@ -57,20 +104,64 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
         return 0;
     }
 
+    /** A bare name is a node, unless a directory of that name holds backups. */
+    private static boolean isBackupDirectory(String typed) {
+        if (typed.contains("://") || new File(typed, "identity").exists()) {
+            return false;
+        }
+        return typed.contains("/")
+                || new File(typed).isDirectory()
+                        && !SavedBackup.files(Path.of(typed)).isEmpty();
+    }
+
+    private void listBackups(Path from) {
+        List<SavedBackup> backups = SavedBackup.in(from);
+        Listing<SavedBackup> listing = globals().output().listing(SavedBackup.SHAPE);
+        listing.add(backups);
+        listing.end();
+        List<String> errors = backups.stream()
+                .map(SavedBackup::error)
+                .filter(Objects::nonNull)
+                .toList();
+        if (!errors.isEmpty()) {
+            throw new Failure(
+                            ErrorCode.CORRUPT,
+                            from + " has " + Phrases.count(errors.size(), "damaged backup"))
+                    .withDetails(errors)
+                    .withNext("for the details: raftctl snapshot verify FILE");
+        }
+    }
+
+    private static @Nullable SnapshotInfo earliest(@Nullable ArchiveListed reach) {
+        return reach == null || reach.getBasesCount() == 0 ? null : reach.getBases(0);
+    }
+
+    /** A node without a snapshot has no row, but it reaches back to its first entry. */
+    private void sayIfNone(List<Row> rows, @Nullable String id, @Nullable SnapshotInfo earliest) {
+        if (rows.isEmpty() && earliest != null) {
+            globals()
+                    .say(id + " has no snapshot yet; its log reaches back to "
+                            + Moment.clock(earliest.getWallTimeMs()));
+        }
+    }
+
     private void listRunning(@Nullable String name) {
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
             List<NodeView> nodes =
                     name == null ? view.nodes() : List.of(SnapshotNodeSelector.named(view, name));
-            Listing<SnapshotRow> listing = globals().output().listing(SnapshotRow.SHAPE);
+            Listing<Row> listing = globals().output().listing(Row.SHAPE);
             for (NodeView each : nodes) {
                 if (each.isReachable()) {
                     RemoteSnapshots snapshots = new RemoteSnapshots(
                             probe, each.name(), new Deadline(globals(), timeout, timeout));
-                    listing.add(snapshots.list().stream()
-                            .map(info -> SnapshotRow.of(each.name(), info))
-                            .toList());
+                    SnapshotInfo earliest = earliest(new RemoteArchive(snapshots).tryReach());
+                    List<Row> rows = snapshots.list().stream()
+                            .map(info -> new Row(SnapshotRow.of(each.name(), info), earliest))
+                            .toList();
+                    listing.add(rows);
+                    sayIfNone(rows, each.name(), earliest);
                 } else {
                     globals().say(each.name() + " is unreachable: " + each.error());
                 }
@@ -79,12 +170,24 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
         }
     }
 
+    private static @Nullable SnapshotInfo earliestStopped(Path from) {
+        try (StoppedArchive archive = StoppedArchive.open(from)) {
+            return earliest(archive.reach());
+        }
+    }
+
     private void listStopped(Path from) {
         StoppedNode.Contents contents = StoppedNode.check(from);
-        Listing<SnapshotRow> listing = globals().output().listing(SnapshotRow.SHAPE);
-        listing.add(contents.snapshots().stream()
-                .map(entry -> SnapshotRow.of(contents.node(), entry))
-                .toList());
+        SnapshotInfo earliest =
+                contents.damage() == null && !contents.segments().isEmpty()
+                        ? earliestStopped(from)
+                        : null;
+        Listing<Row> listing = globals().output().listing(Row.SHAPE);
+        List<Row> rows = contents.snapshots().stream()
+                .map(entry -> new Row(SnapshotRow.of(contents.node(), entry), earliest))
+                .toList();
+        listing.add(rows);
+        sayIfNone(rows, contents.node(), earliest);
         listing.end();
         List<String> defects = contents.snapshots().stream()
                 .map(StoppedNode.SnapshotEntry::defect)

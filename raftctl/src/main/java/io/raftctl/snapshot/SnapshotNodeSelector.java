@@ -100,6 +100,16 @@ final class SnapshotNodeSelector {
                         .orElseGet(() -> orLeader(view, null));
     }
 
+    /** Returns the named node, or else the reachable node that has applied the most entries. */
+    static NodeView orFurthest(ClusterView view, @Nullable String name) {
+        return name != null
+                ? named(view, name)
+                : view.members().stream()
+                        .filter(NodeView::isReachable)
+                        .max(Comparator.comparingLong(SnapshotNodeSelector::applied))
+                        .orElseGet(() -> orLeader(view, null));
+    }
+
     private static boolean isFresh(ClusterView view, NodeView node) {
         NodeView.Progress progress = node.progress();
         return node.isReachable()

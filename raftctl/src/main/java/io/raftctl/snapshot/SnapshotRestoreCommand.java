@@ -6,6 +6,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.offline.NewCluster;
 import io.raftctl.offline.RestoreSource;
 import io.raftctl.offline.RewindableFile;
+import io.raftd.client.ClusterClient;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
     private @Nullable String id;
     private @Nullable String listen;
     private @Nullable Long bump;
+    private @Nullable String prefix;
     private boolean dryRun;
 
     private final SnapshotTimeouts timeouts = new SnapshotTimeouts();
@@ -40,6 +42,11 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                         + " current expiring keys stay in place. The history of earlier changes"
                         + " is discarded.",
                 "",
+                "With --prefix, only the keys with that prefix change, and the history stays."
+                        + " These are ordinary writes, which watches see. Up to 128 changes of"
+                        + " 1 MiB in all are atomic; more take several writes. If the command"
+                        + " stops partway, run it again.",
+                "",
                 "With --data-dir, the command does not restore into a running cluster. It"
                         + " creates a new cluster in DIR and contacts no node.",
                 "That cluster has a new id, one voter, and the file's keys and sessions.",
@@ -57,7 +64,12 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 "Exit code 7: the file does not exist.",
                 "Exit code 9: the file is damaged.",
                 "Exit code 10: the restore may or may not have happened.");
-        file.describe(syntax);
+        file.describe(
+                syntax, "snapshot file, DIR/ for the newest intact backup there, or - for stdin");
+        syntax.option("--prefix")
+                .label("PREFIX")
+                .about("restore only the keys with this prefix")
+                .takes(String.class, value -> prefix = value);
         syntax.option("--data-dir")
                 .label("DIR")
                 .about("create a new cluster in this new or empty directory")
@@ -81,17 +93,26 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
         syntax.examples(
                 "raftctl snapshot restore backup.snap",
                 "raftctl snapshot restore backup.snap --yes -o json",
+                "raftctl snapshot restore backups/ --prefix app/",
                 "gunzip <backup.snap.gz | raftctl snapshot restore - --yes",
                 "raftctl snapshot restore backup.snap --data-dir n1 --id n1 --listen h1:7001");
     }
 
     @Override
     public Integer call() {
+        if (prefix != null && (prefix.isEmpty() || directory != null)) {
+            throw Failure.usage(
+                            prefix.isEmpty()
+                                    ? "the prefix is empty"
+                                    : "--prefix cannot be used with --data-dir")
+                    .withNext("omit --prefix to restore all keys");
+        }
         if (directory != null) {
             if (id == null || listen == null) {
                 throw Failure.usage("--data-dir needs --id and --listen")
                         .withNext("name the first node, such as --id n1 --listen 10.0.0.1:7001");
             }
+            file.resolveDirectory(globals());
             long skipped = bump == null ? NewCluster.DEFAULT_BUMP : bump;
             OfflineRestore.run(
                     globals(),
@@ -105,11 +126,24 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                             "add --data-dir DIR to create a new cluster",
                             "or omit them to restore into the running cluster");
         } else {
-            try (RewindableFile opened = file.open(globals())) {
-                OnlineRestore restore = new OnlineRestore(globals(), timeouts, opened.input());
-                globals().output().print(restore.execute(RestoreSource.read(opened), dryRun));
-            }
+            file.resolveDirectory(globals());
+            restoreOnline();
         }
         return 0;
+    }
+
+    private void restoreOnline() {
+        try (RewindableFile opened = file.open(globals())) {
+            RestoreSource source = RestoreSource.read(opened);
+            if (prefix == null) {
+                OnlineRestore restore = new OnlineRestore(globals(), timeouts, opened.input());
+                globals().output().print(restore.execute(source, dryRun));
+            } else {
+                try (ClusterClient client = globals().client()) {
+                    new PrefixRestore(globals(), client, opened.input(), source, prefix)
+                            .run(dryRun);
+                }
+            }
+        }
     }
 }

@@ -37,7 +37,7 @@ record SnapshotRow(
                     Column.of("TERM", SnapshotRow::term),
                     Column.of("SIZE", row -> Text.size(row.fileBytes)),
                     Column.of(
-                            "CREATED",
+                            "LAST-WRITE",
                             row -> row.timeMs == null
                                     ? null
                                     : Text.clock(row.timeMs, System.currentTimeMillis())),
@@ -72,7 +72,7 @@ record SnapshotRow(
                 entry.defect());
     }
 
-    private static void json(Json json, SnapshotRow row) {
+    static void json(Json json, SnapshotRow row) {
         json.put("node", row.node)
                 .put("file", row.file)
                 .put("index", row.index)

@@ -15,6 +15,7 @@ import io.raftctl.offline.SnapshotFile;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.output.Output;
 import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
 import io.raftd.files.TypedPath;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.BackupMade;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,8 +52,11 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
     private @Nullable Path config;
 
     private @Nullable String node;
+    private boolean stale;
+    private @Nullable Path dataDirectory;
     private boolean overwrite;
 
+    private final Moment moment = new Moment();
     private final SnapshotTimeouts timeouts = new SnapshotTimeouts();
 
     @Override
@@ -63,11 +68,16 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 "Only its owner can read it (mode 0600).",
                 "If FILE is -, the snapshot goes to stdout. A failure can leave that"
                         + " output incomplete, so check the exit code.",
-                "If FILE ends with /, it is a directory of backups. The command creates a"
+                "If FILE ends with / or is a directory, it holds backups. The command creates a"
                         + " file there, with the current time in its name. The nodes record the"
                         + " time of the backup, so that raftctl health can report an overdue"
                         + " backup. With --keep, older backups are deleted once the new one is"
-                        + " verified.");
+                        + " verified.",
+                "With --before or --at, the file has the keys of an earlier moment. raftctl"
+                        + " replays the log of a node for this, which needs the role admin and"
+                        + " about as much memory as the node. 'raftctl snapshot list' shows how"
+                        + " far back the nodes reach.",
+                "Exit code 7: that moment is out of reach.");
         syntax.optionalParameter("FILE")
                 .about("file to write, DIR/ for a directory, or - for stdout")
                 .takes(Path.class, this::parseDestination, value -> destination = value);
@@ -84,6 +94,14 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 .label("ID")
                 .about("node to read from (default: an up-to-date follower, else the leader)")
                 .takes(String.class, value -> node = value);
+        syntax.option("--stale")
+                .about("do not ask a quorum; the file may lack the latest writes")
+                .flag(on -> stale = on);
+        syntax.option("--data-dir")
+                .label("DIR")
+                .about("read from the data directory of a stopped node")
+                .takes(Path.class, value -> dataDirectory = value);
+        moment.describe(syntax);
         syntax.option("--overwrite").about("replace FILE if it exists").flag(on -> overwrite = on);
         timeouts.describe(syntax);
         syntax.examples(
@@ -92,7 +110,10 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 "raftctl snapshot save backups/ --keep 7",
                 "raftctl snapshot save --config /etc/raftd/raftd.toml",
                 "raftctl snapshot save - | gzip >backup.snap.gz",
-                "raftctl snapshot save backup.snap --node n3 -o json");
+                "raftctl snapshot save backup.snap --node n3 --stale -o json",
+                "raftctl snapshot save backup.snap --data-dir /var/lib/raftd",
+                "raftctl snapshot save before.snap --before 8214",
+                "raftctl snapshot save before.snap --at -15m");
     }
 
     private Path parseDestination(String text) {
@@ -127,22 +148,31 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
         if (destination == null) {
             throw Failure.usage("FILE is missing").withNext("raftctl snapshot save backup.snap");
         }
+        toDirectory |= !InputFile.isStream(destination) && Files.isDirectory(destination);
         if (keep != null) {
             if (keep < 1) {
                 throw Failure.usage("--keep " + keep + " would keep no backup")
                         .withNext("--keep 7");
             }
-            if (!toDirectory && !Files.isDirectory(destination)) {
+            if (!toDirectory) {
                 throw Failure.usage("--keep needs a directory, but " + destination + " is not one")
                         .withNext("raftctl snapshot save backups/ --keep " + keep);
             }
-            toDirectory = true;
+        }
+        if (toDirectory && (stale || dataDirectory != null || moment.isPast())) {
+            throw Failure.usage("a directory of backups takes only current ones")
+                    .withNext("name a file, such as backup.snap");
+        }
+        if (dataDirectory != null && node != null) {
+            throw Failure.usage("--data-dir cannot be used with node '" + node + "'")
+                    .withNext("omit one of them");
         }
         return destination;
     }
 
     @Override
     public Integer call() {
+        moment.check(Instant.now());
         Path file = checkedDestination();
         Path target = toDirectory
                 ? file
@@ -151,16 +181,39 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
             throw Failure.usage("cannot write a snapshot to a terminal")
                     .withNext("raftctl snapshot save backup.snap");
         }
+        PastBackup past = new PastBackup(globals(), moment, file, target);
+        if (dataDirectory != null) {
+            past.fromStopped(dataDirectory);
+            return 0;
+        }
         Deadline deadline = timeouts.begin(globals());
         try (ClusterProbe probe = new ClusterProbe(globals(), Globals.REQUEST_TIMEOUT)) {
-            ClusterView view = SnapshotNodeSelector.confirmed(globals(), probe, deadline);
-            String source = SnapshotNodeSelector.orFollower(view, node).name();
-            RemoteSnapshots snapshots = new RemoteSnapshots(probe, source, deadline);
+            ClusterView view = view(probe, deadline);
+            NodeView source = stale
+                    ? SnapshotNodeSelector.orFurthest(view, node)
+                    : SnapshotNodeSelector.orFollower(view, node);
+            long commit = stale
+                    ? SnapshotNodeSelector.applied(source)
+                    : SnapshotNodeSelector.commit(view);
+            if (commit == 0) {
+                throw new Failure(ErrorCode.NOT_FOUND, source.name() + " has applied no entry")
+                        .withNext(RemoteSnapshots.ANOTHER_NODE);
+            }
+            if (moment.isPast()) {
+                past.fromRunning(
+                        probe,
+                        Objects.requireNonNull(view.clusterId()),
+                        candidates(view, source),
+                        commit,
+                        deadline);
+                return 0;
+            }
+            RemoteSnapshots snapshots = new RemoteSnapshots(probe, source.name(), deadline);
             if (toDirectory) {
                 backUp(file, snapshots, view, probe);
                 return 0;
             }
-            Contents saved = save(snapshots, SnapshotNodeSelector.commit(view), target);
+            Contents saved = save(snapshots, commit, target);
             SnapshotDocument document = new SnapshotDocument(file.toString(), saved);
             if (target == null) {
                 globals().say("Saved to stdout: " + document.summary());
@@ -172,6 +225,34 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
             }
             return 0;
         }
+    }
+
+    private ClusterView view(ClusterProbe probe, Deadline deadline) {
+        if (stale) {
+            return probe.view(ClusterProbe.MAX_LAG, globals().timeout(Globals.REQUEST_TIMEOUT));
+        }
+        try {
+            return SnapshotNodeSelector.confirmed(globals(), probe, deadline);
+        } catch (Failure e) {
+            boolean noQuorum = e.code() == ErrorCode.NO_LEADER || e.code() == ErrorCode.NO_QUORUM;
+            if (!noQuorum) {
+                throw e;
+            }
+            List<String> next = new ArrayList<>(e.next());
+            next.add("to save what one node has, name a file and add --stale");
+            throw e.withNext(next.toArray(String[]::new));
+        }
+    }
+
+    /** Returns the nodes whose logs may be replayed, the preferred one first. */
+    private List<String> candidates(ClusterView view, NodeView preferred) {
+        Stream<NodeView> others = node == null && !stale
+                ? view.members().stream().filter(NodeView::isReachable)
+                : Stream.empty();
+        return Stream.concat(Stream.of(preferred), others)
+                .map(NodeView::name)
+                .distinct()
+                .toList();
     }
 
     /**
@@ -198,7 +279,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 }
                 try (AtomicFile out = AtomicFile.create(target)) {
                     Contents contents = download(snapshots, taken, out::write, progress);
-                    verify(out, target, contents);
+                    verify(out, target, contents.checksum());
                     out.publish();
                     return contents;
                 } catch (Failure e) {
@@ -211,11 +292,14 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private static void verify(AtomicFile file, Path target, Contents received) {
+    /** Reads a written file back, and checks that it has the checksum. */
+    static Contents verify(AtomicFile file, Path target, String checksum) {
         try (InputStream in = file.readBack()) {
-            if (!SnapshotFile.read(target.toString(), in).equals(received)) {
+            Contents stored = SnapshotFile.read(target.toString(), in);
+            if (!stored.checksum().equals(checksum)) {
                 throw new DamageException("its content has changed", List.of());
             }
+            return stored;
         } catch (DamageException e) {
             throw new Failure(
                             ErrorCode.CORRUPT,

@@ -82,7 +82,8 @@ final class RaftdPage {
                                 + " node at once.")
                 .item(
                         Roff.bold("SIGHUP"),
-                        "The node reloads its TLS files. It also rereads the log level, the leader priority and"
+                        "The node reloads its TLS files. It also rereads the log level, the"
+                                + " leader priority and"
                                 + " the access rules (see `raftd.toml`(5)). To change any"
                                 + " other setting, restart the node.")
                 .item(

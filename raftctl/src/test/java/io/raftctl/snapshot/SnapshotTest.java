@@ -54,7 +54,7 @@ class SnapshotTest {
         assertThat(result.err()).isEmpty();
         assertThat(lines(result))
                 .containsExactly(
-                        "NODE INDEX TERM SIZE CREATED",
+                        "NODE INDEX TERM SIZE LAST-WRITE",
                         "n1 5 1 " + size(SAMPLE) + " 2023-11-14 22:13:20Z");
         assertThat(snapshots.asked).containsExactly("n1 take 120");
     }
@@ -133,7 +133,10 @@ class SnapshotTest {
         assertThat(result.exit()).isZero();
         String row = " 5 1 " + size(SAMPLE) + " 2023-11-14 22:13:20Z";
         assertThat(lines(result))
-                .containsExactly("NODE INDEX TERM SIZE CREATED", "n1" + row, "n3" + row);
+                .containsExactly(
+                        "NODE INDEX TERM SIZE LAST-WRITE REACHES-BACK-TO",
+                        "n1" + row + " -",
+                        "n3" + row + " -");
         assertThat(cluster.cli().run("snapshot", "list", "-o", "wide").out())
                 .contains("CHECKSUM", SAMPLE.info().getDigest());
         cluster.node(3).close();

@@ -8,6 +8,7 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.NodeId;
 import io.raftd.server.housekeeping.EndpointsFile;
 import io.raftd.server.housekeeping.Housekeeping;
+import io.raftd.storage.archive.Retention;
 import io.raftd.text.Advice;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.TypedText;
@@ -41,6 +42,7 @@ public record DaemonConfig(
         Timing timing,
         int leaderPriority,
         Limits limits,
+        Retention retention,
         Logging logging,
         Markers markers,
         Housekeeping.Options housekeeping,
@@ -141,6 +143,11 @@ public record DaemonConfig(
                                         ? size(options, Setting.MAX_STATE)
                                         : 0,
                                 Runtime.getRuntime().maxMemory())),
+                new Retention(
+                        options.get(
+                                Setting.KEEP_LOG,
+                                text -> Setting.KEEP_LOG.within(text, Quantities::duration)),
+                        size(options, Setting.KEEP_LOG_SIZE)),
                 new Logging(
                         level(options),
                         options.choice(Setting.LOG_FORMAT, List.of(LogFormat.values()))),

@@ -105,6 +105,20 @@ public enum Setting {
             "NUMBER",
             "1000000",
             "Take a snapshot after the log has grown by this many" + " entries."),
+    KEEP_LOG(
+            "DURATION",
+            "24h",
+            "0s",
+            "3650d",
+            "Keep an older snapshot and the log after it for this long, so that `raftctl snapshot"
+                    + " save` can go back to any moment in that time. 0s keeps nothing."),
+    KEEP_LOG_SIZE(
+            "SIZE",
+            "1GiB",
+            "1MiB",
+            "1024GiB",
+            "The size limit of the files that --keep-log keeps. The node also deletes them, oldest"
+                    + " first, to leave 512MiB and room for two snapshots free on the disk."),
     MAX_REQUEST("SIZE", "1536KiB", "1KiB", "7MiB", "The size limit for a key plus its value."),
     MAX_STATE(
             "SIZE",

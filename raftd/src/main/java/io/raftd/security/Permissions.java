@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.raftd.keys.LockKeys;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Txns;
+import io.raftd.protocol.wire.ArchiveRead;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.KeySpan;
@@ -43,7 +44,11 @@ public final class Permissions {
             case LEASE -> request.getLease().hasRead() ? AccessRole.READER : AccessRole.WRITER;
             case HISTORY ->
                 request.getHistory().hasCompact() ? AccessRole.WRITER : AccessRole.READER;
-            // Only an admin may read the log, because the log still holds deleted values.
+            // Only an admin may read the log and old snapshots, because they hold deleted values.
+            case ARCHIVE_READ ->
+                request.getArchiveRead().getPartCase() == ArchiveRead.PartCase.PART_NOT_SET
+                        ? AccessRole.MONITOR
+                        : AccessRole.ADMIN;
             case LOG_READ,
                     LOG_VERIFY,
                     DIAGNOSE,

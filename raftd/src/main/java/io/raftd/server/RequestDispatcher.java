@@ -36,6 +36,7 @@ import io.raftd.server.events.EventJournal;
 import io.raftd.text.Phrases;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,7 @@ public final class RequestDispatcher {
     private final CoordinationRequests coordination;
     private final Map<RequestType, RequestMeter> meters = RequestMeter.perType();
     private final EventJournal journal;
+    private final ArchiveRequests archive;
     private final PeerAddresses addresses;
     private final int maxBytes;
 
@@ -84,6 +86,7 @@ public final class RequestDispatcher {
             StoreServices services,
             @Nullable FaultInjection faults,
             EventJournal journal,
+            ArchiveRequests archive,
             PeerAddresses addresses,
             int maxBytes,
             Runnable served) {
@@ -92,6 +95,7 @@ public final class RequestDispatcher {
         this.services = services;
         this.faults = faults;
         this.journal = journal;
+        this.archive = archive;
         this.addresses = addresses;
         this.logs = new LogRequests(report);
         this.coordination = new CoordinationRequests(this, services, report::node);
@@ -177,6 +181,7 @@ public final class RequestDispatcher {
                     SNAPSHOT_TAKE,
                     SNAPSHOT_LIST,
                     SNAPSHOT_READ,
+                    ARCHIVE_READ,
                     BACKUP_MADE,
                     DIAGNOSE,
                     SNAPSHOT_SEND,
@@ -220,6 +225,8 @@ public final class RequestDispatcher {
                 SnapshotRequests.read(arrival, request.getSnapshotRead(), this::submit);
             case SNAPSHOT_SEND ->
                 SnapshotRequests.send(arrival, request.getSnapshotSend(), this::submit);
+            case ARCHIVE_READ ->
+                archive.read(arrival, request.getArchiveRead(), report.node().log());
             case BACKUP_MADE -> recordBackup(arrival);
             case DIAGNOSE -> diagnose(arrival);
             case EVENTS_READ -> readEvents(arrival, request.getEventsRead());
@@ -268,10 +275,13 @@ public final class RequestDispatcher {
                 ? CoordinationCommand.LEVEL
                 : Configuration.FIRST_LEVEL;
         boolean traced = request.getTrace();
+        Consumer<ClientResponse> onRestored =
+                RestoreRequests.recorder(arrival, request, journal, report);
         ClientRequest<StateMachine.Result> pending =
                 new ClientRequest<>(arrival, Kind.WRITE, result -> {
                     served.run();
                     ClientResponse written = ClientResponse.written(result);
+                    onRestored.accept(written);
                     return traced ? TraceRequests.locate(written, report.node()) : written;
                 });
         submit(pending, new Input.Propose(encoded, level, pending));

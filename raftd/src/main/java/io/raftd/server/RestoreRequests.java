@@ -4,12 +4,18 @@ import com.google.protobuf.ByteString;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.node.NodeStatus.StateSize;
 import io.raftd.node.StateBudget;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.Request;
+import io.raftd.server.events.EventJournal;
 import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +62,36 @@ final class RestoreRequests {
         return "the restore needs " + Phrases.size(bytes) + " of memory, but only "
                 + Phrases.size(room) + " is free; next: restart all nodes with RAFTD_JAVA_OPTS=-Xmx"
                 + heapMiB + "m; raise --max-state too, if it is set";
+    }
+
+    /**
+     * Returns what to do with the answer to a write: if the write restores keys and has succeeded,
+     * record the event "restored". The event names no key, because monitors may read it.
+     */
+    static Consumer<ClientResponse> recorder(
+            ClientRequest.Arrival arrival,
+            Request request,
+            EventJournal journal,
+            StatusReport report) {
+        boolean whole = request.getRestore().hasCommit();
+        if (!whole && !request.hasRestoring()) {
+            return answer -> {};
+        }
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("scope", whole ? "all" : "prefix");
+        fields.put(
+                "backupIndex", request.hasRestoring() ? request.getRestoring().getIndex() : null);
+        fields.put("keys", request.hasRestoring() ? request.getRestoring().getKeys() : null);
+        return answer -> {
+            if (answer.header().getCode() == ErrorCode.OK.number()) {
+                journal.record("restored", report.node().term(), fields);
+                if (!whole) {
+                    arrival.connection()
+                            .caller()
+                            .record("snapshot restore prefix", ErrorCode.OK, null);
+                }
+            }
+        };
     }
 
     private static List<RestoreStep.Pair> pairs(

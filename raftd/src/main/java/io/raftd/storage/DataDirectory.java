@@ -1,5 +1,6 @@
 package io.raftd.storage;
 
+import io.raftd.node.port.Archive;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.StateMachine;
@@ -15,6 +16,8 @@ import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.raft.model.Write;
+import io.raftd.storage.archive.ArchiveDirectory;
+import io.raftd.storage.archive.Retention;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.DirectoryLayout;
@@ -55,6 +58,7 @@ public final class DataDirectory implements Storage {
     private final Supplier<UUID> uuids;
     private final CommitHint hint;
     private final IdentityFile identity;
+    private final Archive archive;
 
     /** Both this field and {@link #log} are null while the node belongs to no cluster. */
     private @Nullable HardStateFile hardState;
@@ -66,9 +70,15 @@ public final class DataDirectory implements Storage {
      * Storage settings.
      *
      * @param segmentSize the size in bytes at which the log starts a new file, 64 KiB to 1 GiB
+     * @param retention which compacted files to keep in the archive
      */
-    public record Options(long segmentSize) {
+    public record Options(long segmentSize, Retention retention) {
         public static final Options DEFAULT = new Options(64 << 20);
+
+        /** Creates settings without an archive. */
+        public Options(long segmentSize) {
+            this(segmentSize, Retention.NONE);
+        }
 
         public Options {
             if (segmentSize < 64 << 10 || segmentSize > 1 << 30) {
@@ -109,6 +119,7 @@ public final class DataDirectory implements Storage {
             List<StoredSnapshot> snapshots) {}
 
     private DataDirectory(
+            DataFiles files,
             FailStopFiles disk,
             SnapshotDirectory snapshots,
             Options options,
@@ -120,6 +131,9 @@ public final class DataDirectory implements Storage {
         this.uuids = uuids;
         this.hint = CommitHint.open(disk);
         this.identity = identity;
+        this.archive = new ArchiveDirectory(
+                files, options.retention, () -> snapshots.hasLackedRoom() || isFull());
+        snapshots.archive(options.retention.isOn());
     }
 
     /**
@@ -136,7 +150,8 @@ public final class DataDirectory implements Storage {
         Identity identity = identify(disk, node, uuids);
         IdentityFile identityFile = new IdentityFile(identity);
         SnapshotDirectory snapshots = new SnapshotDirectory(files.forAnotherThread(), identityFile);
-        DataDirectory directory = new DataDirectory(disk, snapshots, options, uuids, identityFile);
+        DataDirectory directory =
+                new DataDirectory(files, disk, snapshots, options, uuids, identityFile);
         UUID cluster = identity.cluster();
         directory.removeUnfinishedSnapshots(notes);
         @Nullable
@@ -549,7 +564,7 @@ public final class DataDirectory implements Storage {
         disk.check();
         checkStored(firstIndex - 1, "index " + (firstIndex - 1));
         SegmentedLog log = formed();
-        log.compact(firstIndex);
+        log.compact(firstIndex, options.retention.isOn());
         stats = log.stats();
     }
 
@@ -574,6 +589,11 @@ public final class DataDirectory implements Storage {
      */
     public SnapshotStore snapshots() {
         return snapshots;
+    }
+
+    /** Returns the archive, which needs a thread of its own. */
+    public Archive archive() {
+        return archive;
     }
 
     /** May be called from any thread. */

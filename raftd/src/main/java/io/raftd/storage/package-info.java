@@ -39,6 +39,8 @@
  *   log/00000000000000070031.log    the newest segment, which receives appends
  *   snapshots/00000000000000070030-4.snap                    the state after entry 70030 of term 4
  *   snapshots/00000000000000081250-5-9f86d081884c7d65.part   a snapshot being received
+ *   archive/                        compacted segments and snapshots (package {@code archive}); the
+ *                                   node itself does not depend on them
  *   events/                         the event journal (package {@code journal}); the node itself
  *                                   does not depend on it
  *   *.tmp                           a temporary file, which has no effect until it is renamed

@@ -42,6 +42,9 @@ import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.security.Caller;
 import io.raftd.server.events.EventJournal;
 import io.raftd.server.housekeeping.Housekeeping;
+import io.raftd.storage.CrashableFiles;
+import io.raftd.storage.archive.ArchiveDirectory;
+import io.raftd.storage.archive.Retention;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -130,6 +133,10 @@ final class ServerFixture {
                 services,
                 faults,
                 new EventJournal(N1, journal, writes::add, Runnable::run),
+                new ArchiveRequests(
+                        new ArchiveDirectory(new CrashableFiles(), Retention.NONE, () -> false),
+                        Runnable::run,
+                        Runnable::run),
                 this::moved,
                 MAX_REQUEST,
                 () -> served++);

@@ -13,6 +13,7 @@ import io.raftd.raft.model.Message.TimeoutNow;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -191,6 +192,7 @@ class PriorityScenarioTest {
         awaitLeader(highest, SECOND);
     }
 
+    @Tag("slow")
     @Test
     void randomRunsTransferLeadershipByPriority() {
         long transfers = 0;

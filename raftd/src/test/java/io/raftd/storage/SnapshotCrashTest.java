@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftd.acceptance.Case;
+import io.raftd.node.port.Archive;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
@@ -18,15 +19,21 @@ import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.Write;
 import io.raftd.storage.CrashableFiles.Crash;
 import io.raftd.storage.DataDirectory.Opened;
+import io.raftd.storage.archive.ArchiveDirectory;
+import io.raftd.storage.archive.Retention;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -74,6 +81,11 @@ class SnapshotCrashTest {
         Entry resettingTo;
 
         boolean retiring;
+        DataDirectory.Options options = TestDirectory.SMALL;
+
+        /** The last entry written for each index. */
+        final Map<Long, Entry> written = new HashMap<>(Map.of(1L, GENESIS));
+
         private @Nullable DataDirectory open;
 
         Scenario(CrashableFiles files) {
@@ -83,7 +95,8 @@ class SnapshotCrashTest {
         DataDirectory storage() {
             DataDirectory directory = open;
             if (directory == null) {
-                Opened opened = TestDirectory.open(files);
+                Opened opened = DataDirectory.open(
+                        files, "n1", options, TestRecords.ids(files.operations()));
                 notes.addAll(opened.notes());
                 directory = opened.storage();
                 open = directory;
@@ -115,6 +128,7 @@ class SnapshotCrashTest {
             List<Write> writes = new ArrayList<>(raise(last(entries).term()));
             writes.add(new Write(2, null, null, entries));
             next = entries;
+            entries.forEach(entry -> written.put(entry.index(), entry));
             storage().persist(writes);
             hardState = nextHardState;
             List<Entry> whole = new ArrayList<>(log);
@@ -168,6 +182,7 @@ class SnapshotCrashTest {
             }
             writes.add(new Write(3, null, snapshot, entries));
             resettingTo = lastIncluded;
+            entries.forEach(entry -> written.put(entry.index(), entry));
             next = entries;
             storage().persist(writes);
             hardState = nextHardState;
@@ -409,7 +424,13 @@ class SnapshotCrashTest {
 
     /** Crashes the workload at its n-th disk operation. Returns null if the workload ends first. */
     private static @Nullable Scenario crashed(int n) throws IOException {
+        return crashed(n, TestDirectory.SMALL);
+    }
+
+    private static @Nullable Scenario crashed(int n, DataDirectory.Options options)
+            throws IOException {
         Scenario scenario = new Scenario(new CrashableFiles());
+        scenario.options = options;
         scenario.files.crashAt(n);
         try {
             runWorkload(scenario);
@@ -435,6 +456,52 @@ class SnapshotCrashTest {
             }
         }
         assertThat(n).isGreaterThan(200);
+    }
+
+    @Case("S25/archive")
+    @Tag("slow")
+    @Test
+    void withAnArchiveACrashLeavesTheSameStatesAndATrueReach() throws IOException {
+        DataDirectory.Options archiving =
+                new DataDirectory.Options(64 << 10, new Retention(Duration.ofDays(1), 1 << 30));
+        Set<Long> archivedStarts = new HashSet<>();
+        int n = 1;
+        for (Scenario scenario = crashed(n, archiving);
+                scenario != null;
+                scenario = crashed(++n, archiving)) {
+            for (CrashableFiles image :
+                    List.of(scenario.files.killed(), scenario.files.powerLost(new Random(n)))) {
+                long start = checkReach(image, scenario, "change " + n);
+                if (image.list("archive").stream().anyMatch(name -> name.endsWith(".log"))) {
+                    archivedStarts.add(start);
+                }
+                check(image, scenario, "change " + n);
+            }
+        }
+        assertThat(archivedStarts)
+                .as("with and without a gap before the log")
+                .contains(1L)
+                .hasSizeGreaterThan(1);
+    }
+
+    /**
+     * Checks that the entries in reach lead to the newest snapshot, as committed entries do.
+     * Returns the first index in reach.
+     */
+    private static long checkReach(CrashableFiles image, Scenario scenario, String when)
+            throws IOException {
+        Archive archive = new ArchiveDirectory(image, Retention.NONE, () -> false);
+        Archive.Reach reach = archive.reach(0);
+        Entry last = null;
+        for (long next = reach.firstIndex(); next <= reach.lastIndex(); next++) {
+            Entry entry = archive.entries(next, next, 0).get(0);
+            assertThat(entry).as(when).isEqualTo(scenario.written.get(next));
+            last = entry;
+        }
+        if (last != null) {
+            assertThat(last).as(when).isIn(scenario.newest, scenario.pending);
+        }
+        return reach.firstIndex();
     }
 
     @Case("S25")

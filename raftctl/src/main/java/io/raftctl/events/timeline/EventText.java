@@ -73,6 +73,9 @@ public final class EventText {
                                 : " at index " + field(e, "index"));
             case "storage_fault" -> field(e, e.text("message") == null ? "kind" : "message");
             case "storage_recovered" -> "the disk has space again";
+            case "restored" ->
+                (e.says("scope", "all") ? "all keys" : "a prefix")
+                        + optional(" as of index ", e, "backupIndex");
             case "events_dropped", "access_dropped" -> field(e, "count") + " not recorded";
             default ->
                 e.fields().keySet().stream()
@@ -107,6 +110,7 @@ public final class EventText {
             case "diverged" -> "diverged " + of(e);
             case "storage_fault" -> "reported a disk problem: " + of(e);
             case "storage_recovered" -> "has disk space again";
+            case "restored" -> "restored " + of(e);
             case EventTypes.SLOW_WRITE -> SlowWriteText.sentence(e);
             default -> e.type().replace('_', ' ') + (of(e).isEmpty() ? "" : ": " + of(e));
         };

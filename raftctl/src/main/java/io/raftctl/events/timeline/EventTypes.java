@@ -53,6 +53,7 @@ public final class EventTypes {
             "snapshot_taken",
             SNAPSHOT_SENT,
             SNAPSHOT_INSTALLED,
+            "restored",
             "storage_fault",
             "storage_recovered",
             SLOW_WRITE,

@@ -70,7 +70,10 @@ public interface DataFiles extends Closeable {
     /** Truncates a file to {@code size} bytes, which must not exceed its current size. */
     void truncate(String file, long size) throws IOException;
 
-    /** Renames a file within its directory, atomically replacing any file named {@code to}. */
+    /**
+     * Renames a file, atomically replacing any file named {@code to}. If the file moves to another
+     * directory, an fsync of the old directory makes only the removal durable.
+     */
     void rename(String from, String to) throws IOException;
 
     void delete(String file) throws IOException;

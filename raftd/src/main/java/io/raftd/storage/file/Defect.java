@@ -76,6 +76,9 @@ public record Defect(Kind kind, String file, long offset, String reason, boolean
     }
 
     private String withAdvice() {
+        if (file.startsWith(ArchivedFiles.DIRECTORY + "/")) {
+            return this + "; next: use another node; this one does not need the file";
+        }
         if (isMisnamed()) {
             return this + "; next: move the file out of the data directory;"
                     + " if it is a renamed log segment, restore its name instead";

@@ -29,6 +29,7 @@ public final class DirectoryLayout {
             "commit",
             LOG,
             SNAPSHOTS,
+            ArchivedFiles.DIRECTORY,
             "events",
             "native");
 

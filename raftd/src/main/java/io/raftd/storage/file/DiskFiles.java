@@ -262,6 +262,10 @@ public final class DiskFiles implements DataFiles {
             java.nio.file.Files.move(path(from), path(to), StandardCopyOption.ATOMIC_MOVE);
         });
         forget(to);
+        if (to.startsWith(ArchivedFiles.DIRECTORY + "/")) {
+            // Another thread will delete the file, which frees no space while it is open here.
+            forget(from);
+        }
         OpenFile moved = open.remove(from);
         if (moved != null) {
             open.put(to, moved);

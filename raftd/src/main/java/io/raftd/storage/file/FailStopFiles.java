@@ -112,6 +112,11 @@ public final class FailStopFiles implements AutoCloseable {
         act("delete", file, () -> files.delete(file));
     }
 
+    /** See {@link ArchivedFiles#moveOrDelete}. */
+    public void archive(String file, String archived) {
+        act("delete", file, () -> ArchivedFiles.moveOrDelete(files, file, archived));
+    }
+
     public void createDirectory(String directory) {
         act("create", directory, () -> files.createDirectory(directory));
     }

@@ -83,7 +83,7 @@ public final class CommitHint {
     }
 
     /** Returns whether the hint pointed to this entry at startup. If so, the entry is committed. */
-    boolean isOf(Entry entry) {
+    public boolean isOf(Entry entry) {
         return entry.index() == found.index && EntryId.of(entry).equals(found);
     }
 

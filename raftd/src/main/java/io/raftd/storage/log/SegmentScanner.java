@@ -1,6 +1,7 @@
 package io.raftd.storage.log;
 
 import io.raftd.raft.model.Entry;
+import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.log.Segment.Slot;
 import java.nio.ByteBuffer;
@@ -54,8 +55,13 @@ public final class SegmentScanner {
     record Rest(boolean zeros, long markOffset) {}
 
     SegmentScanner(FailStopFiles disk, SegmentHeader header, Slot start, long end) {
+        this(disk, header.file(), header, start, end);
+    }
+
+    /** Scans a segment that may have been renamed to {@code file}. */
+    SegmentScanner(FailStopFiles disk, String file, SegmentHeader header, Slot start, long end) {
         this.disk = disk;
-        this.file = header.file();
+        this.file = file;
         this.nonce = header.nonce();
         this.end = end;
         this.index = start.index();
@@ -74,6 +80,19 @@ public final class SegmentScanner {
             return Found.NOTHING;
         }
         return first == FsyncMark.MAGIC ? nextMark() : nextRecord(first);
+    }
+
+    /** Skips any marks and returns the next record, which must exist. */
+    Entry nextRecord() {
+        Found found = next();
+        while (found == Found.MARK) {
+            found = next();
+        }
+        if (found == Found.NOTHING) {
+            String reason = "index " + index + ": " + Objects.requireNonNullElse(defect, "missing");
+            throw Defect.damage(file, position, reason).failure();
+        }
+        return entry();
     }
 
     private Found nextMark() {

@@ -4,11 +4,10 @@ import io.raftd.node.port.StorageFailure;
 import io.raftd.node.port.StorageFailure.Kind;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.SnapshotPoint;
-import io.raftd.storage.file.Defect;
+import io.raftd.storage.file.ArchivedFiles;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.log.Segment.Slot;
-import io.raftd.storage.log.SegmentScanner.Found;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -286,10 +285,19 @@ public final class SegmentedLog {
     /**
      * Durably deletes the segments that end before {@code firstIndex}, except the active segment.
      * The oldest file is deleted first, so a crash never leaves a gap.
+     *
+     * @param archive whether to move the files to the archive instead
      */
-    public void compact(long firstIndex) {
+    public void compact(long firstIndex, boolean archive) {
         while (segments.size() > 1 && segments.get(1).firstIndex() <= firstIndex) {
-            disk.delete(segments.get(0).file());
+            Segment oldest = segments.get(0);
+            if (archive) {
+                disk.archive(
+                        oldest.file(),
+                        ArchivedFiles.segment(oldest.firstIndex(), oldest.nextIndex() - 1));
+            } else {
+                disk.delete(oldest.file());
+            }
             disk.fsyncDirectory(DirectoryLayout.LOG);
             segments.remove(0);
         }
@@ -342,7 +350,7 @@ public final class SegmentedLog {
             Segment segment = segments.get(i);
             SegmentScanner scanner = scanTo(segment, Math.max(from, segment.firstIndex()));
             while (scanner.index() < segment.nextIndex()) {
-                Entry entry = nextRecord(scanner, segment);
+                Entry entry = scanner.nextRecord();
                 if (entry.length() > room && !entries.isEmpty()) {
                     return entries;
                 }
@@ -367,21 +375,9 @@ public final class SegmentedLog {
         SegmentScanner scanner =
                 new SegmentScanner(disk, segment.header(), segment.slot(index), segment.tail());
         while (scanner.index() < index) {
-            nextRecord(scanner, segment);
+            scanner.nextRecord();
         }
         return scanner;
-    }
-
-    private static Entry nextRecord(SegmentScanner scanner, Segment segment) {
-        Found found = scanner.next();
-        while (found == Found.MARK) {
-            found = scanner.next();
-        }
-        if (found == Found.NOTHING) {
-            String reason = "index " + scanner.index() + ": " + scanner.defect();
-            throw Defect.damage(segment.file(), scanner.position(), reason).failure();
-        }
-        return scanner.entry();
     }
 
     /**

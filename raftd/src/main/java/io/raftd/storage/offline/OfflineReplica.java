@@ -8,6 +8,7 @@ import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.LogSummary.TermStart;
+import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.DataDirectory;
@@ -17,6 +18,7 @@ import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.FailStopFiles;
+import io.raftd.storage.log.CommitHint;
 import io.raftd.storage.log.FsyncMark;
 import io.raftd.storage.log.LogScan;
 import io.raftd.storage.log.LogStart;
@@ -34,13 +36,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state that can be recovered from a stopped node's data directory. This state consists of the
  * snapshot and the log entries after the snapshot, up to the first damaged entry. The directory
- * alone cannot show whether the last entries are committed.
+ * alone cannot always show whether the last entries are committed.
  *
  * @param identity the node's identity, which always names a cluster
  * @param hardState the term and vote, or null if neither stored copy is valid
  * @param snapshot the newest intact snapshot, or null if there is none
  * @param firstIndex the first index of the log, or 0 if the log has no segment
  * @param end the last entry that can be replayed, or null if no state can be recovered
+ * @param committedIndex the last of those entries that is known to be committed, or 0
  * @param damage the defects that would prevent the node from starting
  */
 public record OfflineReplica(
@@ -49,6 +52,7 @@ public record OfflineReplica(
         @Nullable Snapshot snapshot,
         long firstIndex,
         @Nullable SnapshotPoint end,
+        long committedIndex,
         List<Defect> damage) {
     /**
      * Reads and verifies a whole directory without changing it.
@@ -56,7 +60,7 @@ public record OfflineReplica(
      * @throws StorageFailure if the identity is missing, is invalid or names no cluster
      */
     public static OfflineReplica read(DataFiles files) {
-        RangeCollector collector = new RangeCollector();
+        RangeCollector collector = new RangeCollector(CommitHint.open(new FailStopFiles(files)));
         Inspected inspected = DataDirectory.inspect(files, collector);
         Identity identity = inspected.identity();
         if (identity == null) {
@@ -71,13 +75,29 @@ public record OfflineReplica(
         for (StoredSnapshot stored : inspected.snapshots()) {
             newest = stored.snapshot() == null ? newest : stored.snapshot();
         }
+        SnapshotPoint end =
+                collector.end(identity.cluster(), newest == null ? null : newest.point());
+        long committed = Math.max(collector.hinted, newest == null ? 1 : newest.index());
         return new OfflineReplica(
                 identity,
                 inspected.hardState(),
                 newest,
                 collector.first(),
-                collector.end(identity.cluster(), newest == null ? null : newest.point()),
+                end,
+                end == null
+                        ? 0
+                        : isOnlyVoter(identity, end)
+                                ? end.index()
+                                : Math.min(committed, end.index()),
                 List.copyOf(collector.damage));
+    }
+
+    /** Nobody can replace the entries of a cluster's only voter, so they are all committed. */
+    private static boolean isOnlyVoter(Identity identity, SnapshotPoint end) {
+        Configuration members = end.configuration();
+        return !members.isJoint()
+                && members.current().voters().size() == 1
+                && members.isVoter(new ReplicaId(identity.node(), identity.disk()));
     }
 
     /**
@@ -167,7 +187,15 @@ public record OfflineReplica(
     private static final class RangeCollector implements LogVisitor {
         final List<Defect> damage = new ArrayList<>();
         private final List<Range> ranges = new ArrayList<>();
+        private final CommitHint hint;
         private boolean broken = true;
+
+        /** The index of the entry that the commit hint names, or 0 if the log lacks that entry. */
+        long hinted;
+
+        RangeCollector(CommitHint hint) {
+            this.hint = hint;
+        }
 
         @Override
         public void segment(SegmentHeader header, long bytes) {
@@ -179,6 +207,7 @@ public record OfflineReplica(
 
         @Override
         public void record(Entry entry, long position) {
+            hinted = hint.isOf(entry) ? entry.index() : hinted;
             if (!broken) {
                 ranges.get(ranges.size() - 1).add(entry);
             }

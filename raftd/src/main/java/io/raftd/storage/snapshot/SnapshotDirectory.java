@@ -4,6 +4,7 @@ import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
+import io.raftd.storage.file.ArchivedFiles;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DataFiles.NoSpaceException;
 import io.raftd.storage.file.Defect;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,8 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private volatile @Nullable UUID cluster;
     private volatile @Nullable Snapshot newest;
     private volatile boolean closed;
+    private volatile boolean archiving;
+    private final AtomicBoolean lackedRoom = new AtomicBoolean();
 
     /** Takes ownership of {@code files}, which {@link #close} closes. */
     public SnapshotDirectory(DataFiles files, FormatGuard format) {
@@ -72,6 +76,16 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     public void setCluster(UUID id, @Nullable Snapshot stored) {
         cluster = id;
         newest = stored;
+    }
+
+    /** Sets whether {@link #retain} moves old snapshots to the archive or deletes them. */
+    public void archive(boolean on) {
+        archiving = on;
+    }
+
+    /** Returns whether a snapshot has not fit on the disk since the last call. */
+    public boolean hasLackedRoom() {
+        return lackedRoom.getAndSet(false);
     }
 
     /** Returns the index of the newest snapshot, or 0 if there is none. Safe for any thread. */
@@ -147,6 +161,9 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     }
 
     private void discard(String file, IOException cause) {
+        if (cause instanceof NoSpaceException) {
+            lackedRoom.set(true);
+        }
         try {
             files.delete(file);
         } catch (IOException e) {
@@ -317,7 +334,11 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         String newer = namePrefix(last.index() + 1);
         parts().stream().filter(part -> part.compareTo(newer) < 0).forEach(gone::add);
         for (String file : gone) {
-            files.delete(file);
+            if (archiving && !file.endsWith(PART)) {
+                ArchivedFiles.moveOrDelete(files, file, ArchivedFiles.snapshot(file));
+            } else {
+                files.delete(file);
+            }
         }
         if (!gone.isEmpty()) {
             files.fsyncDirectory(DirectoryLayout.SNAPSHOTS);

@@ -1,0 +1,178 @@
+package io.raftctl.offline;
+
+import io.raftd.kv.KeyValueStore;
+import io.raftd.node.port.StateMachine;
+import io.raftd.protocol.wire.SnapshotInfo;
+import io.raftd.raft.model.ConfigurationCodec;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.EntryType;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.SnapshotPoint;
+import io.raftd.storage.file.FileInput;
+import io.raftd.storage.snapshot.DamagedSnapshotException;
+import io.raftd.storage.snapshot.SnapshotReader;
+import io.raftd.storage.snapshot.SnapshotWriter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rebuilds the state of an earlier moment from a snapshot and the entries after it. The store is
+ * deterministic, so the result is the very file that a node would have written at that index.
+ */
+public final class Replay {
+    private static final String ANOTHER_NODE = "save from another node";
+
+    private final ArchiveSource source;
+    private final UUID cluster;
+    private StateMachine store = new KeyValueStore();
+
+    /** The last entry applied, or null before the first. */
+    private @Nullable SnapshotPoint point;
+
+    /**
+     * Describes a file that {@link #writeTo} has written.
+     *
+     * @param timeMs the time of the last entry
+     */
+    public record Written(long index, long timeMs, long bytes, String checksum) {}
+
+    /** Starts from the empty state of a cluster. */
+    public Replay(ArchiveSource source, UUID cluster) {
+        this.source = source;
+        this.cluster = cluster;
+    }
+
+    /** Starts from one of the source's bases instead. {@code progress} gets the bytes read. */
+    public void load(SnapshotInfo base, LongConsumer progress) {
+        if (base.getIndex() == 0) {
+            return;
+        }
+        String name = "the snapshot of " + source.node() + " at index " + base.getIndex();
+        try {
+            SnapshotReader reader = new SnapshotReader(new FileInput(new Pages(base, progress)));
+            store = reader.load(store);
+            point = reader.end().point();
+            if (!reader.header().cluster().equals(cluster) || point.index() != base.getIndex()) {
+                throw new DamageException(name + " belongs elsewhere", List.of(), ANOTHER_NODE);
+            }
+        } catch (DamagedSnapshotException e) {
+            throw new DamageException(
+                    name + " is damaged",
+                    List.of("offset " + e.offset() + ": " + e.reason()),
+                    ANOTHER_NODE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Serves sequential reads of a base from the source's pages. */
+    private final class Pages implements FileInput.Source {
+        private final SnapshotInfo base;
+        private final LongConsumer progress;
+        private ByteBuffer page = ByteBuffer.allocate(0);
+
+        Pages(SnapshotInfo base, LongConsumer progress) {
+            this.base = base;
+            this.progress = progress;
+        }
+
+        @Override
+        public int read(long position, ByteBuffer into) {
+            if (!page.hasRemaining() && position < base.getBytes()) {
+                progress.accept(position);
+                page = ByteBuffer.wrap(source.snapshot(base.getIndex(), position));
+            }
+            int n = Math.min(page.remaining(), into.remaining());
+            into.put(page.array(), page.position(), n);
+            page.position(page.position() + n);
+            return n;
+        }
+    }
+
+    /**
+     * Applies the entries up to {@code lastIndex}, but stops before the first entry that was
+     * created after {@code untilMs}. {@code progress} gets the index reached.
+     */
+    public void advance(long lastIndex, long untilMs, LongConsumer progress) {
+        while (index() < lastIndex) {
+            progress.accept(index());
+            for (Entry entry : RecordDecoder.entries(source.records(index() + 1), index() + 1)) {
+                if (entry.index() > lastIndex || entry.wallTimeMs() > untilMs) {
+                    return;
+                }
+                apply(entry);
+            }
+        }
+    }
+
+    private long index() {
+        return point == null ? 0 : point.index();
+    }
+
+    private void apply(Entry entry) {
+        if (entry.previousCrc() != (point == null ? Entry.chainSeed(cluster) : point.chain())) {
+            throw new DamageException(
+                    "entry " + entry.index() + " of " + source.node()
+                            + " does not continue its log",
+                    List.of(),
+                    ANOTHER_NODE);
+        }
+        try {
+            store.apply(entry);
+            point = after(entry);
+        } catch (IllegalArgumentException | IllegalStateException e) {
+            throw new DamageException(
+                    "this raftctl cannot replay entry " + entry.index(),
+                    List.of(String.valueOf(e.getMessage())),
+                    "use a raftctl that is as new as the nodes");
+        }
+    }
+
+    private SnapshotPoint after(Entry entry) {
+        SnapshotPoint before =
+                entry.type() == EntryType.CONFIGURATION ? null : Objects.requireNonNull(point);
+        return new SnapshotPoint(
+                entry.index(),
+                entry.term(),
+                entry.crc(),
+                entry.clusterTimeMs(),
+                entry.wallTimeMs(),
+                before == null ? entry.index() : before.configurationIndex(),
+                before == null
+                        ? ConfigurationCodec.decode(entry.payload())
+                        : before.configuration());
+    }
+
+    /** Writes the state as a snapshot file. At least one entry must have been applied. */
+    public Written writeTo(Consumer<byte[]> out) {
+        SnapshotPoint end = Objects.requireNonNull(point);
+        OutputStream stream = new OutputStream() {
+            @Override
+            public void write(int b) {
+                out.accept(new byte[] {(byte) b});
+            }
+
+            @Override
+            public void write(byte[] b, int offset, int length) {
+                out.accept(Arrays.copyOfRange(b, offset, offset + length));
+            }
+        };
+        try {
+            SnapshotWriter writer = new SnapshotWriter(stream, cluster, end);
+            store.view().writeTo(writer);
+            Snapshot written = writer.end();
+            return new Written(end.index(), end.wallTimeMs(), written.bytes(), written.digest());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

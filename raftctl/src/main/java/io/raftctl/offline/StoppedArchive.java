@@ -1,0 +1,128 @@
+package io.raftctl.offline;
+
+import io.raftd.node.port.Archive;
+import io.raftd.protocol.wire.ArchiveListed;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.SnapshotPoint;
+import io.raftd.storage.archive.ArchiveDirectory;
+import io.raftd.storage.archive.Retention;
+import io.raftd.storage.file.ArchivedFiles;
+import io.raftd.storage.file.DiskFiles;
+import io.raftd.storage.offline.OfflineReplica;
+import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the snapshots and the committed entries of a stopped node, without changing a file. */
+public final class StoppedArchive implements ArchiveSource, Closeable {
+    private static final int PAGE_BYTES = 1 << 20;
+
+    private final Path directory;
+    private final DiskFiles files;
+    private final OfflineReplica replica;
+    private final Archive archive;
+
+    private StoppedArchive(Path directory, DiskFiles files, OfflineReplica replica) {
+        this.directory = directory;
+        this.files = files;
+        this.replica = replica;
+        this.archive = new ArchiveDirectory(files, Retention.NONE, () -> false);
+    }
+
+    /**
+     * Locks and verifies a data directory.
+     *
+     * @throws DirectoryException if the directory is unreadable or its node is running
+     */
+    public static StoppedArchive open(Path directory) {
+        StoppedDirectory.checkIsDataDirectory(directory);
+        return StoppedDirectory.translated(directory, () -> {
+            DiskFiles files = DiskFiles.openToRead(directory);
+            try {
+                return new StoppedArchive(directory, files, OfflineReplica.read(files));
+            } catch (RuntimeException e) {
+                files.close();
+                throw e;
+            }
+        });
+    }
+
+    /** Returns whether compaction has ever set files aside in the directory. */
+    public static boolean exists(Path directory) {
+        return Files.isDirectory(directory.resolve(ArchivedFiles.DIRECTORY));
+    }
+
+    @Override
+    public String node() {
+        return replica.identity().node();
+    }
+
+    public UUID cluster() {
+        return Objects.requireNonNull(replica.identity().cluster());
+    }
+
+    /** Returns the first index of the log that the node itself uses. */
+    public long logStart() {
+        return replica.firstIndex();
+    }
+
+    /** Returns how many entries follow the last one that is known to be committed. */
+    public long unconfirmedEntries() {
+        SnapshotPoint end = replica.end();
+        return end == null ? 0 : end.index() - replica.committedIndex();
+    }
+
+    /** Returns the damage that keeps the node from starting, or null if there is none. */
+    public @Nullable DamageException damage() {
+        return replica.damage().isEmpty()
+                ? null
+                : DirectoryDamage.of(directory, node(), replica.damage());
+    }
+
+    @Override
+    public ArchiveListed reach() {
+        Archive.Reach reach = StoppedDirectory.translated(
+                directory, () -> archive.reach(replica.committedIndex()));
+        ArchiveListed.Builder listed = ArchiveListed.newBuilder()
+                .setFirstIndex(reach.firstIndex())
+                .setLastIndex(reach.lastIndex());
+        for (Archive.Base base : reach.bases()) {
+            listed.addBasesBuilder()
+                    .setIndex(base.index())
+                    .setBytes(base.bytes())
+                    .setWallTimeMs(base.wallTimeMs());
+        }
+        return listed.build();
+    }
+
+    @Override
+    public byte[] snapshot(long index, long offset) {
+        return StoppedDirectory.translated(
+                directory, () -> archive.snapshot(index, offset, PAGE_BYTES));
+    }
+
+    @Override
+    public byte[] records(long from) {
+        ByteArrayOutputStream records = new ByteArrayOutputStream();
+        long last = replica.committedIndex();
+        for (Entry entry : StoppedDirectory.translated(
+                directory, () -> archive.entries(from, last, PAGE_BYTES))) {
+            records.write(entry.buffer(), entry.offset(), entry.length());
+        }
+        return records.toByteArray();
+    }
+
+    @Override
+    public void close() {
+        try {
+            files.close();
+        } catch (IOException e) {
+            throw StoppedDirectory.failed(directory, e);
+        }
+    }
+}

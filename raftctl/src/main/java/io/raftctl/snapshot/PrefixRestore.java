@@ -1,0 +1,301 @@
+package io.raftctl.snapshot;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.raftctl.cli.CodedException;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.Interrupts;
+import io.raftctl.cli.ProgressReporter;
+import io.raftctl.offline.InputFile;
+import io.raftctl.offline.RestoreSource;
+import io.raftctl.output.Document;
+import io.raftctl.output.Json;
+import io.raftctl.output.TextPage;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.Outcome;
+import io.raftd.client.view.UpgradeAdvice;
+import io.raftd.keys.KeyRange;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Txns;
+import io.raftd.protocol.wire.KeySpan;
+import io.raftd.protocol.wire.KeyValue;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Restoring;
+import io.raftd.protocol.wire.Txn;
+import io.raftd.protocol.wire.TxnResult;
+import io.raftd.text.Phrases;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the keys with a prefix equal to those in a snapshot file, with ordinary writes. The file
+ * and the cluster are both read in key order and compared, once for the plan and once for the
+ * writes.
+ */
+final class PrefixRestore {
+    /** The most operations that a transaction may have. */
+    private static final int MAX_CHANGES = 128;
+
+    private static final int MAX_BYTES = 1 << 20;
+
+    private final Globals globals;
+    private final ClusterClient client;
+    private final InputFile file;
+    private final RestoreSource source;
+    private final String prefix;
+    private final KeyRange range;
+    private long writes;
+    private long changesWritten;
+    private @Nullable Long revision;
+
+    PrefixRestore(
+            Globals globals,
+            ClusterClient client,
+            InputFile file,
+            RestoreSource source,
+            String prefix) {
+        this.globals = globals;
+        this.client = client;
+        this.file = file;
+        this.source = source;
+        this.prefix = prefix;
+        this.range = KeyRange.prefix(prefix.getBytes(StandardCharsets.UTF_8));
+    }
+
+    void run(boolean dryRun) {
+        Comparison plan = new Comparison(changes -> {}).run();
+        if (plan.changes() == 0) {
+            globals.output().print("unchanged", json -> json(json, plan, dryRun));
+        } else if (dryRun) {
+            globals.output().print(new Document() {
+                @Override
+                public void text(TextPage page) {
+                    consequences(plan).forEach(page::line);
+                }
+
+                @Override
+                public void json(Json json) {
+                    PrefixRestore.this.json(json, plan, true);
+                }
+            });
+        } else {
+            globals.confirm(
+                    "Restore the keys" + scope() + "? Their later changes are lost.",
+                    consequences(plan).toArray(String[]::new));
+            Comparison done = restore(plan);
+            globals.output()
+                    .print(
+                            "Restored " + Phrases.count(done.restored, "key") + scope() + " in "
+                                    + Phrases.count(writes, "write") + ": " + done.summary(),
+                            json -> json(json, done, false));
+        }
+    }
+
+    private String scope() {
+        return " with the prefix '" + prefix + "'";
+    }
+
+    private List<String> consequences(Comparison plan) {
+        List<String> lines = new ArrayList<>();
+        lines.add("Now    " + Phrases.count(plan.found, "key") + scope());
+        lines.add("After  " + Phrases.count(plan.found + plan.created - plan.deleted, "key")
+                + scope() + ", as of " + Moment.clock(source.contents().timeMs())
+                + "; all other keys stay");
+        lines.add(plan.summary()
+                + (plan.batches == 1
+                        ? ", in one atomic write"
+                        : ", in " + plan.batches + " writes; not atomic"));
+        UUID cluster = client.cluster();
+        String origin = source.contents().clusterId();
+        if (cluster != null && !cluster.toString().equals(origin)) {
+            lines.add(file.name() + " is from another cluster: " + origin.substring(0, 8));
+        }
+        return lines;
+    }
+
+    private Comparison restore(Comparison plan) {
+        Interrupts interrupts = Interrupts.ofThisThread();
+        try (interrupts;
+                ProgressReporter progress = globals.progress()) {
+            return new Comparison(changes -> {
+                        write(changes, plan);
+                        progress.show(
+                                Math.min(changesWritten, plan.changes()),
+                                plan.changes(),
+                                "Restoring key " + changesWritten + " of " + plan.changes());
+                    })
+                    .run();
+        } catch (CodedException e) {
+            if (writes == 0) {
+                throw e;
+            }
+            throw new Failure(
+                            ErrorCode.PARTLY_DONE,
+                            "the restore stopped after " + changesWritten + " of "
+                                    + Phrases.count(plan.changes(), "change"),
+                            Failure.of(e).endpoints())
+                    .withDetails(List.of(String.valueOf(e.getMessage())))
+                    .withNext("remove the cause, and run this command again");
+        }
+    }
+
+    /** Writes a batch. If the leader rejects it as too large, writes each half separately. */
+    private void write(List<Txn.Op> changes, Comparison plan) {
+        Request.Builder request = Request.newBuilder().setTxn(Txn.newBuilder().addAllThen(changes));
+        if (writes == 0) {
+            request.setRestoring(Restoring.newBuilder()
+                    .setIndex(source.contents().index())
+                    .setKeys(plan.restored));
+        }
+        Outcome outcome = client.call(request.build(), ByteString.EMPTY);
+        if (outcome.code() == ErrorCode.TOO_LARGE && changes.size() > 1) {
+            write(changes.subList(0, changes.size() / 2), plan);
+            write(changes.subList(changes.size() / 2, changes.size()), plan);
+            return;
+        }
+        revision = result(outcome).getRevision();
+        writes++;
+        changesWritten += changes.size();
+        globals.changed();
+    }
+
+    private TxnResult result(Outcome outcome) {
+        return Failure.check(UpgradeAdvice.explain(client, outcome)).response().getTxn();
+    }
+
+    private void json(Json json, Comparison comparison, boolean dryRun) {
+        json.put("file", file.path().toString())
+                .put("prefix", prefix)
+                .put("dryRun", dryRun)
+                .put("changed", writes > 0)
+                .put("sourceClusterId", source.contents().clusterId())
+                .put("index", source.contents().index())
+                .time("createdAt", source.contents().timeMs())
+                .put("keys", comparison.restored)
+                .put("keysBefore", comparison.found)
+                .put("created", comparison.created)
+                .put("replaced", comparison.replaced)
+                .put("deleted", comparison.deleted)
+                .put("atomic", (dryRun ? comparison.batches : writes) <= 1)
+                .put("revision", revision);
+    }
+
+    /** One pass over the file and the cluster. It hands out the differences in batches. */
+    private final class Comparison {
+        private final Consumer<List<Txn.Op>> to;
+        private final Deque<KeyValue> page = new ArrayDeque<>();
+        private final List<Txn.Op> batch = new ArrayList<>();
+
+        /** The keys that have not been read from the cluster yet, or null at the end. */
+        private @Nullable KeyRange unread = range;
+
+        private long batchBytes;
+        private long batches;
+        private long found;
+        private long restored;
+        private long created;
+        private long replaced;
+        private long deleted;
+
+        Comparison(Consumer<List<Txn.Op>> to) {
+            this.to = to;
+        }
+
+        Comparison run() {
+            source.forEachBatch(saved -> {
+                for (int i = 0; i < saved.keys().size(); i++) {
+                    if (range.contains(saved.keys().get(i))) {
+                        compare(
+                                UnsafeByteOperations.unsafeWrap(saved.keys().get(i)),
+                                UnsafeByteOperations.unsafeWrap(saved.values().get(i)));
+                    }
+                }
+            });
+            while (peek() != null) {
+                delete(page.remove());
+            }
+            flush();
+            return this;
+        }
+
+        /** Like a whole restore, this leaves the cluster's expiring keys alone. */
+        private void compare(ByteString key, ByteString value) {
+            KeyValue now = peek();
+            while (now != null
+                    && ByteString.unsignedLexicographicalComparator().compare(now.getKey(), key)
+                            < 0) {
+                delete(page.remove());
+                now = peek();
+            }
+            restored++;
+            if (now == null || !now.getKey().equals(key)) {
+                created++;
+            } else if (page.remove().getLease() == 0 && !now.getValue().equals(value)) {
+                replaced++;
+            } else {
+                return;
+            }
+            add(Txn.Op.newBuilder()
+                    .setPut(Txn.Put.newBuilder().setKey(key).setValue(value))
+                    .build());
+        }
+
+        private void delete(KeyValue item) {
+            if (item.getLease() == 0) {
+                deleted++;
+                add(Txn.Op.newBuilder()
+                        .setDelete(Txn.Delete.newBuilder()
+                                .setKeys(KeySpan.newBuilder().setKey(item.getKey())))
+                        .build());
+            }
+        }
+
+        /** Returns the cluster's next key, or null if there is none. */
+        private @Nullable KeyValue peek() {
+            if (page.isEmpty() && unread != null) {
+                Request.Builder read = Request.newBuilder();
+                read.getTxnBuilder().addThenBuilder().getRangeBuilder().setKeys(Txns.span(unread));
+                TxnResult.OpResult items =
+                        result(client.call(read.build(), ByteString.EMPTY)).getResults(0);
+                page.addAll(items.getItemsList());
+                found += page.size();
+                unread =
+                        items.getMore() ? range.after(page.getLast().getKey().toByteArray()) : null;
+            }
+            return page.peek();
+        }
+
+        private void add(Txn.Op change) {
+            if (batch.size() == MAX_CHANGES
+                    || batchBytes + change.getSerializedSize() > MAX_BYTES) {
+                flush();
+            }
+            batch.add(change);
+            batchBytes += change.getSerializedSize();
+        }
+
+        private void flush() {
+            if (!batch.isEmpty()) {
+                to.accept(List.copyOf(batch));
+                batches++;
+                batch.clear();
+                batchBytes = 0;
+            }
+        }
+
+        long changes() {
+            return created + replaced + deleted;
+        }
+
+        String summary() {
+            return created + " created, " + replaced + " replaced, " + deleted + " deleted";
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.raftctl.snapshot;
+
+import com.google.protobuf.ByteString;
+import io.raftctl.cli.Failure;
+import io.raftctl.offline.ArchiveSource;
+import io.raftd.client.Outcome;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.ArchiveListed;
+import io.raftd.protocol.wire.ArchiveRead;
+import io.raftd.protocol.wire.LogRead;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.SnapshotRead;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the snapshots and the committed entries of a running node. */
+final class RemoteArchive implements ArchiveSource {
+    private static final int PAGE_BYTES = 1 << 20;
+
+    private final RemoteSnapshots node;
+
+    RemoteArchive(RemoteSnapshots node) {
+        this.node = node;
+    }
+
+    @Override
+    public String node() {
+        return node.node();
+    }
+
+    /** Returns the reach, or null if the node runs a version that cannot report it. */
+    @Nullable
+    ArchiveListed tryReach() {
+        try {
+            return ask(ArchiveRead.newBuilder()).response().getArchive();
+        } catch (Failure e) {
+            if (e.code() != ErrorCode.INVALID) {
+                throw e;
+            }
+            return null;
+        }
+    }
+
+    @Override
+    public ArchiveListed reach() {
+        ArchiveListed reach = tryReach();
+        if (reach == null) {
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            node() + " runs a raftd that is too old to go back in time")
+                    .withNext("stop " + node()
+                            + ", and on its host add --data-dir DIR to this command");
+        }
+        return reach;
+    }
+
+    @Override
+    public byte[] snapshot(long index, long offset) {
+        return part(ArchiveRead.newBuilder()
+                .setSnapshot(SnapshotRead.newBuilder()
+                        .setIndex(index)
+                        .setOffset(offset)
+                        .setMaxBytes(PAGE_BYTES)));
+    }
+
+    @Override
+    public byte[] records(long from) {
+        return part(ArchiveRead.newBuilder()
+                .setLog(LogRead.newBuilder().setFrom(from).setMaxBytes(PAGE_BYTES)));
+    }
+
+    private byte[] part(ArchiveRead.Builder read) {
+        try {
+            ByteString body = ask(read).body();
+            if (body.isEmpty()) {
+                throw new Failure(ErrorCode.CORRUPT, node() + " sent no data")
+                        .withNext(RemoteSnapshots.ANOTHER_NODE);
+            }
+            return body.toByteArray();
+        } catch (Failure e) {
+            throw e.code() == ErrorCode.NOT_FOUND ? e.withNext("run this command again") : e;
+        }
+    }
+
+    private Outcome ask(ArchiveRead.Builder read) {
+        return node.askAfterPause(Request.newBuilder().setArchiveRead(read));
+    }
+}

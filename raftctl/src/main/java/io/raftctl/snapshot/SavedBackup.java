@@ -1,0 +1,137 @@
+package io.raftctl.snapshot;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.offline.DamageException;
+import io.raftctl.offline.DirectoryException;
+import io.raftctl.offline.InputFile;
+import io.raftctl.offline.SnapshotFile;
+import io.raftctl.offline.SnapshotFile.Contents;
+import io.raftctl.output.Column;
+import io.raftctl.output.Json;
+import io.raftctl.output.Listing;
+import io.raftctl.output.Text;
+import io.raftd.files.FileProblem;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.ShellWord;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A verified {@code .snap} file in a directory of backups.
+ *
+ * @param contents null if the file is damaged or unreadable
+ * @param error what is wrong with the file, or null
+ */
+record SavedBackup(
+        Path file, @Nullable Contents contents, @Nullable String error) {
+    static final Listing.Shape<SavedBackup> SHAPE = new Listing.Shape<>(
+            "backups",
+            List.of(
+                    Column.of("FILE", backup -> backup.file.getFileName()),
+                    Column.of("LAST-WRITE", backup -> backup.get(c -> Moment.clock(c.timeMs()))),
+                    Column.of(
+                            "KEYS",
+                            backup -> backup.contents == null ? "damaged" : backup.contents.keys()),
+                    Column.of("SIZE", backup -> backup.get(c -> Text.size(c.fileBytes()))),
+                    Column.wide("INDEX", backup -> backup.get(Contents::index)),
+                    Column.wide("CLUSTER", backup -> backup.get(Contents::clusterId))),
+            SavedBackup::json);
+
+    private static final Comparator<SavedBackup> BY_AGE = Comparator.comparing(
+                    (SavedBackup backup) -> backup.get(Contents::timeMs),
+                    Comparator.nullsFirst(Comparator.naturalOrder()))
+            .thenComparing(SavedBackup::file);
+
+    /** Verifies all backups in a directory, and returns them oldest first. */
+    static List<SavedBackup> in(Path directory) {
+        return files(directory).stream().map(SavedBackup::read).sorted(BY_AGE).toList();
+    }
+
+    static List<Path> files(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.filter(
+                            file -> file.toString().endsWith(".snap") && Files.isRegularFile(file))
+                    .toList();
+        } catch (IOException e) {
+            throw new Failure(
+                            Files.notExists(directory) ? ErrorCode.NOT_FOUND : ErrorCode.FAILED,
+                            "cannot list " + directory + ": " + FileProblem.reason(directory, e))
+                    .withNext("name a directory of backups");
+        }
+    }
+
+    static SavedBackup read(Path file) {
+        try {
+            return new SavedBackup(
+                    file,
+                    SnapshotFile.read(new InputFile(file, InputStream.nullInputStream())),
+                    null);
+        } catch (DamageException | DirectoryException e) {
+            Failure.checkInterrupted();
+            return new SavedBackup(file, null, e.getMessage());
+        }
+    }
+
+    /**
+     * Returns the newest intact backup in a directory. Refuses to choose between clusters, because
+     * the newest backup may be that of the empty cluster which has replaced a lost one.
+     */
+    static Path newestIn(Path directory, Globals globals) {
+        Map<String, SavedBackup> newest = new TreeMap<>();
+        List<SavedBackup> all = in(directory);
+        for (SavedBackup backup : all) {
+            if (backup.contents == null) {
+                globals.say(backup.error + "; it does not count as a backup");
+            } else {
+                newest.merge(
+                        backup.contents.clusterId(),
+                        backup,
+                        (a, b) -> a.index() > b.index() ? a : b);
+            }
+        }
+        String list = "raftctl snapshot list " + ShellWord.of(directory + "/") + " -o wide";
+        if (newest.isEmpty()) {
+            throw new Failure(
+                            all.isEmpty() ? ErrorCode.NOT_FOUND : ErrorCode.CORRUPT,
+                            directory + " has no intact backup")
+                    .withNext("name a backup file, or a directory with .snap files");
+        }
+        if (newest.size() > 1) {
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            directory + " has backups of " + newest.size() + " clusters")
+                    .withNext("name one of the files; see " + list);
+        }
+        return newest.values().iterator().next().file;
+    }
+
+    private long index() {
+        return contents == null ? 0 : contents.index();
+    }
+
+    private <T> @Nullable T get(Function<Contents, T> field) {
+        return contents == null ? null : field.apply(contents);
+    }
+
+    private static void json(Json json, SavedBackup backup) {
+        json.put("file", backup.file.toString())
+                .put("clusterId", backup.<String>get(Contents::clusterId))
+                .put("index", backup.<Long>get(Contents::index))
+                .put("keys", backup.<Long>get(Contents::keys))
+                .put("fileBytes", backup.<Long>get(Contents::fileBytes))
+                .put("checksum", backup.<String>get(Contents::checksum))
+                .time("createdAt", backup.get(Contents::timeMs))
+                .put("valid", backup.contents != null)
+                .put("error", backup.error);
+    }
+}

@@ -1,0 +1,194 @@
+package io.raftctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Goes back in time with real nodes, whose small segments make them compact their logs. */
+class PointInTimeIT {
+    /** More than the 10,000 entries that a node keeps behind a snapshot. */
+    private static final int WRITES = Integer.getInteger("pointInTime.writes", 12_000);
+
+    @RegisterExtension
+    final LaunchedDaemons cluster = new LaunchedDaemons("--segment-size", "64KiB");
+
+    @TempDir
+    Path temp;
+
+    private String file(String name) {
+        return temp.resolve(name).toString();
+    }
+
+    private JsonObject save(String name, String... options) {
+        return cluster.look(Stream.concat(
+                        Stream.of("snapshot", "save", file(name), "--overwrite"),
+                        Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    @Tag("smoke")
+    @Test
+    void threeCommandsUndoAWrongDeletion() {
+        cluster.bootstrap(1);
+        cluster.awaitHealthy();
+        NumberedKeys app = new NumberedKeys(cluster, "app/", 20);
+        app.write(1000);
+        cluster.inside("snapshot", "take");
+        NumberedKeys other = new NumberedKeys(cluster, "other/", 20);
+        other.write(WRITES);
+        cluster.inside("kv", "del", "--prefix", "app/", "--yes");
+        other.write(WRITES);
+        cluster.inside("snapshot", "take");
+
+        JsonObject deletion = cluster.look(
+                        "log", "show", "--since", "1h", "--key", "app/", "--last", "1")
+                .getAsJsonArray("entries")
+                .get(0)
+                .getAsJsonObject();
+        long index = deletion.get("index").getAsLong();
+        assertThat(index)
+                .as("compacted")
+                .isLessThan(cluster.look("log", "stats").get("firstIndex").getAsLong());
+        save("before.snap", "--before", Long.toString(index));
+        JsonObject restored = cluster.look(
+                "snapshot", "restore", file("before.snap"), "--prefix", "app/", "--yes");
+
+        assertThat(restored.get("created").getAsLong()).isEqualTo(1000);
+        assertThat(restored.get("atomic").getAsBoolean()).isFalse();
+        app.check();
+        other.check();
+        assertThat(cluster.inside("events", "--type", "restored").out())
+                .contains("a prefix as of index " + (index - 1));
+
+        cluster.get("n1").stop();
+        String data = cluster.get("n1").data().toString();
+        assertThat(cluster.inside(
+                                "log",
+                                "show",
+                                "--data-dir",
+                                data,
+                                "--prefix",
+                                "app/",
+                                "--from",
+                                "" + index)
+                        .out())
+                .containsPattern("(?m)^" + index + " .*del app/");
+        JsonObject stopped =
+                save("stopped.snap", "--data-dir", data, "--before", Long.toString(index));
+        assertThat(stopped.get("checksum"))
+                .isEqualTo(
+                        cluster.look("snapshot", "inspect", file("before.snap")).get("checksum"));
+    }
+
+    @Test
+    void aReplayedBackupIsTheFileThatTheClusterHadThere() throws IOException {
+        cluster.bootstrap(3);
+        cluster.awaitHealthy();
+        Random random = new Random(40);
+        NumberedKeys keys = new NumberedKeys(cluster, "k/", 300);
+        List<JsonObject> moments = new ArrayList<>();
+        for (int round = 0; round < 6; round++) {
+            keys.write(1 + random.nextInt(300));
+            cluster.inside("kv", "incr", "counter");
+            if (round >= 2) {
+                cluster.inside("kv", "put", "expiring/" + round, "v", "--ttl", "1h");
+            }
+            // Only the snapshots of n1 are made at these moments. n2 and n3 must replay.
+            moments.add(save("then.snap", "--node", "n1"));
+            if (round == 3) {
+                keys.write(10);
+                cluster.inside("snapshot", "take", "--all");
+            }
+        }
+        cluster.inside("kv", "put", "later", "v");
+        cluster.awaitAll("applied=" + cluster.status().get("commitIndex").getAsLong());
+        cluster.inside("snapshot", "take", "n3");
+        cluster.get("n3").kill();
+        String stopped = cluster.get("n3").data().toString();
+        for (JsonObject then : moments) {
+            String before = Long.toString(then.get("index").getAsLong() + 1);
+            assertThat(save("a.snap", "--before", before, "--node", "n2").get("checksum"))
+                    .isEqualTo(then.get("checksum"));
+            assertThat(save("b.snap", "--before", before, "--data-dir", stopped).get("checksum"))
+                    .isEqualTo(then.get("checksum"));
+        }
+        JsonObject third = moments.get(2);
+        assertThat(save("at.snap", "--at", third.get("createdAt").getAsString()).get("createdAt"))
+                .isEqualTo(third.get("createdAt"));
+
+        Launchers.Ended early = cluster.ctl("snapshot", "save", file("early.snap"), "--at", "-1d");
+        assertThat(early.exit()).isEqualTo(7);
+        assertThat(early.err()).contains("out of reach", "--before 2");
+        assertThat(temp.resolve("early.snap")).doesNotExist();
+
+        cluster.get("n2").kill();
+        assertThat(save("stale.snap", "--stale").get("keys").getAsLong())
+                .isGreaterThan(third.get("keys").getAsLong());
+    }
+
+    @Test
+    void aPrefixRestoreTouchesOnlyLastingKeysWithThePrefix() throws IOException {
+        cluster.bootstrap(1);
+        cluster.awaitHealthy();
+        for (String key : List.of("a", "app/changed", "app/deleted", "app/held", "app/same", "b")) {
+            cluster.inside("kv", "put", key, "old");
+        }
+        Path backups = Files.createDirectory(temp.resolve("backups"));
+        cluster.inside("snapshot", "save", backups.toString());
+        for (String key : List.of("a", "app/added", "app/changed", "app/zz", "b")) {
+            cluster.inside("kv", "put", key, "new");
+        }
+        cluster.inside("kv", "del", "app/deleted");
+        cluster.inside("kv", "put", "app/held", "new", "--ttl", "1h");
+        cluster.inside("kv", "put", "app/lock", "new", "--ttl", "1h");
+        Files.writeString(backups.resolve("z.snap"), "damaged");
+        String[] restore = {"snapshot", "restore", backups + "/", "--prefix", "app/", "--yes"};
+
+        assertThat(cluster.inside(
+                                "snapshot",
+                                "restore",
+                                backups + "/",
+                                "--prefix",
+                                "app/",
+                                "--dry-run")
+                        .out())
+                .contains(
+                        "Now    6 keys",
+                        "After  5 keys",
+                        "1 created, 1 replaced, 2 deleted, in one atomic write");
+        cluster.inside(restore);
+        assertThat(cluster.look("kv", "scan").getAsJsonArray("items"))
+                .extracting(item -> item.getAsJsonObject().get("key").getAsString() + "="
+                        + item.getAsJsonObject().get("value").getAsString())
+                .containsExactly(
+                        "a=new",
+                        "app/changed=old",
+                        "app/deleted=old",
+                        "app/held=new",
+                        "app/lock=new",
+                        "app/same=old",
+                        "b=new");
+        assertThat(cluster.inside(restore).out()).isEqualTo("unchanged\n");
+
+        Launchers.Ended listed = cluster.ctl("snapshot", "list", backups + "/");
+        assertThat(listed.exit()).isEqualTo(9);
+        assertThat(listed.out())
+                .containsPattern("z.snap .* damaged")
+                .containsPattern("raftd-.* 6 ");
+
+        cluster.inside("snapshot", "restore", backups.toString(), "--yes");
+        assertThat(cluster.inside("events", "--type", "restored").out())
+                .contains("a prefix", "all keys");
+    }
+}

@@ -1,0 +1,45 @@
+package io.raftd.node.port;
+
+import io.raftd.raft.model.Entry;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Reads a node's past: its snapshots and its log, including the files that compaction has set
+ * aside. The node itself never needs them. Calls block, and run on one thread that does nothing
+ * else.
+ *
+ * <p>A read throws {@link java.nio.file.NoSuchFileException} if the data is gone, and
+ * {@link StorageFailure} if it is damaged or unreadable. Neither affects the node.
+ */
+public interface Archive {
+    /**
+     * A state from which the log can be replayed. Index 0 is the empty state, which has no file.
+     *
+     * @param wallTimeMs the time of the snapshot's last entry, or of the log's first
+     */
+    record Base(long index, long term, long bytes, long wallTimeMs) {}
+
+    /**
+     * The moments that can be replayed: from the first base up to {@code lastIndex}.
+     *
+     * @param bases oldest first
+     * @param firstIndex the oldest entry that can be read
+     */
+    record Reach(List<Base> bases, long firstIndex, long lastIndex) {}
+
+    /** Returns the reach, given the last index that is both committed and durable. */
+    Reach reach(long committed) throws IOException;
+
+    /** Reads part of a base's file. The result is shorter only at the end of the file. */
+    byte[] snapshot(long index, long offset, int maxBytes) throws IOException;
+
+    /**
+     * Reads at least one entry from index {@code from} on, and none after {@code to}, which must be
+     * committed and durable.
+     */
+    List<Entry> entries(long from, long to, int maxBytes) throws IOException;
+
+    /** Deletes the files that are too old, or for which there is no room. */
+    void prune(long wallTimeMs) throws IOException;
+}

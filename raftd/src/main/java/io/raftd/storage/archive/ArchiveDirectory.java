@@ -1,0 +1,160 @@
+package io.raftd.storage.archive;
+
+import io.raftd.node.port.Archive;
+import io.raftd.node.port.StorageFailure;
+import io.raftd.raft.model.Entry;
+import io.raftd.storage.archive.Inventory.LogFile;
+import io.raftd.storage.archive.Inventory.StateFile;
+import io.raftd.storage.file.ArchivedFiles;
+import io.raftd.storage.file.DataFiles;
+import io.raftd.storage.log.SegmentReader;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** Implements {@link Archive} on the data directory of a running or stopped node. */
+public final class ArchiveDirectory implements Archive {
+    /** How often a call starts over because a file has moved into the archive meanwhile. */
+    private static final int ATTEMPTS = 3;
+
+    private final DataFiles directory;
+    private final Retention retention;
+    private final BooleanSupplier lacksRoom;
+    private final SegmentReader segments = new SegmentReader();
+    private final InventoryReader inventories = new InventoryReader(segments);
+
+    /**
+     * Uses a directory that the caller keeps open.
+     *
+     * @param lacksRoom says whether the node has just failed to write for want of space
+     */
+    public ArchiveDirectory(DataFiles directory, Retention retention, BooleanSupplier lacksRoom) {
+        this.directory = directory;
+        this.retention = retention;
+        this.lacksRoom = lacksRoom;
+    }
+
+    @Override
+    public Reach reach(long committed) throws IOException {
+        return with((files, found) -> {
+            List<StateFile> states = found.snapshots();
+            if (states.isEmpty()) {
+                return new Reach(List.of(), committed + 1, committed);
+            }
+            StateFile newest = states.get(states.size() - 1);
+            long lastIndex = Math.max(committed, newest.index());
+            return leadsTo(newest, files, found)
+                    ? new Reach(
+                            states.stream().map(StateFile::base).toList(),
+                            found.segments().get(0).firstIndex(),
+                            lastIndex)
+                    : new Reach(List.of(newest.base()), newest.index() + 1, lastIndex);
+        });
+    }
+
+    /**
+     * Returns whether the log holds the snapshot's last entry. If not, a snapshot from the leader
+     * may be about to replace the log, whose last entries were then never committed.
+     */
+    private boolean leadsTo(StateFile state, DataFiles files, Inventory found) throws IOException {
+        if (state.index() == 0) {
+            return true;
+        }
+        if (found.segments().isEmpty() || found.segments().get(0).firstIndex() > state.index()) {
+            return false;
+        }
+        try {
+            return read(files, found, state.index(), state.index(), 0).get(0).crc()
+                    == state.chain();
+        } catch (StorageFailure e) {
+            if (e.kind() != StorageFailure.Kind.CORRUPT) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    @Override
+    public byte[] snapshot(long index, long offset, int maxBytes) throws IOException {
+        return with((files, found) -> {
+            StateFile state = found.snapshots().stream()
+                    .filter(each -> each.index() == index && index > 0)
+                    .findFirst()
+                    .orElseThrow(() -> new NoSuchFileException("the snapshot at index " + index));
+            ByteBuffer bytes = ByteBuffer.allocate(maxBytes);
+            return Arrays.copyOf(bytes.array(), files.read(state.file(), offset, bytes));
+        });
+    }
+
+    @Override
+    public List<Entry> entries(long from, long to, int maxBytes) throws IOException {
+        return with((files, found) -> read(files, found, from, to, maxBytes));
+    }
+
+    private List<Entry> read(DataFiles files, Inventory found, long from, long to, int maxBytes)
+            throws NoSuchFileException {
+        LogFile segment = found.segments().stream()
+                .filter(each -> each.firstIndex() <= from && from <= Math.min(to, each.lastIndex()))
+                .findFirst()
+                .orElseThrow(() -> new NoSuchFileException("entry " + from));
+        return segments.read(
+                files, segment.file(), from, Math.min(to, segment.lastIndex()), maxBytes);
+    }
+
+    @Override
+    public void prune(long wallTimeMs) throws IOException {
+        boolean pressed = lacksRoom.getAsBoolean();
+        try (DataFiles files = directory.forAnotherThread()) {
+            if (files.list(ArchivedFiles.DIRECTORY).isEmpty()) {
+                return;
+            }
+        }
+        try {
+            with((files, found) -> {
+                Retention now = pressed ? Retention.NONE : retention;
+                return delete(files, now.expired(found, wallTimeMs, files.freeBytes()));
+            });
+        } catch (IOException | StorageFailure e) {
+            // An unreadable file must not let the archive fill the disk.
+            try (DataFiles files = directory.forAnotherThread()) {
+                if (pressed || files.freeBytes() < Retention.RESERVE) {
+                    delete(
+                            files,
+                            files.list(ArchivedFiles.DIRECTORY).stream()
+                                    .map(name -> ArchivedFiles.DIRECTORY + "/" + name)
+                                    .toList());
+                }
+            }
+            throw e;
+        }
+    }
+
+    private static int delete(DataFiles files, List<String> some) throws IOException {
+        for (String file : some) {
+            files.delete(file);
+        }
+        return some.size();
+    }
+
+    private interface Work<T> {
+        T run(DataFiles files, Inventory found) throws IOException;
+    }
+
+    /** Closes every file afterwards, because an open file keeps its space even when deleted. */
+    private <T> T with(Work<T> work) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try (DataFiles files = directory.forAnotherThread()) {
+                return work.run(files, inventories.read(files));
+            } catch (NoSuchFileException | StorageFailure e) {
+                boolean moved = e instanceof NoSuchFileException
+                        || e.getCause() instanceof NoSuchFileException;
+                if (!moved || attempt == ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.raftd.storage.archive;
+
+import io.raftd.node.port.Archive;
+import java.util.List;
+
+/**
+ * The files from which a node's past can be replayed, archived or not.
+ *
+ * @param segments consecutive segments up to the end of the log, oldest first
+ * @param snapshots the snapshots from which those segments continue, oldest first
+ * @param useless archived files that a gap or damage separates from the log
+ */
+record Inventory(List<LogFile> segments, List<StateFile> snapshots, List<String> useless) {
+    /**
+     * A log segment. The last index of the active segment is Long.MAX_VALUE.
+     *
+     * @param archivedBytes the file's size if it is in the archive, otherwise 0
+     */
+    record LogFile(String file, long firstIndex, long lastIndex, long archivedBytes) {}
+
+    /** A snapshot, or the empty state at index 0, whose file name is empty. */
+    record StateFile(String file, Archive.Base base, int chain, boolean archived) {
+        long index() {
+            return base.index();
+        }
+
+        long timeMs() {
+            return base.wallTimeMs();
+        }
+    }
+
+    /** Returns the size of the archived segments that end in {@code (after, upTo]}. */
+    long archivedLogBytes(long after, long upTo) {
+        return segments.stream()
+                .filter(segment -> segment.lastIndex > after && segment.lastIndex <= upTo)
+                .mapToLong(LogFile::archivedBytes)
+                .sum();
+    }
+
+    /** Returns the size of the archived files that a replay from these snapshots needs. */
+    long archivedBytes(List<StateFile> some) {
+        long stateBytes = some.stream()
+                .filter(StateFile::archived)
+                .mapToLong(state -> state.base.bytes())
+                .sum();
+        return some.isEmpty()
+                ? 0
+                : stateBytes + archivedLogBytes(some.get(0).index(), Long.MAX_VALUE);
+    }
+}

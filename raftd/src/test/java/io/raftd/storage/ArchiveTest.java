@@ -1,0 +1,164 @@
+package io.raftd.storage;
+
+import static io.raftd.storage.TestRecords.CLUSTER;
+import static io.raftd.storage.TestRecords.GENESIS;
+import static io.raftd.storage.TestRecords.last;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.raftd.acceptance.Case;
+import io.raftd.node.port.Archive;
+import io.raftd.node.port.StorageFailure;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.HardState;
+import io.raftd.storage.archive.Retention;
+import io.raftd.storage.file.DiskFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the archive on a real directory that has been through two compactions. */
+class ArchiveTest {
+    private static final long DAY = 86_400_000;
+
+    @TempDir
+    Path data;
+
+    private final List<Entry> log = new ArrayList<>(List.of(GENESIS));
+    private DataDirectory storage;
+    private Archive archive;
+
+    private DataDirectory.Opened open(Retention retention) throws IOException {
+        return DataDirectory.open(
+                DiskFiles.open(data, nanos -> {}),
+                "n1",
+                new DataDirectory.Options(64 << 10, retention),
+                TestRecords.ids(1));
+    }
+
+    @BeforeEach
+    void compactTwice() throws IOException {
+        storage = open(new Retention(Duration.ofDays(1), 1 << 20)).storage();
+        archive = storage.archive();
+        storage.form(CLUSTER, GENESIS);
+        for (int round = 0; round < 2; round++) {
+            List<Entry> more = TestRecords.entries(last(log), 1, 30, 10_000);
+            storage.persist(TestRecords.write(new HardState(1, null), more));
+            log.addAll(more);
+            storage.snapshots().write(PeerSnapshot.point(last(log)), BlobMachine.after(last(log)));
+            storage.snapshots().retain(List.of());
+            storage.compact(last(log).index() + 1);
+        }
+    }
+
+    @AfterEach
+    void close() {
+        storage.close();
+    }
+
+    private List<Path> archived() throws IOException {
+        try (Stream<Path> files = Files.list(data.resolve("archive"))) {
+            return files.sorted().toList();
+        }
+    }
+
+    @Test
+    void readsEveryEntryAndSnapshotInAnyOrder() throws IOException {
+        Archive.Reach reach = archive.reach(61);
+        assertThat(reach.bases()).extracting(Archive.Base::index).containsExactly(0L, 31L, 61L);
+        assertThat(archive.snapshot(31, 0, 1 << 20))
+                .isEqualTo(PeerSnapshot.after(log.get(30)).bytes());
+        Random random = new Random(1);
+        for (int i = 0; i < 100; i++) {
+            int from = 1 + random.nextInt(61);
+            List<Entry> read = archive.entries(from, 61, random.nextInt(50_000));
+            assertThat(read).isNotEmpty().isEqualTo(log.subList(from - 1, from - 1 + read.size()));
+        }
+    }
+
+    @Case("S25/archive")
+    @Test
+    void neverReadsPastTheCommittedIndex() throws IOException {
+        storage.persist(TestRecords.write(TestRecords.entries(last(log), 1, 2, 10)));
+        assertThat(archive.entries(61, 61, 1 << 20)).containsExactly(last(log));
+        assertThatThrownBy(() -> archive.entries(62, 61, 1 << 20))
+                .isInstanceOf(NoSuchFileException.class);
+    }
+
+    @Case("S25/archive")
+    @Test
+    void aMissingSegmentEndsTheReachAndFreesWhatPrecedesIt() throws IOException {
+        List<Path> before = archived();
+        Files.delete(before.get(2));
+        assertThat(archive.reach(61).bases())
+                .extracting(Archive.Base::index)
+                .containsExactly(31L, 61L);
+        archive.prune(0);
+        assertThat(archived()).doesNotContain(before.get(0), before.get(1)).isNotEmpty();
+        assertThat(archive.entries(32, 32, 0)).containsExactly(log.get(31));
+    }
+
+    @Test
+    void damageFailsTheReadButNotTheNode() throws IOException {
+        Path segment = archived().get(1);
+        byte[] bytes = Files.readAllBytes(segment);
+        bytes[5000] ^= 1;
+        Files.write(segment, bytes);
+        long first = Long.parseLong(segment.getFileName().toString().substring(0, 20));
+        assertThatThrownBy(() -> archive.entries(first, 61, 0)).isInstanceOf(StorageFailure.class);
+
+        storage.persist(TestRecords.write(TestRecords.entries(last(log), 1, 1, 10)));
+        storage.close();
+        DataDirectory.Opened again = open(Retention.NONE);
+        storage = again.storage();
+        assertThat(again.notes()).isEmpty();
+        assertThat(again.recovered().log().lastIndex()).isEqualTo(62);
+    }
+
+    @Test
+    void oldFilesGoAndTheirSpaceWithThem() throws IOException {
+        archive.prune(2 * DAY + PeerSnapshot.point(last(log)).wallTimeMs());
+        assertThat(archived()).isEmpty();
+        assertThat(archive.reach(61).bases()).extracting(Archive.Base::index).containsExactly(61L);
+        Path descriptors = Path.of("/proc/self/fd");
+        try (Stream<Path> open =
+                Files.exists(descriptors) ? Files.list(descriptors) : Stream.empty()) {
+            assertThat(open.map(ArchiveTest::target))
+                    .noneMatch(file -> file.startsWith(data + "/archive/"));
+        }
+    }
+
+    private static String target(Path descriptor) {
+        try {
+            return Files.readSymbolicLink(descriptor).toString();
+        } catch (IOException closedMeanwhile) {
+            return "";
+        }
+    }
+
+    @Test
+    void compactionDeletesWhatItCannotArchive() throws IOException {
+        for (Path file : archived()) {
+            Files.delete(file);
+        }
+        Files.delete(data.resolve("archive"));
+        Files.createFile(data.resolve("archive"));
+        List<Entry> more = TestRecords.entries(last(log), 1, 30, 10_000);
+        storage.persist(TestRecords.write(more));
+        storage.snapshots().write(PeerSnapshot.point(last(more)), BlobMachine.after(last(more)));
+        storage.snapshots().retain(List.of());
+        storage.compact(last(more).index() + 1);
+        assertThat(data.resolve("log").toFile().list()).hasSize(1);
+        assertThat(data.resolve("snapshots").toFile().list()).hasSize(1);
+    }
+}
