@@ -34,7 +34,7 @@ final class WrittenKeys {
         }
     }
 
-    private boolean matches(Command command) {
+    boolean matches(Command command) {
         if (command instanceof Command.Put put) {
             return keys.contains(put.key());
         } else if (command instanceof Command.Delete delete) {

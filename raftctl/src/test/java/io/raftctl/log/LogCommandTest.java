@@ -166,6 +166,20 @@ class LogCommandTest {
     }
 
     @Test
+    void aCompactedRangeSaysWhereTheLogBegins() {
+        LogStatsResult.Builder stats =
+                LogStatsResult.newBuilder().setFirstIndex(4).setLastIndex(5);
+        cluster.on(
+                OpCase.LOG_STATS,
+                (node, request, body) -> Answer.of(Response.newBuilder().setLogStats(stats)));
+        Result result =
+                cluster.cli().run("log", "show", "--from", "1", "--to", "3", "--no-headers");
+        assertThat(result.out()).isEmpty();
+        assertThat(result.err()).contains("begins at index 4");
+        assertThat(cluster.cli().run("log", "show").err()).isEmpty();
+    }
+
+    @Test
     void aNodeIsNamedByIdOrAddress() {
         assertThat(cluster.cli().run("log", "stats", "--node", "n2").exit()).isZero();
         assertThat(cluster.cli()

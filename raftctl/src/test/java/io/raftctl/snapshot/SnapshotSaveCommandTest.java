@@ -130,9 +130,9 @@ class SnapshotSaveCommandTest {
     @Test
     void rejectsInvalidTargetBeforeAnyRequest() throws IOException {
         Files.createDirectory(file());
-        Result directory = save("--overwrite");
+        Result directory = save("--stale");
         assertThat(directory.exit()).isEqualTo(2);
-        assertThat(directory.err()).contains("is not a regular file");
+        assertThat(directory.err()).contains("takes only current ones");
         Files.delete(file());
         Files.createSymbolicLink(file(), Path.of("/dev/null"));
         assertThat(save("--overwrite").exit()).isEqualTo(2);

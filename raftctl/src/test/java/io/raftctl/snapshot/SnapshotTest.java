@@ -156,7 +156,7 @@ class SnapshotTest {
                         + "\"fileBytes\":" + SAMPLE.bytes().length + ",\"checksum\":\""
                         + SAMPLE.info().getDigest() + "\","
                         + "\"createdAt\":\"2023-11-14T22:13:20.456Z\",\"valid\":null,"
-                        + "\"error\":null}\n");
+                        + "\"error\":null,\"earliestIndex\":null,\"earliestTime\":null}\n");
         JsonObject document =
                 cluster.cli().run("snapshot", "list", "-o", "json").json();
         assertThat(document.keySet()).containsExactly("schema", "snapshots");
@@ -207,7 +207,11 @@ class SnapshotTest {
                 directoryWith(new SampleSnapshot(SAMPLE.info(), bytes), newer).toString();
         Result result = new Cli().run("snapshot", "list", "--data-dir", data);
         assertThat(result.exit()).isEqualTo(9);
-        assertThat(lines(result)).hasSize(3).element(1).isEqualTo("n1 - - " + bytes.length + "B -");
+        assertThat(lines(result))
+                .hasSize(3)
+                .element(1)
+                .asString()
+                .startsWith("n1 - - " + bytes.length + "B - ");
         assertThat(result.err()).contains(name(5) + ", offset ", "has 1 damaged snapshot");
     }
 

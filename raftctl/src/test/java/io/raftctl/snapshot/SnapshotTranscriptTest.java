@@ -11,7 +11,11 @@ import io.raftctl.offline.SampleSnapshot;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.SnapshotSent;
+import io.raftd.storage.snapshot.SnapshotReader;
+import io.raftd.storage.snapshot.SnapshotWriter;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -89,6 +93,55 @@ class SnapshotTranscriptTest {
         transcript.comment("without a terminal");
         run(cli(), "snapshot restore ~/backup.snap");
         transcript.verify("snapshot-backup");
+    }
+
+    @Test
+    void explainsMistakesWithMomentsAndDirectories() throws IOException {
+        Path backups = Files.createDirectory(dir.resolve("backups"));
+        Files.write(backups.resolve("a.snap"), SAMPLE.bytes());
+        try (OutputStream out = Files.newOutputStream(backups.resolve("b.snap"))) {
+            SnapshotReader sample = new SnapshotReader(new ByteArrayInputStream(SAMPLE.bytes()));
+            SnapshotWriter ofAnotherCluster =
+                    new SnapshotWriter(out, new UUID(4, 4), sample.header().point());
+            sample.state().transferTo(ofAnotherCluster);
+            ofAnotherCluster.end();
+        }
+        transcript.replacing("it is now .*", "it is now 10:41:07Z");
+        run(
+                cli(),
+                "snapshot save ~/b.snap --before 1",
+                "snapshot save ~/b.snap --before 5 --at -15m",
+                "snapshot save ~/b.snap --at 2999-01-01",
+                "snapshot save ~/backups --at -15m",
+                "snapshot save ~/b.snap --data-dir ~/none",
+                "snapshot install ~/backups/a.snap",
+                "snapshot list ~/backups",
+                "snapshot list ~/none/",
+                "snapshot restore ~/backups --yes",
+                "snapshot restore ~/backups/a.snap --prefix= --yes");
+        transcript.comment("the nodes are too old");
+        run(cli(), "snapshot save ~/b.snap --before 100 --node n2");
+        transcript.comment("they reach from index 50 to 120");
+        cluster.on(OpCase.ARCHIVE_READ, (node, request, body) -> {
+            Response.Builder reach = Response.newBuilder();
+            reach.getArchiveBuilder()
+                    .setFirstIndex(40)
+                    .setLastIndex(120)
+                    .addBases(SAMPLE.info().toBuilder().setIndex(50));
+            return Answer.of(reach);
+        });
+        run(
+                cli(),
+                "snapshot list n2",
+                "snapshot save ~/b.snap --before 50 --node n2",
+                "snapshot save ~/b.snap --at 2020-01-01 --node n2",
+                "snapshot save ~/b.snap --before 122 --node n2");
+        assertThat(dir.resolve("b.snap")).doesNotExist();
+        transcript.comment("all nodes are lost");
+        cluster.close();
+        transcript.replacing("2>   127.*\n", "");
+        run(cli().with("RAFTCTL_TIMEOUT", "1s"), "snapshot restore ~/backups/a.snap --yes");
+        transcript.verify("snapshot-mistakes");
     }
 
     @Test

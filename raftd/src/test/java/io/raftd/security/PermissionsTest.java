@@ -20,7 +20,7 @@ class PermissionsTest {
     private static final X509Certificate CERTIFICATE =
             CertificateAuthority.create(Validity.days(1)).certificate();
     private static final String MONITOR =
-            "barrier status log_stats snapshot_list events_read trace_read";
+            "barrier status log_stats snapshot_list events_read trace_read archive_read";
     private static final String READ = " get scan txn";
     private static final String SAVE = " snapshot_take snapshot_read backup_made history";
     private static final String WRITE = " put delete compare_and_set increment lease";
@@ -57,6 +57,20 @@ class PermissionsTest {
                 "secret",
                 MONITOR + READ + SAVE + WRITE + " transfer log_read log_verify change_members"
                         + " restore snapshot_send inject_faults member_moved diagnose");
+    }
+
+    @Test
+    void onlyAnAdminWithoutPrefixReadsOldData() {
+        Request.Builder snapshot = Request.newBuilder();
+        snapshot.getArchiveReadBuilder().getSnapshotBuilder().setIndex(1);
+        Request.Builder log = Request.newBuilder();
+        log.getArchiveReadBuilder().getLogBuilder().setFrom(1);
+        for (Request request : List.of(snapshot.build(), log.build())) {
+            assertThat(Permissions.neededFor(request)).isEqualTo(AccessRole.ADMIN);
+            Caller limited = new Caller(
+                    CERTIFICATE, AccessRole.ADMIN, ByteString.copyFromUtf8("web/"), "", null);
+            assertThat(Permissions.refusal(limited, request)).isNotNull();
+        }
     }
 
     @Test
