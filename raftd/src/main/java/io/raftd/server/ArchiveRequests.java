@@ -70,8 +70,11 @@ public final class ArchiveRequests {
         long committed = Math.min(position.commitIndex(), position.durableIndex());
         ClientRequest<ClientResponse> pending =
                 new ClientRequest<>(arrival, Kind.SNAPSHOT, answer -> answer);
-        if (reads >= MAX_READS || !pending.await()) {
-            pending.reject(RequestDispatcher.BUSY);
+        if (!pending.await()) {
+            return;
+        }
+        if (reads >= MAX_READS) {
+            pending.refused(RequestDispatcher.BUSY);
             return;
         }
         reads++;
