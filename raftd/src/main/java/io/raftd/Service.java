@@ -27,6 +27,7 @@ import io.raftd.security.NodeTls;
 import io.raftd.signals.Signals;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.Identity;
+import io.raftd.storage.archive.Retention;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.file.OwnerOnly;
@@ -214,7 +215,9 @@ final class Service {
         DataDirectory.Opened opened = DataDirectory.open(
                 files,
                 config.id(),
-                new DataDirectory.Options(config.limits().segmentSize(), config.retention()),
+                new DataDirectory.Options(
+                        config.limits().segmentSize(),
+                        new Retention(config.keepLog().time(), config.keepLog().maxBytes())),
                 UUID::randomUUID);
         String missingSeeds = opened.recovered().cluster() == null ? config.missingSeeds() : null;
         if (missingSeeds != null) {

@@ -8,7 +8,6 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.NodeId;
 import io.raftd.server.housekeeping.EndpointsFile;
 import io.raftd.server.housekeeping.Housekeeping;
-import io.raftd.storage.archive.Retention;
 import io.raftd.text.Advice;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.TypedText;
@@ -42,7 +41,7 @@ public record DaemonConfig(
         Timing timing,
         int leaderPriority,
         Limits limits,
-        Retention retention,
+        KeepLog keepLog,
         Logging logging,
         Markers markers,
         Housekeeping.Options housekeeping,
@@ -95,6 +94,9 @@ public record DaemonConfig(
     public record Limits(
             long segmentSize, SnapshotPolicy snapshots, int maxRequest, StateBudget state) {}
 
+    /** How far back the node's archive should reach, and its size limit. */
+    public record KeepLog(Duration time, long maxBytes) {}
+
     /** Which diagnostic messages the node writes, and in which format. */
     public record Logging(Level level, LogFormat format) {}
 
@@ -143,7 +145,7 @@ public record DaemonConfig(
                                         ? size(options, Setting.MAX_STATE)
                                         : 0,
                                 Runtime.getRuntime().maxMemory())),
-                new Retention(
+                new KeepLog(
                         options.get(
                                 Setting.KEEP_LOG,
                                 text -> Setting.KEEP_LOG.within(text, Quantities::duration)),
