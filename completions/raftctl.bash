@@ -68,7 +68,11 @@ _raftctl_takes() {
     'snapshot save:--keep') values='' ;;
     'snapshot save:--config') values='@files' ;;
     'snapshot save:--node') values='@members' ;;
+    'snapshot save:--data-dir') values='@directories' ;;
+    'snapshot save:--before') values='' ;;
+    'snapshot save:--at') values='' ;;
     'snapshot save:--stall-timeout') values='' ;;
+    'snapshot restore:--prefix') values='' ;;
     'snapshot restore:--data-dir') values='@directories' ;;
     'snapshot restore:--id') values='' ;;
     'snapshot restore:--listen') values='' ;;
@@ -98,12 +102,14 @@ _raftctl_takes() {
     'events:--data-dir') values='@directories' ;;
     'events:--since') values='' ;;
     'events:--until') values='' ;;
-    'events:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed storage_fault storage_recovered slow_write fault_injected access access_dropped' ;;
+    'events:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed restored storage_fault storage_recovered slow_write fault_injected access access_dropped' ;;
     'log show:--node') values='@members' ;;
     'log show:--data-dir') values='@directories' ;;
     'log show:--from') values='' ;;
     'log show:--to') values='' ;;
     'log show:--last') values='' ;;
+    'log show:--since') values='' ;;
+    'log show:--prefix') values='' ;;
     'log stats:--node') values='@members' ;;
     'log stats:--data-dir') values='@directories' ;;
     'log compare:--data-dir') values='@directories' ;;
@@ -351,7 +357,7 @@ _raftctl_place() {
         arguments=('@members')
         ;;
     'snapshot save')
-        options+=' --keep --config --node --overwrite --stall-timeout'
+        options+=' --keep --config --node --stale --data-dir --before --at --overwrite --stall-timeout'
         arguments=('@files')
         ;;
     'snapshot inspect')
@@ -361,7 +367,7 @@ _raftctl_place() {
         arguments=('@files')
         ;;
     'snapshot restore')
-        options+=' --data-dir --id --listen --bump-revision --dry-run --stall-timeout'
+        options+=' --prefix --data-dir --id --listen --bump-revision --dry-run --stall-timeout'
         arguments=('@files')
         ;;
     'snapshot install')
@@ -425,7 +431,7 @@ _raftctl_place() {
         verbs='show stats compare verify repair rebuild'
         ;;
     'log show')
-        options+=' --node --data-dir --from --to --last --follow'
+        options+=' --node --data-dir --from --to --last --since --prefix --follow'
         arguments=('@members')
         ;;
     'log stats')
