@@ -280,7 +280,7 @@
             </properties>
             <environmentVariables>
               <!-- Test daemons run for only seconds, so the C2 compiler would cost more than it saves. -->
-              <RAFTD_JAVA_OPTS>-XX:TieredStopAtLevel=1</RAFTD_JAVA_OPTS>
+              <RAFTD_JAVA_OPTS>-XX:TieredStopAtLevel=1 -Xmx512m</RAFTD_JAVA_OPTS>
               <!-- Tests must not find the user's contexts or an installed node. -->
               <RAFTCTL_CONFIG>/dev/null</RAFTCTL_CONFIG>
               <RAFTCTL_CONTEXT>none</RAFTCTL_CONTEXT>

@@ -6,6 +6,7 @@
 #   program         the program's name, also the prefix of messages
 #   root            the checkout or the installed package, with symbolic links resolved
 #   operator_flags  the JVM flags that the operator set for this program
+# It sets starts_node if the heap is to fit this machine.
 #
 # A build puts an immutable copy of both programs in raftctl/target/run/<digest of the jars>. Its
 # last step atomically points the link raftctl/target/stage at that copy, so the link marks a
@@ -135,8 +136,7 @@ collector=-XX:+UseSerialGC
 # Make the young generation a fifth of the heap. In a small one, short-lived values are promoted,
 # and the old generation then grows to its limit.
 generations="-XX:NewRatio=4 -XX:SurvivorRatio=6"
-# The whole key-value state lives in the heap, so this also limits the size of the state.
-heap=-Xmx512m
+default_heap=1
 # If the operator chooses a collector, heap size or class archive, drop our own choice. The JVM
 # refuses to start with two collectors or two kinds of archive, and -Xmx would override
 # -XX:MaxRAMPercentage.
@@ -145,18 +145,61 @@ operator_names=' '
 for flag in ${JAVA_TOOL_OPTIONS-} ${JDK_JAVA_OPTIONS-} ${_JAVA_OPTIONS-} $operator_flags; do
     case $flag in
     -XX:+Use*GC) collector='' generations='' ;;
-    -Xmx* | -XX:MaxHeapSize=*) heap='' heap_size=${flag#*[x=]} heap_size=${heap_size#*=} ;;
-    -Xms* | -XX:*HeapSize=* | -XX:M*RAM*=*) heap='' ;;
+    -Xmx* | -XX:MaxHeapSize=*) default_heap='' heap_size=${flag#*[x=]} heap_size=${heap_size#*=} ;;
+    -Xms* | -XX:*HeapSize=* | -XX:M*RAM*=*) default_heap='' ;;
     -Xshare:* | -XX:*SharedArchive* | -XX:AOT*) use_archive='' ;;
     esac
     name_of "$flag"
     operator_names="$operator_names$name "
 done
 
-# Keeps the collector's pauses well below an election timeout if the operator sets a large heap. A
+# Sets $memory to the MiB that this process may use, and $limited if a container or a systemd unit
+# allows less than the machine has. The limit of any enclosing cgroup counts, in version 1 or 2.
+find_memory() {
+    memory=2048 limited=
+    [ -r /proc/meminfo ] && [ -r /proc/self/cgroup ] || return 0
+    read -r _ memory _ </proc/meminfo
+    memory=$((memory >> 10))
+    while IFS=: read -r _ controllers group; do
+        case $controllers in
+        '') mount=/sys/fs/cgroup file=memory.max ;;
+        memory) mount=/sys/fs/cgroup/memory file=memory.limit_in_bytes ;;
+        *) continue ;;
+        esac
+        group=${group%/}/
+        while [ -n "$group" ]; do
+            group=${group%/*} bytes=max
+            [ ! -r "$mount$group/$file" ] || read -r bytes <"$mount$group/$file"
+            if [ "$bytes" != max ] && [ $((bytes >> 20)) -lt "$memory" ]; then
+                memory=$((bytes >> 20)) limited=1
+            fi
+        done
+    done </proc/self/cgroup
+}
+
+# Sets $heap to the flags for the size of raftd's heap, which limits the size of the state. A node
+# takes a quarter of a machine, or most of a container: 96 MiB of that are the JVM's own, and a
+# quarter of the rest is for network buffers. RAFTD_SHARED_BY nodes divide the memory among them.
+heap=-Xmx512m
+size_heap() {
+    find_memory
+    heap=${limited:+-Draftd.memoryLimitMiB=$memory}
+    [ -n "$default_heap" ] || return 0
+    case ${RAFTD_SHARED_BY-} in '' | 0* | *[!0-9]*) ;; *) memory=$((memory / RAFTD_SHARED_BY)) ;; esac
+    mib=$((memory / 4)) least=512
+    [ -z "$limited" ] || mib=$(((memory - 96) * 3 / 4)) least=64
+    # From 32 GiB on, every reference would take twice the room.
+    mib=$((mib < least ? least : mib > 31744 ? 31744 : mib))
+    heap_size=${mib}m
+    # The heap grows beyond its initial size only as the data does.
+    heap="$heap -Xmx$heap_size -Xms$((mib < 512 ? mib : 512))m"
+}
+
+# Keeps the collector's pauses well below an election timeout in a large heap. A
 # pause grows with the young generation, so a heap of 1 GiB or more gets a young generation of fixed
 # size. Above 2 GiB, G1 replaces the serial collector, whose full collection would take seconds. G1
-# gets large regions, because an object of half a region or more occupies whole regions.
+# gets large regions, because an object of half a region or more occupies whole regions. When
+# the node is idle, G1 returns unused memory every five minutes.
 raftd_collector=$collector
 fit_collector_to_heap() {
     case ${heap_size%[gGmM]} in '' | 0* | *[!0-9]*) return 0 ;; esac
@@ -167,12 +210,13 @@ fit_collector_to_heap() {
     esac
     case $operator_names in *' Xmn'* | *'NewRatio '* | *'NewSize '*) return 0 ;; esac
     if [ "$mib" -gt 2048 ]; then
-        raftd_collector="-XX:+UseG1GC -XX:G1HeapRegionSize=16m"
+        raftd_collector="-XX:+UseG1GC -XX:G1HeapRegionSize=16m -XX:G1PeriodicGCInterval=300000"
         generations="-XX:MaxNewSize=96m -XX:+UseTransparentHugePages"
     elif [ "$mib" -ge 1024 ]; then
         generations="$generations -XX:MaxNewSize=96m"
     fi
 }
+[ -z "${starts_node-}" ] || size_heap
 [ -z "$collector" ] || fit_collector_to_heap
 
 # The JVM suspends its own threads with SIGUSR2. Give it a real-time signal instead, so that a USR2

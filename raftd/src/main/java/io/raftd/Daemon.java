@@ -5,6 +5,7 @@ import io.netty.channel.EventLoop;
 import io.raftd.budget.Pools;
 import io.raftd.config.DaemonConfig;
 import io.raftd.config.ExitException;
+import io.raftd.config.MemoryWarnings;
 import io.raftd.disk.DiskThread;
 import io.raftd.disk.PacedSnapshots;
 import io.raftd.disk.SlowDiskDetector;
@@ -213,7 +214,14 @@ final class Daemon {
         node.prioritize(config.leaderPriority());
         nodeLoop = new NodeLoop(loop, node, this::afterTurn, this.fatal);
         report = new StatusReport(
-                this::status, metrics, housekeeping, faults, version, services::status, pools);
+                this::status,
+                metrics,
+                housekeeping,
+                faults,
+                version,
+                services::status,
+                pools,
+                MemoryWarnings.of(config));
         archive = new ArchiveRequests(
                 storage.archive(), new DiskThread("raftd-archive", this.fatal), this::answerOnLoop);
         requests = new RequestDispatcher(
@@ -400,6 +408,7 @@ final class Daemon {
     /** Binds the port, then connects to the peers and starts the node. */
     ChannelFuture open(DaemonConfig config) {
         notes.forEach(log::warn);
+        MemoryWarnings.of(config).forEach(w -> log.warn(Advice.join(w.getProblem(), w.getNext())));
         if (config.etcd()) {
             listener.serveHttp(etcd::serve);
         }

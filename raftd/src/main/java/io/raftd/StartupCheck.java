@@ -3,12 +3,14 @@ package io.raftd;
 import io.raftd.config.DaemonConfig;
 import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
+import io.raftd.config.MemoryWarnings;
 import io.raftd.config.Setting;
 import io.raftd.files.FileProblem;
 import io.raftd.host.DataPathProblem;
 import io.raftd.host.PortProbe;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.raft.model.Entry;
 import io.raftd.storage.DataDirectory;
@@ -32,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -64,6 +67,10 @@ final class StartupCheck {
             TlsStatus tls = config.tls().certificate().status();
             good("certificate '" + tls.getName() + "', valid until "
                     + Instant.ofEpochMilli(tls.getValidUntilMs()));
+        }
+        for (Status.Warning memory : MemoryWarnings.of(config)) {
+            Advice advice = new Advice(memory.getProblem(), List.of(memory.getNext()));
+            err.println("raftd: warning: " + advice.text());
         }
         directory();
         port();

@@ -23,7 +23,8 @@ class UpgradeGraceTest {
     /** Reports a log of 50 entries and a limit of 100 bytes. */
     private static void observe(UpgradeGrace grace, long applied, long bytes) {
         grace.observe(
-                new LogPosition(1, 50, 1, 50, applied, applied), new StateSize(bytes, 100, 100));
+                new LogPosition(1, 50, 1, 50, applied, applied),
+                new StateSize(bytes, 100, 100, false));
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Reason;
+import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import io.raftd.text.ShellWord;
 import java.util.ArrayList;
@@ -54,7 +55,7 @@ record ProblemAdvice(
                 List.of(
                         "next: find the cause: systemctl status raftd-backup.timer raftd-backup",
                         "to make a backup now: raftctl snapshot save backups/");
-            case STATE_SIZE -> stateSize(node);
+            case STATE_SIZE -> stateSize(reason, node);
             case OTHER_CLUSTER -> next("stop that node, or remove its address from your endpoints");
             case LOW_DISK -> node == null ? List.of() : lowDisk(node);
         };
@@ -176,7 +177,14 @@ record ProblemAdvice(
                 "before you stop another voter: raftctl member can-stop ID");
     }
 
-    private static List<String> stateSize(@Nullable NodeView node) {
+    private static List<String> stateSize(Reason reason, @Nullable NodeView node) {
+        if (node != null && node.status() != null) {
+            for (Status.Warning warning : node.status().getMemoryWarningsList()) {
+                if (warning.getProblem().equals(reason.message())) {
+                    return next(warning.getNext());
+                }
+            }
+        }
         return node == null
                 ? next("delete keys, or give all nodes more heap or a larger --max-state")
                 : List.of(

@@ -40,9 +40,12 @@ public final class LocalNode {
 
     private final String id;
     private final int port;
+    private final int nodes;
     private final Path dir;
 
-    LocalNode(String id, int port, Path dir) {
+    /** {@code nodes} is how many nodes share the memory that one raftd would take. */
+    LocalNode(String id, int port, Path dir, int nodes) {
+        this.nodes = nodes;
         this.id = id;
         this.port = port;
         this.dir = dir;
@@ -106,16 +109,15 @@ public final class LocalNode {
                 readyFile().toString(),
                 "--enable-fault-injection"));
         command.addAll(options);
-        List<String> raftd = inSession(command.toArray(String[]::new));
+        ProcessBuilder raftd = new ProcessBuilder(inSession(command.toArray(String[]::new)));
+        raftd.environment().put("RAFTD_SHARED_BY", Integer.toString(nodes));
         List<String> logger =
                 inSession("sh", "-c", CAPPED_LOG, LOGGER_NAME, logFile().toString());
         try {
             Files.createDirectories(dir);
             Files.deleteIfExists(readyFile());
             return ProcessBuilder.startPipeline(List.of(
-                            new ProcessBuilder(raftd)
-                                    .redirectInput(new File("/dev/null"))
-                                    .redirectErrorStream(true),
+                            raftd.redirectInput(new File("/dev/null")).redirectErrorStream(true),
                             new ProcessBuilder(logger)
                                     .redirectOutput(Redirect.DISCARD)
                                     .redirectError(Redirect.DISCARD)))

@@ -49,7 +49,7 @@ public final class Playground {
         List<LocalNode> all = new ArrayList<>();
         for (int port : layout.ports()) {
             String id = "n" + (all.size() + 1);
-            all.add(new LocalNode(id, port, dir.resolve(id)));
+            all.add(new LocalNode(id, port, dir.resolve(id), layout.ports().size()));
         }
         this.nodes = List.copyOf(all);
     }

@@ -62,6 +62,9 @@ final class Checkout {
                 launch,
                 Files.readString(launch)
                         .replace("/usr/lib/jvm", machine + "/jvm")
+                        .replace("/proc/meminfo", machine + "/meminfo")
+                        .replace("/proc/self/cgroup", machine + "/cgroup")
+                        .replace("/sys/fs/cgroup", machine + "/cgroups")
                         .replace("/var/cache", machine + "/cache")
                         .replace("/usr/lib/locale", machine + "/locale"));
         having("flock", "ln", "mkdir", "readlink", "tee");

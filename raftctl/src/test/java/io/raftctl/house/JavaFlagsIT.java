@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -206,6 +207,41 @@ class JavaFlagsIT {
                     .doesNotContain("")
                     .noneMatch(flag -> flag.contains("AOTCache") || flag.contains("Archive="));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // MiB of the machine, cgroup, file with a limit, its MiB, nodes, heap
+        "1024, 0::/, , , 1, 512m",
+        "24576, 0::/, , , 1, 6144m",
+        "24576, 0::/, , , 3, 2048m",
+        "524288, 0::/, , , 1, 31744m",
+        "24576, 0::/, memory.max, 256, 1, 120m",
+        "24576, 0::/a/b, a/memory.max, 4096, 1, 3000m",
+        "24576, 0::/a/b, other/memory.max, 4096, 1, 6144m",
+        "24576, 4:memory:/docker/1, memory/memory.limit_in_bytes, 1024, 1, 696m",
+        "24576, 4:memory:/, memory/memory.limit_in_bytes, 8796093022207, 1, 6144m"
+    })
+    void defaultHeapFollowsMachineAndContainer(
+            long mib,
+            String cgroup,
+            @Nullable String file,
+            @Nullable Long limit,
+            int nodes,
+            String heap)
+            throws Exception {
+        checkout.java("jvm/a", "17", STRICT.formatted("unknown"));
+        Files.writeString(machine.resolve("meminfo"), "MemTotal:  " + (mib << 10) + " kB\n");
+        Files.writeString(machine.resolve("cgroup"), "5:cpu:/x\n" + cgroup + "\n");
+        if (file != null && limit != null) {
+            Path path = machine.resolve("cgroups").resolve(file);
+            Files.createDirectories(path.resolve("..").normalize());
+            Files.writeString(path, (limit << 20) + "\n");
+        }
+        checkout.with("RAFTD_SHARED_BY", nodes);
+        assertThat(flags(DAEMON))
+                .filteredOn(f -> f.startsWith("-Xmx"))
+                .containsExactly("-Xmx" + heap);
     }
 
     private List<String> flags(String program) throws Exception {

@@ -33,7 +33,7 @@ class LocalNodeTest {
 
     @BeforeEach
     void node() throws IOException {
-        node = new LocalNode("n1", 17001, dir.toRealPath().resolve("n1"));
+        node = new LocalNode("n1", 17001, dir.toRealPath().resolve("n1"), 1);
     }
 
     @AfterEach
@@ -55,7 +55,7 @@ class LocalNodeTest {
         await().until(node::isReady);
         assertThat(node.pid()).isEqualTo(process.pid());
         assertThat(node.state()).isEqualTo(State.RUNNING);
-        LocalNode other = new LocalNode("n2", 17002, node.dir().resolveSibling("n2"));
+        LocalNode other = new LocalNode("n2", 17002, node.dir().resolveSibling("n2"), 1);
         assertThat(other.pid()).isNull();
     }
 

@@ -105,9 +105,10 @@ final class RaftdPage {
                         Roff.bold("RAFTD_JAVA_OPTS"),
                         "Extra flags for the Java virtual machine. These flags and those in"
                                 + " JAVA_TOOL_OPTIONS override the flags that raftd sets by"
-                                + " default. For example, `-Xmx2g` raises the heap limit"
-                                + " from 512 MiB to 2 GiB, and `-XX:+UseZGC` replaces the"
-                                + " default serial garbage collector.")
+                                + " default. The heap may take a quarter of the machine, but at"
+                                + " least 512 MiB, or most of a container's memory limit."
+                                + " `-Xmx2g` sets it to 2 GiB, and `-XX:+UseZGC` replaces the"
+                                + " default garbage collector.")
                 .item(
                         Roff.bold("RAFTD_BUILD"),
                         "This variable matters only if you run raftd from a source checkout"

@@ -130,7 +130,7 @@ public enum Setting {
                     + " limits, the smallest applies. By default, the limit is (Java heap -"
                     + " 24MiB) * 3/8. The default leaves room in the heap for a second copy"
                     + " of the data, which a node may need while it takes or restores a"
-                    + " snapshot."),
+                    + " snapshot. A higher limit is lowered to that."),
     ETCD(null, "true", "Serve etcd's v3 API on the node's port. The value false turns it off."),
     METRICS_LISTEN(
             "HOST:PORT",

@@ -99,7 +99,7 @@ final class ClusterService {
 
     private static List<AlarmType> alarms(NodeStatus now) {
         List<AlarmType> alarms = new ArrayList<>();
-        if (now.alarms().full()) {
+        if (now.alarms().full() || now.machine().size().full()) {
             alarms.add(AlarmType.NOSPACE);
         }
         if (now.alarms().diverged()) {

@@ -278,6 +278,11 @@ public final class KeyValueStore implements StateMachine {
     }
 
     @Override
+    public boolean usesSession(byte[] command) {
+        return CommandCodec.decode(command, 0, command.length).hasSession();
+    }
+
+    @Override
     public long overhead(byte[] command) {
         return CommandCodec.isCoordination(command)
                 ? StateGrowth.overhead(

@@ -62,14 +62,19 @@ record StateGrowth(KeySpace keys) implements Command.Handler<Long> {
     public Long coordinate(CoordinationCommand command) {
         if (command instanceof Transaction transaction) {
             long growth = atMost(transaction) + sum(transaction, this::keptLeaseBytes);
-            boolean deletes =
-                    sum(transaction, op -> op instanceof TransactionOp.Delete ? 1 : 0) > 0;
-            return growth == 0 && deletes ? -1 : growth;
+            return growth == 0 && sum(transaction, this::deletesAKey) > 0 ? -1 : growth;
         }
         if (command instanceof CoordinationCommand.Fenced fenced) {
             return fenced.command().accept(this);
         }
         return command instanceof CoordinationCommand.Grant ? LeaseTable.LEASE_BYTES : -1L;
+    }
+
+    private long deletesAKey(TransactionOp op) {
+        return op instanceof TransactionOp.Delete delete
+                        && keys.at(0).cursor(delete.keys()).advance()
+                ? 1
+                : 0;
     }
 
     private long atMost(TransactionOp op) {

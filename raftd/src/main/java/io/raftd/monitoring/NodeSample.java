@@ -28,7 +28,7 @@ public record NodeSample(Status status, NodeCondition condition, NodeTotals tota
     /** Returns the node's alarms by etcd's names. */
     List<String> etcdAlarms() {
         List<String> alarms = new ArrayList<>();
-        if (status.getAlarmsList().contains("NO_SPACE")) {
+        if (status.getAlarmsList().contains("NO_SPACE") || status.getStateFull()) {
             alarms.add("NOSPACE");
         }
         if (status.getAlarmsList().contains("DIVERGED")) {

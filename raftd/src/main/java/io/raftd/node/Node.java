@@ -536,7 +536,10 @@ public final class Node {
                         0,
                         0,
                         new StateSize(
-                                0, options.state().maxBytes(), options.state().twiceBytes())),
+                                0,
+                                options.state().maxBytes(),
+                                options.state().twiceBytes(),
+                                false)),
                 new NodeStatus.Alarms(ports.storage().isFull(), false, bootstrap.hint()),
                 PendingWork.NONE);
     }

@@ -162,8 +162,9 @@ public record NodeStatus(
      * @param bytes the estimated current size
      * @param maxBytes the lowest of the members' size limits
      * @param twiceBytes the largest size at which two copies of the state fit into this node's heap
+     * @param full whether less than 1 % is left of what the state may grow to
      */
-    public record StateSize(long bytes, long maxBytes, long twiceBytes) {}
+    public record StateSize(long bytes, long maxBytes, long twiceBytes, boolean full) {}
 
     /**
      * Unfinished work that the node holds in memory.

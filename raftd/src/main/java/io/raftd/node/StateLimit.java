@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>A write that adds data must fit within the limit.
  *   <li>A write that neither adds nor removes data can still enlarge the state by opening a
  *       session. Such a write may take the state up to 1/16 over the limit.
- *   <li>A write that removes data is accepted however large the state is.
+ *   <li>A write that removes data is accepted however large the state is, unless it needs a session
+ *       while the sessions alone take half of the limit.
+ *   <li>Pending writes count with the most that they can add. A transaction whose savings they may
+ *       already have claimed is told to try again.
  * </ul>
  *
  * <p>The state may have become large before the current limit took effect, for example before a
@@ -74,7 +77,10 @@ final class StateLimit {
     }
 
     NodeStatus.StateSize size() {
-        return new NodeStatus.StateSize(machine.state().heapBytes(), maxBytes(), own.twiceBytes());
+        long state = machine.state().heapBytes();
+        long most = limitForGrowth(state, maxBytes());
+        return new NodeStatus.StateSize(
+                state, maxBytes(), own.twiceBytes(), state > most - most / 100);
     }
 
     /**
@@ -118,8 +124,23 @@ final class StateLimit {
         long growth = machine.state().growth(request.command());
         boolean fits = growth > 0
                 ? before + growth <= most
-                : growth < 0 || state + writes <= limitWithoutGrowth(state, max);
-        return fits ? null : new Refusal(Reason.STATE_FULL, message(state, max));
+                : fitsWithoutGrowth(request, growth, writes, max);
+        if (!fits) {
+            return new Refusal(Reason.STATE_FULL, message(state, max));
+        }
+        boolean mayOvershoot = overhead > 0
+                && commands > 0
+                && before + growth > Math.max(most, limitWithoutGrowth(state, max));
+        return mayOvershoot
+                ? new Refusal(Reason.BUSY, "the state is full until earlier writes are applied")
+                : null;
+    }
+
+    private boolean fitsWithoutGrowth(Input.Propose request, long growth, long writes, long max) {
+        StateMachine state = machine.state();
+        return growth == 0
+                ? state.heapBytes() + writes <= limitWithoutGrowth(state.heapBytes(), max)
+                : state.sessionBytes() <= max / 2 || !state.usesSession(request.command());
     }
 
     private boolean predatesLimit(long state, long max) {

@@ -39,6 +39,7 @@ public final class StatusReport {
     private final String version;
     private final Supplier<CoordinationStatus> store;
     private final Pools pools;
+    private final List<Status.Warning> memoryWarnings;
     private final long startedAt = System.nanoTime();
 
     /** Creates the report. {@code faults} is null if fault injection is off. */
@@ -49,7 +50,9 @@ public final class StatusReport {
             @Nullable FaultInjection faults,
             String version,
             Supplier<CoordinationStatus> store,
-            Pools pools) {
+            Pools pools,
+            List<Status.Warning> memoryWarnings) {
+        this.memoryWarnings = memoryWarnings;
         this.pools = pools;
         this.store = store;
         this.node = node;
@@ -100,6 +103,7 @@ public final class StatusReport {
                 .setStateSize(now.machine().size().bytes())
                 .setStateLimit(now.machine().size().maxBytes())
                 .setStateTwice(now.machine().size().twiceBytes())
+                .setStateFull(now.machine().size().full())
                 .setStateDigest(now.machine().digest())
                 .setDigestIndex(now.machine().digestIndex());
         if (now.cluster() != null) {
@@ -107,7 +111,7 @@ public final class StatusReport {
         }
         addMembers(status, members.configuration());
         addLevel(status, now);
-        status.addAllPools(pools.usage());
+        status.addAllPools(pools.usage()).addAllMemoryWarnings(memoryWarnings);
         status.setCoordination(store.get());
         for (NodeStatus.Peer p : members.peers()) {
             status.addPeers(peer(p, members.capabilities().get(p.replica())));

@@ -88,7 +88,7 @@ class DaemonConfigTest {
         assertThat(c.timing().heartbeat()).isEqualTo(Duration.ofMillis(50));
         assertThat(c.limits().segmentSize()).isEqualTo(64 << 10);
         assertThat(c.limits().maxRequest()).isEqualTo(7 << 20);
-        assertThat(c.limits().state().maxBytes()).isEqualTo(2L << 30);
+        assertThat(c.limits().state().requestedBytes()).isEqualTo(2L << 30);
         assertThat(c.limits().state().chosen()).isTrue();
         assertThat(c.logging().level()).isEqualTo(Level.DEBUG);
         assertThat(c.logging().format()).isEqualTo(LogFormat.JSON);

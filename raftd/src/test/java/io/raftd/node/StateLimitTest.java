@@ -52,6 +52,18 @@ class StateLimitTest {
         long heapBytes;
         long growth;
         long sessionBytes;
+        long overhead;
+        boolean usesSession;
+
+        @Override
+        public long overhead(byte[] command) {
+            return overhead;
+        }
+
+        @Override
+        public boolean usesSession(byte[] command) {
+            return usesSession;
+        }
 
         @Override
         public long sessionBytes() {
@@ -100,7 +112,7 @@ class StateLimitTest {
         if (machine.applied() == 0) {
             machine.apply(List.of(GENESIS), new Quota(1), (applied, result) -> {});
         }
-        StateBudget budget = new StateBudget(MAX, chosen, MAX, () -> grace);
+        StateBudget budget = new StateBudget(MAX, chosen, MAX).withGrace(() -> grace);
         Refusal refusal = new StateLimit(raft, machine, budget, () -> others)
                 .refusal(
                         new Input.Propose(new byte[(int) Math.max(10, growth)], new Ignored()),
@@ -152,6 +164,37 @@ class StateLimitTest {
         assertThat(refused(MAX + MIB, -100)).isNull();
         assertThat(refused(MAX + MIB, -1000)).isNull();
         assertThat(refused(2 * MAX, -100)).isNull();
+    }
+
+    @Test
+    void aSavingIsNotCountedForEveryPendingTransaction() {
+        state.overhead = 256;
+        assertThat(refused(false, MAX, -1000, MIB / 2)).isNull();
+        assertThat(refused(false, MAX, -1000, 2 * MIB)).isEqualTo(Reason.BUSY);
+        assertThat(refused(false, 3 * MAX, -1000, 0)).as("with nothing pending").isNull();
+        state.overhead = 0;
+        assertThat(refused(false, MAX, -1000, 2 * MIB)).as("a plain delete").isNull();
+    }
+
+    @Test
+    void sessionsOfDeletesStopAtHalfTheLimit() {
+        state.sessionBytes = MAX / 2 + 1;
+        assertThat(refused(MAX, -1)).as("an expiry, which has no session").isNull();
+        state.usesSession = true;
+        assertThat(refused(MAX, -1)).isEqualTo(Reason.STATE_FULL);
+        assertThat(refused(MAX - MIB, -1)).as("below the limit").isNull();
+    }
+
+    @Test
+    void isFullOnlyWhereWritesAreRefused() {
+        StateBudget budget = new StateBudget(MAX, false, MAX).withGrace(() -> grace);
+        StateLimit limit = new StateLimit(raft, machine, budget, () -> others);
+        state.heapBytes = MAX - MIB;
+        assertThat(limit.size().full()).isFalse();
+        state.heapBytes = MAX - 1000;
+        assertThat(limit.size().full()).isTrue();
+        grace = true;
+        assertThat(limit.size().full()).isFalse();
     }
 
     @Test

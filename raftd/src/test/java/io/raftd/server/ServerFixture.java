@@ -126,7 +126,8 @@ final class ServerFixture {
                 faults,
                 "1.2.3",
                 services::status,
-                pools);
+                pools,
+                List.of());
         RequestDispatcher requests = new RequestDispatcher(
                 input -> !inboxFull && inputs.add(input),
                 report,
@@ -203,7 +204,7 @@ final class ServerFixture {
                         0xfeedL,
                         16,
                         1234,
-                        new NodeStatus.StateSize(100 << 20, 200 << 20, 200 << 20)),
+                        new NodeStatus.StateSize(100 << 20, 200 << 20, 200 << 20, false)),
                 new NodeStatus.Alarms(diskFull, false, "a hint"),
                 NodeStatus.PendingWork.NONE);
     }

@@ -90,6 +90,11 @@ final class WatchedStore implements StateMachine {
     }
 
     @Override
+    public boolean usesSession(byte[] command) {
+        return store.usesSession(command);
+    }
+
+    @Override
     public long growth(byte[] command) {
         return store.growth(command);
     }

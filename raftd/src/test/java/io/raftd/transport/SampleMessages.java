@@ -106,7 +106,7 @@ final class SampleMessages {
                         List.of(),
                         Map.of()),
                 new NodeStatus.Snapshots(null, null),
-                new NodeStatus.MachineStatus(0, 0, 1234, new NodeStatus.StateSize(0, 0, 0)),
+                new NodeStatus.MachineStatus(0, 0, 1234, new NodeStatus.StateSize(0, 0, 0, false)),
                 new NodeStatus.Alarms(false, false, null),
                 NodeStatus.PendingWork.NONE);
     }

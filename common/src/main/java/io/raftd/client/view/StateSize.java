@@ -59,6 +59,9 @@ public record StateSize(long bytes, long limit) {
                     "the state uses " + size + "; at 100%, writes that grow it fail"));
         }
         for (Status node : nodes) {
+            for (Status.Warning warning : node.getMemoryWarningsList()) {
+                reasons.add(new Reason(Code.STATE_SIZE, node.getNode(), warning.getProblem()));
+            }
             if (node.getStateLimit() > 0 && node.getStateSize() > node.getStateTwice()) {
                 reasons.add(new Reason(
                         Code.STATE_SIZE,

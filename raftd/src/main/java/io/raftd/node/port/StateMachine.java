@@ -60,6 +60,11 @@ public interface StateMachine {
         return 0;
     }
 
+    /** Returns whether the command may add to {@link #sessionBytes}. */
+    default boolean usesSession(byte[] command) {
+        return false;
+    }
+
     /**
      * Returns how many bytes the command would add if it were applied now, not counting sessions.
      * The result may be zero or negative.

@@ -1,0 +1,47 @@
+package io.raftd.config;
+
+import io.raftd.node.StateBudget;
+import io.raftd.protocol.wire.Status.Warning;
+import io.raftd.text.Phrases;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds the settings that a node's memory cannot carry. The node starts in spite of them. */
+public final class MemoryWarnings {
+    /** The least that the JVM needs besides the heap. */
+    private static final long JVM_BYTES = 64L << 20;
+
+    private MemoryWarnings() {}
+
+    /** Returns the warnings for this process. The launcher passes on the container's limit. */
+    public static List<Warning> of(DaemonConfig config) {
+        return of(
+                config.id(),
+                config.limits().state(),
+                Runtime.getRuntime().maxMemory(),
+                Long.getLong("raftd.memoryLimitMiB", 0) << 20);
+    }
+
+    static List<Warning> of(String node, StateBudget state, long heap, long containerLimit) {
+        List<Warning> warnings = new ArrayList<>();
+        if (state.isLowered()) {
+            // Some collectors keep up to a thirtieth of -Xmx to themselves.
+            long needed = StateBudget.heapFor(state.requestedBytes()) / 29 * 30;
+            warnings.add(warning(
+                    node + " lowered --max-state from " + Phrases.size(state.requestedBytes())
+                            + " to " + Phrases.size(state.maxBytes()) + " to fit its heap",
+                    "restart " + node + " with RAFTD_JAVA_OPTS=-Xmx" + ((needed >> 20) + 1) + "m"));
+        }
+        if (containerLimit > 0 && heap + JVM_BYTES > containerLimit) {
+            warnings.add(warning(
+                    "the heap of " + node + ", " + Phrases.size(heap)
+                            + ", does not fit its memory limit of " + Phrases.size(containerLimit),
+                    "raise the limit of its container, or lower -Xmx in RAFTD_JAVA_OPTS"));
+        }
+        return warnings;
+    }
+
+    private static Warning warning(String problem, String next) {
+        return Warning.newBuilder().setProblem(problem).setNext(next).build();
+    }
+}
