@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -44,10 +45,22 @@ final class ResumeFile implements Closeable {
         Path target = AtomicFile.target(name, true).toAbsolutePath();
         try {
             path = requireNonNull(target.getParent()).toRealPath().resolve(target.getFileName());
-            lock = FileChannel.open(
-                    Path.of(path + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            Path lockFile = Path.of(path + ".lock");
+            if (Files.notExists(lockFile)) {
+                checkUnused(next());
+                checkUnused(value());
+            }
+            lock = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         } catch (IOException e) {
             throw failed(name, e);
+        }
+    }
+
+    /** Refuses a file that exists before the first watch, which would replace it. */
+    private void checkUnused(Path file) {
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw new Failure(ErrorCode.REFUSED, file + " exists, and the watch would replace it")
+                    .withNext("give --resume another name, or move that file");
         }
     }
 

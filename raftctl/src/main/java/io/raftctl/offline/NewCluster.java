@@ -12,6 +12,7 @@ import io.raftd.storage.snapshot.SnapshotReader;
 import io.raftd.text.Phrases;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,6 +26,8 @@ import java.util.UUID;
  * @param disk the voter's disk id
  */
 public record NewCluster(String id, String disk) {
+    private static final int MAX_PID_DIGITS = 10;
+
     /**
      * The default amount that is added to the snapshot's revision to get the revision at which the
      * new cluster starts.
@@ -48,13 +51,24 @@ public record NewCluster(String id, String disk) {
     }
 
     private static void checkEmpty(Path directory, DiskFiles files) throws IOException {
-        List<String> found = RestoredCluster.contents(files);
+        List<String> found = new ArrayList<>(RestoredCluster.contents(files));
+        if (hasForeignLock(directory)) {
+            found.add(DiskFiles.LOCK);
+        }
         if (!found.isEmpty()) {
             throw new DirectoryException(
                     ErrorCode.REFUSED,
                     directory + " is not empty: it contains " + Phrases.and(found),
                     "give a new or empty directory as --data-dir");
         }
+    }
+
+    /** A node's lock file holds at most a process id, and locking the directory overwrites it. */
+    private static boolean hasForeignLock(Path directory) throws IOException {
+        Path lock = directory.resolve(DiskFiles.LOCK);
+        return Files.isRegularFile(lock)
+                && (Files.size(lock) > MAX_PID_DIGITS
+                        || !Files.readString(lock, StandardCharsets.ISO_8859_1).matches("\\d*"));
     }
 
     /**

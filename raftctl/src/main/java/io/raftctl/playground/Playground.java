@@ -63,7 +63,8 @@ public final class Playground {
             return true;
         }
         try (Stream<Path> entries = Files.list(dir)) {
-            if (entries.allMatch(entry -> entry.endsWith("lock"))) {
+            if (entries.allMatch(
+                    entry -> entry.endsWith("lock") && entry.toFile().length() == 0)) {
                 return false;
             }
         } catch (NoSuchFileException e) {

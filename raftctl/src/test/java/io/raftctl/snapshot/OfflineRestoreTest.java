@@ -107,6 +107,10 @@ class OfflineRestoreTest {
             assertThat(restore("--yes").exit()).isEqualTo(6);
             assertThat(running.list("")).containsExactly("lock");
         }
+        Files.writeString(data.resolve("lock"), "x");
+        assertThat(restore("--yes").exit()).isEqualTo(6);
+        assertThat(data.resolve("lock")).hasContent("x");
+        Files.writeString(data.resolve("lock"), "");
         Files.writeString(data.resolve("mine"), "x");
         assertThat(restore("--yes").exit()).isEqualTo(6);
         assertThat(data.resolve("mine")).hasContent("x");
