@@ -31,6 +31,10 @@ _raftd_takes() {
     *:--cacert) values='@files' ;;
     *:--cert) values='@files' ;;
     *:--key) values='@files' ;;
+    *:--peer-cacert) values='@files' ;;
+    *:--peer-cert) values='@files' ;;
+    *:--peer-key) values='@files' ;;
+    *:--tls-min-version) values='1.2 1.3' ;;
     *:--election-timeout) values='' ;;
     *:--heartbeat) values='' ;;
     *:--leader-priority) values='' ;;
@@ -55,7 +59,7 @@ _raftd_takes() {
 
 # Sets $verbs, $options and $arguments for verb $1. $rest holds the values of any further arguments.
 _raftd_place() {
-    verbs='' options='-h --help -V --version --config --id --listen --advertise --data --bootstrap --join --tls --cacert --cert --key --accept-plain --insecure --election-timeout --heartbeat --leader-priority --slow-write --segment-size --snapshot-log-size --snapshot-entries --keep-log --keep-log-size --max-request --max-state --etcd --metrics-listen --log-level --log-format --endpoints-file --pid-file --ready-file --enable-fault-injection' arguments=() rest=''
+    verbs='' options='-h --help -V --version --config --id --listen --advertise --data --bootstrap --join --tls --cacert --cert --key --peer-cacert --peer-cert --peer-key --tls-min-version --enforce-ca-constraints --accept-plain --insecure --election-timeout --heartbeat --leader-priority --slow-write --segment-size --snapshot-log-size --snapshot-entries --keep-log --keep-log-size --max-request --max-state --etcd --metrics-listen --log-level --log-format --endpoints-file --pid-file --ready-file --enable-fault-injection' arguments=() rest=''
     case $1 in
     '')
         verbs='check'

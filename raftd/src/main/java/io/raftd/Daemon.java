@@ -291,12 +291,11 @@ final class Daemon {
     private @Nullable NodeTls startTls(DaemonConfig config) {
         return config.tls() == null
                 ? null
-                : config.tls()
-                        .start(
-                                config.seeds(),
-                                new AuditTrail(
-                                        (type, fields) -> journal.record(type, term, fields)),
-                                fatal);
+                : TlsThreads.start(
+                        config.tls(),
+                        config.seeds(),
+                        new AuditTrail((type, fields) -> journal.record(type, term, fields)),
+                        fatal);
     }
 
     /** Returns the TLS layer, or null if the node does not use TLS. Any thread may call this. */

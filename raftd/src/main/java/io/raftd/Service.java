@@ -38,6 +38,7 @@ import io.raftd.transport.Sockets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -320,7 +321,7 @@ final class Service {
         Daemon running = daemon;
         NodeTls tls = running == null ? null : running.tls();
         if (tls != null) {
-            tls.reloadFiles();
+            tls.refresh(Instant.now());
         }
         try {
             SettingValues current = reread.get();
@@ -339,6 +340,9 @@ final class Service {
             warnOfChanges(current);
         } catch (ExitException e) {
             log.error("configuration not reloaded: {}", e.getMessage());
+            if (tls != null) {
+                tls.reloadFailed(String.valueOf(e.getMessage()));
+            }
         }
     }
 

@@ -67,6 +67,10 @@ final class StartupCheck {
             TlsStatus tls = config.tls().certificate().status();
             good("certificate '" + tls.getName() + "', valid until "
                     + Instant.ofEpochMilli(tls.getValidUntilMs()));
+            config.tls()
+                    .warnings()
+                    .forEach(warning ->
+                            err.println("raftd: warning: " + TerminalText.escape(warning)));
         }
         for (Status.Warning memory : MemoryWarnings.of(config)) {
             Advice advice = new Advice(memory.getProblem(), List.of(memory.getNext()));

@@ -39,7 +39,7 @@ final class TlsStream implements ByteStream {
         this.tcp = tcp;
         this.endpoint = endpoint;
         this.credentials = credentials;
-        engine = credentials.newClientEngine();
+        engine = credentials.newClientEngine(endpoint.host(), TlsCredentials.ALPN);
     }
 
     /**

@@ -12,19 +12,22 @@ import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-
 import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Issues the X.509 certificates of a cluster (RFC 5280). All keys are ECDSA P-256. The JDK has no
+ * Issues the X.509 certificates of a cluster (RFC 5280). New keys are ECDSA P-256. The JDK has no
  * public API for issuing certificates, so this class assembles each certificate and lets the JDK
  * sign it.
  */
 public record CertificateAuthority(CertifiedKey signer) {
     private static final byte[] ECDSA_WITH_SHA256 = Der.sequence(Der.objectId("2a8648ce3d040302"));
+    private static final byte[] RSA_WITH_SHA256 =
+            Der.sequence(Der.objectId("2a864886f70d01010b"), Der.value(Der.NULL));
     private static final byte[] SERVER_AUTH = Der.objectId("2b06010505070301");
     private static final byte[] CLIENT_AUTH = Der.objectId("2b06010505070302");
     private static final byte[] SUBJECT_KEY_ID = Der.objectId("551d0e");
@@ -73,6 +76,19 @@ public record CertificateAuthority(CertifiedKey signer) {
                 validity);
     }
 
+    /**
+     * Returns whether this class has assembled a certificate. Other programs derive the subject key
+     * identifier in other ways.
+     */
+    public static boolean hasWritten(X509Certificate certificate) {
+        return Arrays.equals(statedKeyId(certificate), keyId(certificate.getPublicKey()));
+    }
+
+    /** Returns whether this class can sign with a key. */
+    public static boolean canSignWith(PublicKey key) {
+        return List.of("EC", "RSA").contains(key.getAlgorithm());
+    }
+
     public X509Certificate certificate() {
         return signer.certificate();
     }
@@ -91,10 +107,8 @@ public record CertificateAuthority(CertifiedKey signer) {
                         claims.hosts().isEmpty()
                                 ? Der.sequence(CLIENT_AUTH)
                                 : Der.sequence(SERVER_AUTH, CLIENT_AUTH)),
-                extension(SUBJECT_KEY_ID, keyId(Der.OCTET_STRING, keys.getPublic())),
-                extension(
-                        AUTHORITY_KEY_ID,
-                        Der.sequence(keyId(Der.IMPLICIT, certificate().getPublicKey()))),
+                subjectKeyId(keys.getPublic()),
+                authorityKeyId(),
                 extension(ALTERNATIVE_NAMES, claims.encode()));
         return sign(
                 certificate().getSubjectX500Principal(),
@@ -110,7 +124,7 @@ public record CertificateAuthority(CertifiedKey signer) {
         byte[] extensions = Der.sequence(
                 critical(BASIC_CONSTRAINTS, Der.sequence(TRUE, Der.integer(0))),
                 critical(KEY_USAGE, SIGNS_CERTIFICATES),
-                extension(SUBJECT_KEY_ID, keyId(Der.OCTET_STRING, keys.getPublic())));
+                subjectKeyId(keys.getPublic()));
         return new CertificateAuthority(
                 sign(name, keys.getPrivate(), name, keys, validity, extensions));
     }
@@ -123,23 +137,24 @@ public record CertificateAuthority(CertifiedKey signer) {
             Validity validity,
             byte[] extensions) {
         byte[] serial = new BigInteger(126, RANDOM).add(BigInteger.ONE).toByteArray();
+        boolean rsa = issuerKey.getAlgorithm().equals("RSA");
+        byte[] algorithm = rsa ? RSA_WITH_SHA256 : ECDSA_WITH_SHA256;
         byte[] content = Der.sequence(
                 VERSION_3,
                 Der.value(Der.INTEGER, serial),
-                ECDSA_WITH_SHA256,
+                algorithm,
                 issuer.getEncoded(),
                 Der.sequence(Der.time(validity.from), Der.time(validity.until)),
                 subject.getEncoded(),
                 keys.getPublic().getEncoded(),
                 Der.value(Der.EXPLICIT + 3, extensions));
         try {
-            Signature signature = Signature.getInstance("SHA256withECDSA");
+            Signature signature = Signature.getInstance(rsa ? "SHA256withRSA" : "SHA256withECDSA");
             signature.initSign(issuerKey);
             signature.update(content);
             byte[] bits = Der.value(Der.BIT_STRING, new byte[1], signature.sign());
             return new CertifiedKey(
-                    keys.getPrivate(),
-                    List.of(Pem.decode(Der.sequence(content, ECDSA_WITH_SHA256, bits))));
+                    keys.getPrivate(), List.of(Pem.decode(Der.sequence(content, algorithm, bits))));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("cannot sign the certificate of " + subject, e);
         }
@@ -160,8 +175,28 @@ public record CertificateAuthority(CertifiedKey signer) {
         return new X500Principal("CN=" + Rdn.escapeValue(name));
     }
 
-    private static byte[] keyId(int tag, PublicKey key) {
-        return Der.value(tag, HexFormat.of().parseHex(Certificates.fingerprint(key), 0, 40));
+    private static byte[] keyId(PublicKey key) {
+        return HexFormat.of().parseHex(Certificates.fingerprint(key), 0, 40);
+    }
+
+    private static byte @Nullable [] statedKeyId(X509Certificate certificate) {
+        byte[] extension = certificate.getExtensionValue("2.5.29.14");
+        try {
+            return extension == null ? null : Der.content(Der.content(extension));
+        } catch (IndexOutOfBoundsException | ArithmeticException malformed) {
+            return null;
+        }
+    }
+
+    private static byte[] subjectKeyId(PublicKey key) {
+        return extension(SUBJECT_KEY_ID, Der.value(Der.OCTET_STRING, keyId(key)));
+    }
+
+    private byte[] authorityKeyId() {
+        byte[] id = statedKeyId(certificate());
+        return id == null
+                ? new byte[0]
+                : extension(AUTHORITY_KEY_ID, Der.sequence(Der.value(Der.IMPLICIT, id)));
     }
 
     private static byte[] extension(byte[] id, byte[] value) {

@@ -7,7 +7,6 @@ import io.raftd.text.Phrases;
 import java.net.InetAddress;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
-import java.net.UnknownHostException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -32,10 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record CertificateClaims(
         @Nullable String node, @Nullable AccessRole role, String prefix, List<String> hosts) {
-    private static final int DNS_NAME = 2;
-    private static final int URI_NAME = 6;
-    private static final int IP_ADDRESS = 7;
-
     public static CertificateClaims ofNode(String id, List<String> hosts) {
         return new CertificateClaims(id, AccessRole.ADMIN, "", hosts);
     }
@@ -55,9 +50,9 @@ public record CertificateClaims(
             for (List<?> name : names == null ? List.<List<?>>of() : names) {
                 int type = (Integer) name.get(0);
                 String value = name.get(1).toString();
-                if (type == DNS_NAME || type == IP_ADDRESS) {
+                if (type == AlternativeName.Type.DNS.tag || type == AlternativeName.Type.IP.tag) {
                     hosts.add(value);
-                } else if (type == URI_NAME && value.startsWith("raftd:")) {
+                } else if (type == AlternativeName.Type.URI.tag && value.startsWith("raftd:")) {
                     uris.add(value);
                 }
             }
@@ -67,8 +62,15 @@ public record CertificateClaims(
         } catch (CertificateParsingException | IllegalArgumentException e) {
             throw new TlsException(
                     Certificates.describe(certificate) + " has an invalid name: " + e.getMessage(),
-                    "replace it with: raftctl tls client DIR NAME --role ROLE");
+                    "get one with a single URI raftd:node:ID or raftd:client:ROLE, or with none");
         }
+    }
+
+    /** Returns whether a certificate has a {@code raftd:} URI. */
+    public static boolean statesRole(X509Certificate certificate) {
+        return AlternativeName.of(certificate).stream()
+                .anyMatch(name -> name.type() == AlternativeName.Type.URI
+                        && name.value().startsWith("raftd:"));
     }
 
     private static CertificateClaims parse(List<String> uris, List<String> hosts) {
@@ -92,14 +94,19 @@ public record CertificateClaims(
                         + (prefix.isEmpty() ? "" : ":" + URLEncoder.encode(prefix, UTF_8));
         List<byte[]> names = new ArrayList<>();
         if (!isExternal()) {
-            names.add(Der.value(Der.IMPLICIT + URI_NAME, uri.getBytes(US_ASCII)));
+            names.add(
+                    Der.value(Der.IMPLICIT + AlternativeName.Type.URI.tag, uri.getBytes(US_ASCII)));
         }
         for (String host : hosts) {
-            InetAddress address = ipAddress(host);
+            InetAddress address = HostNames.ipAddress(host);
             names.add(
                     address == null
-                            ? Der.value(Der.IMPLICIT + DNS_NAME, host.getBytes(US_ASCII))
-                            : Der.value(Der.IMPLICIT + IP_ADDRESS, address.getAddress()));
+                            ? Der.value(
+                                    Der.IMPLICIT + AlternativeName.Type.DNS.tag,
+                                    HostNames.withoutFinalDot(host).getBytes(US_ASCII))
+                            : Der.value(
+                                    Der.IMPLICIT + AlternativeName.Type.IP.tag,
+                                    address.getAddress()));
         }
         return Der.sequence(names);
     }
@@ -116,36 +123,8 @@ public record CertificateClaims(
      */
     public boolean identifiesNode(@Nullable String id, String host) {
         if (isExternal()) {
-            return hosts.stream().anyMatch(listed -> matches(listed, host));
+            return hosts.stream().anyMatch(listed -> HostNames.covers(listed, host));
         }
         return node != null && (id == null || id.equals(node));
-    }
-
-    /**
-     * Returns whether a name listed in a certificate matches the host, without asking DNS. A
-     * leading {@code *} in the listed name stands for exactly one DNS label.
-     */
-    private static boolean matches(String listed, String host) {
-        InetAddress address = ipAddress(host);
-        if (address != null) {
-            return address.equals(ipAddress(listed));
-        }
-        int dot = host.indexOf('.');
-        return listed.equalsIgnoreCase(host)
-                || dot > 0 && listed.equalsIgnoreCase("*" + host.substring(dot));
-    }
-
-    /** Parses an IP address and ignores an IPv6 zone. Returns null for a host name. */
-    private static @Nullable InetAddress ipAddress(String host) {
-        try {
-            if (host.contains(":")) {
-                return InetAddress.getByName("[" + host.replaceFirst("%.*", "") + "]");
-            }
-            return (host + ".").matches("((25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)\\.){4}")
-                    ? InetAddress.getByName(host)
-                    : null;
-        } catch (UnknownHostException malformed) {
-            return null;
-        }
     }
 }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
-
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /** Fetches a server's certificate for display. The probe verifies nothing and sends no data. */
@@ -21,6 +21,9 @@ public final class CertificateProbe {
         try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket()) {
             socket.connect(address, timeoutMs);
             socket.setSoTimeout(timeoutMs);
+            SSLParameters parameters = socket.getSSLParameters();
+            parameters.setServerNames(HostNames.serverName(address.getHostString()));
+            socket.setSSLParameters(parameters);
             socket.startHandshake();
             return Certificates.presented(socket.getSession());
         }

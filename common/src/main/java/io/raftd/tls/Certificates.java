@@ -7,6 +7,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
@@ -17,24 +18,38 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads names and dates from X.509 certificates, and describes certificates in messages. */
 public final class Certificates {
-    private static final int MAX_SHOWN = 64;
+    private static final int MAX_SHOWN = 128;
 
     private Certificates() {}
 
-    /** Returns the holder's common name, or the whole subject if there is no common name. */
+    /** Returns the holder's common name, or else its first alternative name, or its subject. */
     public static String name(X509Certificate certificate) {
-        return commonName(certificate.getSubjectX500Principal());
+        String common = commonName(certificate.getSubjectX500Principal());
+        if (common != null) {
+            return common;
+        }
+        List<AlternativeName> others = AlternativeName.of(certificate);
+        return others.isEmpty()
+                ? certificate.getSubjectX500Principal().getName()
+                : others.get(0).value();
+    }
+
+    /** Returns the holder's name, limited as by {@link #shorten}. */
+    public static String shortName(X509Certificate certificate) {
+        return shorten(name(certificate));
     }
 
     /** Returns the name of the CA that signed the certificate. */
     public static String signer(X509Certificate certificate) {
-        return commonName(certificate.getIssuerX500Principal());
+        X500Principal issuer = certificate.getIssuerX500Principal();
+        return Objects.requireNonNullElse(commonName(issuer), issuer.getName());
     }
 
-    private static String commonName(X500Principal principal) {
-        String name = principal.getName();
+    /** Returns the most specific common name in a subject, or null. */
+    public static @Nullable String commonName(X500Principal principal) {
+        String name = null;
         try {
-            for (Rdn part : new LdapName(name).getRdns()) {
+            for (Rdn part : new LdapName(principal.getName()).getRdns()) {
                 if (part.getType().equals("CN") && part.getValue() instanceof String value) {
                     name = value;
                 }
@@ -43,6 +58,14 @@ public final class Certificates {
         } catch (InvalidNameException | IllegalArgumentException unusualSubject) {
             return name;
         }
+    }
+
+    public static boolean isSelfIssued(X509Certificate certificate) {
+        return certificate.getSubjectX500Principal().equals(certificate.getIssuerX500Principal());
+    }
+
+    public static boolean isValidAt(X509Certificate certificate, Instant time) {
+        return !time.isBefore(validFrom(certificate)) && !time.isAfter(validUntil(certificate));
     }
 
     public static Instant validFrom(X509Certificate certificate) {
@@ -63,7 +86,7 @@ public final class Certificates {
 
     /** Returns a phrase with the certificate's name, signer and expiry. */
     public static String describe(X509Certificate certificate) {
-        return "certificate '" + shorten(name(certificate)) + "' (signed by '"
+        return "certificate '" + shortName(certificate) + "' (signed by '"
                 + shorten(signer(certificate)) + "', valid until " + validUntil(certificate) + ")";
     }
 

@@ -6,16 +6,21 @@ import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 
-/** Encodes ASN.1 values in DER, the binary format of certificates and keys (ITU-T X.690). */
+/**
+ * Encodes and splits ASN.1 values in DER, the binary format of certificates and keys (ITU-T X.690).
+ */
 final class Der {
     static final int BOOLEAN = 1;
     static final int INTEGER = 2;
     static final int BIT_STRING = 3;
     static final int OCTET_STRING = 4;
+    static final int NULL = 5;
 
     /**
      * The base of the tags for fields that hold raw bytes. Add the field's number to get its tag.
@@ -76,9 +81,33 @@ final class Der {
                 : value(GENERALIZED_TIME, digits.getBytes(US_ASCII));
     }
 
-    /** Returns the first element of a sequence. The element must be shorter than 128 bytes. */
-    static byte[] firstElement(byte[] sequence) {
-        int start = 2 + (sequence[1] < 0 ? sequence[1] & 0x7f : 0);
-        return Arrays.copyOfRange(sequence, start, start + 2 + sequence[start + 1]);
+    static int tag(byte[] value) {
+        return value[0] & 0xff;
+    }
+
+    /** Returns a value without its tag and length. */
+    static byte[] content(byte[] value) {
+        return Arrays.copyOfRange(value, contentStart(value, 0), end(value, 0));
+    }
+
+    /** Returns the values within a sequence, each with its tag and length. */
+    static List<byte[]> elements(byte[] sequence) {
+        List<byte[]> elements = new ArrayList<>();
+        for (int at = contentStart(sequence, 0); at < sequence.length; at = end(sequence, at)) {
+            elements.add(Arrays.copyOfRange(sequence, at, end(sequence, at)));
+        }
+        return elements;
+    }
+
+    private static int contentStart(byte[] der, int value) {
+        return value + 2 + (der[value + 1] < 0 ? der[value + 1] & 0x7f : 0);
+    }
+
+    private static int end(byte[] der, int value) {
+        int start = contentStart(der, value);
+        int length = der[value + 1] >= 0
+                ? der[value + 1]
+                : new BigInteger(1, der, value + 2, start - value - 2).intValueExact();
+        return Objects.checkFromIndexSize(start, length, der.length) + length;
     }
 }

@@ -3,7 +3,6 @@ package io.raftd.tls;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
-
 import javax.net.ssl.X509TrustManager;
 
 /** Tells the JDK's TLS engine whether a handshake may continue with the presented certificates. */
@@ -26,7 +25,7 @@ record HandshakeTrust(ServerCheck serverCheck) implements X509TrustManager {
     /**
      * Accepts every client's chain. The node verifies the chain after the handshake instead,
      * because only then can the node tell the client why it was refused. See
-     * {@link TlsCredentials#newUnverifiedServerEngine}.
+     * {@link TlsServer#newUnverifiedEngine}.
      */
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) {}

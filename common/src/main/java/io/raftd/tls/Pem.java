@@ -1,12 +1,11 @@
 package io.raftd.tls;
 
 import io.raftd.files.FileProblem;
-import io.raftd.files.TextFile;
-import io.raftd.text.InvalidInputException;
-
+import io.raftd.text.Phrases;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -21,12 +20,26 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.Pattern;
 
-/** The content of a PEM file, which holds certificates or a private key as Base64 text. */
+/**
+ * The content of a PEM file, which holds certificates or a private key as blocks of Base64 text.
+ * Whatever stands around the blocks is ignored, in any encoding.
+ */
 public final class Pem {
     private static final String CERTIFICATE = "CERTIFICATE";
     private static final String KEY = "PRIVATE KEY";
-    private static final String COPY_AGAIN = "copy the file again, or run: raftctl tls renew DIR";
+    private static final String COPY_AGAIN = "copy the file again, or get a new certificate";
+    private static final int MAX_BYTES = 8 << 20;
+
+    /** How a certificate starts in binary form. */
+    private static final String DER_START = "0\u0082";
+
+    /**
+     * The rest of a line that only mentions a marker, such as "paste it from -----BEGIN ... on".
+     */
+    private static final Pattern PROSE =
+            Pattern.compile("(?![ \\t]*+([\\r\\n]|\\z)|[^\\r\\n]{0,16}[\\w+/]{40})");
 
     private final String file;
     private final String text;
@@ -43,18 +56,34 @@ public final class Pem {
         }
         try (InputStream in = Files.newInputStream(file)) {
             return read(in, file.toString());
+        } catch (TlsException e) {
+            throw e;
         } catch (IOException e) {
             throw new TlsException(
                     "cannot read " + file + ": " + FileProblem.reason(e),
                     "check the path and its owner");
-        } catch (InvalidInputException e) {
-            throw new TlsException(file + " is not a PEM text file", "convert it with openssl");
         }
     }
 
     /** Reads a stream. Error messages call the stream {@code name}. */
     public static Pem read(InputStream in, String name) throws IOException {
-        return new Pem(name, new TextFile(in, name).readAll());
+        byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+        if (bytes.length > MAX_BYTES) {
+            throw new TlsException(
+                    name + " is larger than " + Phrases.size(MAX_BYTES),
+                    "check that this is the right file");
+        }
+        // The blocks are ASCII, so dropping the zero bytes decodes them from UTF-16 as well.
+        String text = new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", "");
+        if (text.startsWith(DER_START) && !text.contains("-----BEGIN")) {
+            throw new TlsException(name + " is not a PEM text file", "convert it with openssl");
+        }
+        return new Pem(name, text);
+    }
+
+    /** Returns whether the file holds certificates and nothing else, not even a comment. */
+    public boolean holdsOnlyCertificates() throws TlsException {
+        return text.replaceAll("\\s", "").equals(encode(certificates()).replaceAll("\\s", ""));
     }
 
     /** Returns the certificates in the order of the file. There is at least one. */
@@ -85,9 +114,6 @@ public final class Pem {
 
     /** Returns the private key, which must use the same algorithm as the certificate. */
     public PrivateKey key(X509Certificate certificate) throws TlsException {
-        if (text.contains("ENCRYPTED")) {
-            throw new TlsException(file + " is encrypted", "decrypt it with: openssl pkey");
-        }
         PublicKey publicKey = certificate.getPublicKey();
         String algorithm = publicKey.getAlgorithm();
         try {
@@ -97,8 +123,11 @@ public final class Pem {
             for (byte[] bare : blocks(algorithm + " " + KEY)) {
                 keys.add(Der.sequence(
                         Der.integer(0),
-                        Der.firstElement(publicKey.getEncoded()),
+                        Der.elements(publicKey.getEncoded()).get(0),
                         Der.value(Der.OCTET_STRING, bare)));
+            }
+            if (keys.isEmpty() && text.contains(marker("BEGIN", "ENCRYPTED " + KEY))) {
+                throw encrypted();
             }
             if (keys.isEmpty()) {
                 throw new TlsException(
@@ -113,15 +142,27 @@ public final class Pem {
         }
     }
 
+    private TlsException encrypted() {
+        return new TlsException(file + " is encrypted", "decrypt it with: openssl pkey");
+    }
+
     private List<byte[]> blocks(String label) throws TlsException {
         String begin = marker("BEGIN", label);
         List<byte[]> blocks = new ArrayList<>();
-        for (int at = text.indexOf(begin); at >= 0; at = text.indexOf(begin, at + 1)) {
-            int end = text.indexOf(marker("END", label), at + begin.length());
-            if (end < 0) {
+        for (int at = text.indexOf(begin); at >= 0; at = text.indexOf(begin, at)) {
+            at += begin.length();
+            if (PROSE.matcher(text).region(at, text.length()).lookingAt()) {
+                continue;
+            }
+            int end = text.indexOf("-----", at);
+            if (!text.startsWith(marker("END", label), end)) {
                 throw new TlsException(file + " is incomplete", COPY_AGAIN);
             }
-            blocks.add(Base64.getMimeDecoder().decode(text.substring(at + begin.length(), end)));
+            String body = text.substring(at, end);
+            if (body.contains("Proc-Type: 4,ENCRYPTED")) {
+                throw encrypted();
+            }
+            blocks.add(Base64.getMimeDecoder().decode(body));
         }
         return blocks;
     }

@@ -4,6 +4,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -13,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The certificates and the key that were loaded from {@link TlsFiles}. An instance is immutable and
- * creates TLS engines. The engines use only TLS 1.3, which has no renegotiation, so the identity of
- * the other side cannot change after the handshake.
+ * creates the TLS engines for outgoing connections, which use only TLS 1.3.
  */
 public final class TlsCredentials {
     /** The name of raftd's own protocol in ALPN, the protocol negotiation of TLS. */
     public static final String ALPN = "raftd";
 
-    private static final int MAX_CACHED_SESSIONS = 64;
+    /** The name under which a node asks another node for raftd's own protocol. */
+    public static final String PEER_ALPN = "raftd-peer";
 
     private final TlsFiles files;
     private final List<Pem> content;
@@ -37,7 +38,7 @@ public final class TlsCredentials {
                 content.size() == 1 ? null : content.get(1).certificates();
         own = chain == null ? null : new CertifiedKey(content.get(2).key(chain.get(0)), chain);
         context = newContext(
-                own,
+                own == null ? null : new HandshakeKey(own, own),
                 new HandshakeTrust(presented -> authorities.verify(
                         presented, TrustedAuthorities.Side.SERVER, Instant.now())));
     }
@@ -64,14 +65,11 @@ public final class TlsCredentials {
                         Pem.read(files.ca()), Pem.read(files.certificate()), Pem.read(files.key()));
     }
 
-    static SSLContext newContext(@Nullable CertifiedKey own, HandshakeTrust trust) {
+    static SSLContext newContext(@Nullable HandshakeKey key, HandshakeTrust trust) {
         try {
             SSLContext context = SSLContext.getInstance("TLSv1.3");
             context.init(
-                    own == null ? null : new KeyManager[] {new HandshakeKey(own)},
-                    new TrustManager[] {trust},
-                    null);
-            context.getServerSessionContext().setSessionCacheSize(MAX_CACHED_SESSIONS);
+                    key == null ? null : new KeyManager[] {key}, new TrustManager[] {trust}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java does not support TLS 1.3", e);
@@ -99,36 +97,26 @@ public final class TlsCredentials {
         return own == null ? List.of() : own.chain();
     }
 
-    /**
-     * Creates the engine for an outgoing connection. The handshake verifies the server's chain. The
-     * caller must then check the server's name with {@link Certificates#checkNode}.
-     */
-    public SSLEngine newClientEngine() {
-        SSLEngine engine = newEngine(true);
-        SSLParameters parameters = engine.getSSLParameters();
-        parameters.setApplicationProtocols(new String[] {ALPN});
-        engine.setSSLParameters(parameters);
-        return engine;
+    CertifiedKey own() {
+        return Objects.requireNonNull(own, "a server needs a certificate");
     }
 
     /**
-     * Creates the engine for an accepted connection. The handshake proves only that the client
-     * holds the key of its certificate. <b>The caller must verify the client's chain
-     * afterwards.</b> Verifying afterwards lets the node send the reason for a refusal. During the
-     * handshake it could send only a TLS alert, which carries no text.
+     * Creates the engine for a connection to {@code host}. The handshake verifies the server's
+     * chain. The caller must then check the server's name with {@link Certificates#checkNode}.
+     *
+     * @param protocols the ALPN names to offer, preferred first
      */
-    public SSLEngine newUnverifiedServerEngine() {
-        SSLEngine engine = newEngine(false);
-        engine.setWantClientAuth(true);
-        return engine;
-    }
-
-    private SSLEngine newEngine(boolean client) {
+    public SSLEngine newClientEngine(String host, String... protocols) {
         SSLEngine engine = context.createSSLEngine();
-        engine.setUseClientMode(client);
-        engine.setEnabledProtocols(new String[] {"TLSv1.3"});
-        engine.setEnabledCipherSuites(
+        engine.setUseClientMode(true);
+        SSLParameters parameters = engine.getSSLParameters();
+        parameters.setProtocols(new String[] {"TLSv1.3"});
+        parameters.setCipherSuites(
                 new String[] {"TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384"});
+        parameters.setServerNames(HostNames.serverName(host));
+        parameters.setApplicationProtocols(protocols);
+        engine.setSSLParameters(parameters);
         return engine;
     }
 }

@@ -4,21 +4,24 @@ import java.security.GeneralSecurityException;
 import java.security.cert.CertPathValidator;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.PKIXCertPathValidatorResult;
 import java.security.cert.PKIXParameters;
 import java.security.cert.PKIXReason;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Date;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The CAs that one side of a connection trusts. This record verifies certificate chains against
- * those CAs, and explains any failure.
+ * those CAs, and explains any failure. Every CA ends a path, whether it is self-signed or not.
  *
  * @param origin the name of the CA file, for use in messages
  */
@@ -28,57 +31,117 @@ public record TrustedAuthorities(List<X509Certificate> certificates, String orig
         SERVER("1.3.6.1.5.5.7.3.1"),
         CLIENT("1.3.6.1.5.5.7.3.2");
 
+        private static final String ANY_USAGE = "2.5.29.37.0";
+
         private final String extendedKeyUsage;
 
         Side(String extendedKeyUsage) {
             this.extendedKeyUsage = extendedKeyUsage;
         }
+
+        boolean isAllowedBy(X509Certificate certificate) {
+            try {
+                List<String> usages = certificate.getExtendedKeyUsage();
+                return usages == null
+                        || usages.contains(extendedKeyUsage)
+                        || usages.contains(ANY_USAGE);
+            } catch (CertificateParsingException malformed) {
+                return false;
+            }
+        }
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     /**
-     * Verifies the signatures, dates and purpose of a chain, and returns the trusted CA at the root
-     * of the chain.
+     * Verifies the signatures, dates and purpose of a chain, and returns its path to a trusted CA.
+     *
+     * <p>The chain is first validated in the presented order, which is quick and explains a
+     * failure. If that gives no flawless path, the JDK searches for one. A path that breaks a CA's
+     * constraints is returned only if it is the presented one, because running clusters may rely on
+     * it. {@link CertificatePath#withinConstraints} refuses that too.
      *
      * @param chain the presented certificates, leaf first; not empty
      */
-    public X509Certificate verify(List<X509Certificate> chain, Side side, Instant now)
+    public CertificatePath verify(List<X509Certificate> chain, Side side, Instant now)
             throws TlsException {
-        int length = 1;
-        while (length < chain.size() && !isAuthority(chain.get(length))) {
-            length++;
-        }
-        List<X509Certificate> path = chain.subList(0, length);
-        for (X509Certificate certificate : path) {
-            checkDates(certificate, now);
-        }
-        X509Certificate leaf = chain.get(0);
+        checkLeaf(chain.get(0), side, now);
+        CertificatePath presented;
         try {
-            X509Certificate authority = validate(path, now);
-            checkDates(authority, now);
-            List<String> usages = leaf.getExtendedKeyUsage();
-            boolean signs = leaf.getKeyUsage() == null || leaf.getKeyUsage()[0];
-            if (!signs || usages != null && !usages.contains(side.extendedKeyUsage)) {
-                throw new TlsException(
-                        Certificates.describe(leaf) + " is not meant for a TLS "
-                                + side.name().toLowerCase(Locale.ROOT),
-                        "a node needs the usages serverAuth and clientAuth, a client clientAuth");
+            presented = validateInOrder(chain, side, now);
+        } catch (TlsException invalid) {
+            CertificatePath found = search(chain, side, now);
+            if (found == null) {
+                throw invalid;
             }
-            return authority;
-        } catch (GeneralSecurityException e) {
-            boolean unknown = e instanceof CertPathValidatorException invalid
-                    && invalid.getReason() == PKIXReason.NO_TRUST_ANCHOR;
+            return found.withinConstraints();
+        }
+        CertificatePath other = presented.violation() == null ? null : search(chain, side, now);
+        return other != null && other.violation() == null ? other : presented;
+    }
+
+    /** Checks the dates and the purpose of a certificate, but not who has signed it. */
+    public static void checkLeaf(X509Certificate leaf, Side side, Instant now) throws TlsException {
+        checkDates(leaf, now);
+        boolean signs = leaf.getKeyUsage() == null || leaf.getKeyUsage()[0];
+        if (!signs || !side.isAllowedBy(leaf)) {
             throw new TlsException(
-                    Certificates.describe(leaf)
-                            + (unknown
-                                    ? " is not signed by a CA in " + origin
-                                    : " is invalid: " + e.getMessage()),
-                    "use certificates of one CA, and compare them with: raftctl tls show DIR");
+                    Certificates.describe(leaf) + " is not meant for a TLS " + side,
+                    signs
+                            ? "a node needs the usages serverAuth and clientAuth,"
+                                    + " a client clientAuth"
+                            : "get one with the key usage digitalSignature");
         }
     }
 
-    private boolean isAuthority(X509Certificate certificate) {
+    /** Returns whether a certificate has the key of a trusted CA. */
+    public boolean includes(X509Certificate certificate) {
         return certificates.stream()
                 .anyMatch(ca -> ca.getPublicKey().equals(certificate.getPublicKey()));
+    }
+
+    private @Nullable CertificatePath search(List<X509Certificate> chain, Side side, Instant now)
+            throws TlsException {
+        try {
+            return new PathSearch(chain, side, now).find(certificates);
+        } catch (GeneralSecurityException e) {
+            throw invalid(chain.get(0), e);
+        }
+    }
+
+    private CertificatePath validateInOrder(List<X509Certificate> chain, Side side, Instant now)
+            throws TlsException {
+        int length = 1;
+        while (length < chain.size() && !includes(chain.get(length))) {
+            checkDates(chain.get(length++), now);
+        }
+        List<X509Certificate> path = new ArrayList<>(chain.subList(0, length));
+        try {
+            path.add(validate(path, now));
+        } catch (GeneralSecurityException e) {
+            throw invalid(chain.get(0), e);
+        } catch (RuntimeException e) {
+            // The JDK fails like this on a URI without a host under a constraint on URIs.
+            throw invalid(
+                    chain.get(0),
+                    new CertPathValidatorException("Java cannot check its chain: " + e));
+        }
+        checkDates(path.get(length), now);
+        return new CertificatePath(path, CaConstraints.violation(path, side));
+    }
+
+    private TlsException invalid(X509Certificate leaf, GeneralSecurityException cause) {
+        boolean unknown = cause instanceof CertPathValidatorException invalid
+                && invalid.getReason() == PKIXReason.NO_TRUST_ANCHOR;
+        return new TlsException(
+                Certificates.describe(leaf)
+                        + (unknown
+                                ? " is not signed by a CA in " + origin
+                                : " is invalid: " + cause.getMessage()),
+                "use certificates of one CA, and compare them with: raftctl tls show DIR");
     }
 
     private X509Certificate validate(List<X509Certificate> path, Instant now)
@@ -114,7 +177,10 @@ public record TrustedAuthorities(List<X509Certificate> certificates, String orig
     private static void checkDates(X509Certificate certificate, Instant now) throws TlsException {
         if (now.isAfter(Certificates.validUntil(certificate))) {
             throw new TlsException(
-                    Certificates.describe(certificate) + " has expired", "raftctl tls renew DIR");
+                    Certificates.describe(certificate) + " has expired",
+                    CertificateAuthority.hasWritten(certificate)
+                            ? "raftctl tls renew DIR"
+                            : "have your CA renew it");
         }
         if (now.isBefore(Certificates.validFrom(certificate))) {
             throw new TlsException(

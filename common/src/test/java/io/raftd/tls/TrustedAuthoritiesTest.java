@@ -7,8 +7,12 @@ import io.raftd.tls.CertificateAuthority.Validity;
 import io.raftd.tls.TrustedAuthorities.Side;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import javax.net.ssl.SNIHostName;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +38,8 @@ class TrustedAuthoritiesTest {
         for (CertificateClaims claims :
                 List.of(N1, CertificateClaims.ofClient(AccessRole.READER, "größe: a+b%/"))) {
             CertifiedKey issued = ca.issue("name", claims, YEAR);
-            assertThat(trusted.verify(issued.chain(), Side.CLIENT, Instant.now()))
+            assertThat(trusted.verify(issued.chain(), Side.CLIENT, Instant.now())
+                            .authority())
                     .isEqualTo(ca.certificate());
             assertThat(CertificateClaims.of(issued.certificate())).isEqualTo(claims);
         }
@@ -84,14 +89,40 @@ class TrustedAuthoritiesTest {
                         .verify(chain, Side.SERVER, Instant.now()))
                 .hasMessageContaining("has expired");
         assertThat(new TrustedAuthorities(List.of(expired, ca.certificate()), "")
-                        .verify(chain, Side.SERVER, Instant.now()))
+                        .verify(chain, Side.SERVER, Instant.now())
+                        .authority())
                 .isEqualTo(ca.certificate());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PT24H,PT4H48M", "P90D,P18D", "P150D,P30D", "P3650D,P30D"})
+    void warnsByTheShareOfTheLifetime(Duration lifetime, Duration warning) throws TlsException {
+        Instant from = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        CertifiedKey issued = ca.issue("n1", N1, new Validity(from, from.plus(lifetime)));
+        assertThat(trusted.verify(issued.chain(), Side.SERVER, from).renewBy())
+                .isEqualTo(from.plus(lifetime).minus(warning));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "n1.example,n1.example",
+        "n1.example.,n1.example",
+        "n1,n1",
+        "10.0.0.1,",
+        "::1,",
+        "a_b,"
+    })
+    void sendsOnlyValidServerNames(String host, @Nullable String sent) {
+        assertThat(HostNames.serverName(host))
+                .isEqualTo(sent == null ? List.of() : List.of(new SNIHostName(sent)));
     }
 
     @ParameterizedTest
     @CsvSource({
         "A.example,a.example,true",
         "*.example,a.example,true",
+        "*.example,A.example.,true",
+        "a.example.,a.example,true",
         "*.example,a.b.example,false",
         "*.example,example,false",
         "*.0.0.1,10.0.0.1,false",

@@ -49,7 +49,13 @@ record ProblemAdvice(
                 node == null ? List.of() : unlessMoved(List.of(node), unreachable(node));
             case CUT_OFF -> node == null ? List.of() : unlessMoved(List.of(node), cutOff(node));
             case LAGGING, REBUILDING -> next("raftctl wait caught-up=" + reason.node());
-            case ALARM, CERTIFICATE_EXPIRES, CERTIFICATE_UNUSABLE, ACCEPTS_PLAIN -> List.of();
+            case ALARM,
+                    CERTIFICATE_EXPIRES,
+                    CERTIFICATE_UNUSABLE,
+                    ACCEPTS_PLAIN,
+                    CERTIFICATE_CONSTRAINT,
+                    RELOAD_FAILED,
+                    RULE_MATCHES_NOTHING -> List.of();
             case DIVERGED -> next("raftctl log compare");
             case BACKUP_OVERDUE ->
                 List.of(

@@ -61,6 +61,9 @@ enum FindingCode {
     CERTIFICATE_EXPIRES(WARNING),
     CERTIFICATE_UNUSABLE(WARNING),
     ACCEPTS_PLAIN(WARNING),
+    CERTIFICATE_CONSTRAINT(WARNING),
+    RELOAD_FAILED(WARNING),
+    RULE_MATCHES_NOTHING(WARNING),
     /**
      * The state machine's data is near its size limit, or the heap cannot hold a second copy of the
      * data.

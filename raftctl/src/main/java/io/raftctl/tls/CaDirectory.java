@@ -18,7 +18,10 @@ import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.CertifiedKey;
 import io.raftd.tls.Pem;
+import io.raftd.tls.TlsException;
 import io.raftd.tls.TlsFiles;
+import io.raftd.tls.TrustedAuthorities;
+import io.raftd.tls.TrustedAuthorities.Side;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -33,7 +36,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The directory in which {@code raftctl tls} keeps a certificate authority (CA) and everything that
@@ -50,6 +55,9 @@ import java.util.stream.Stream;
  *
  * Only the owner can read the files. Each file is replaced atomically. A rotation step counts as
  * complete only after its last file operation, so an interrupted step can simply be repeated.
+ *
+ * <p>The directory may also hold an operator's own files, even the CA. These are never changed: an
+ * operation that would have to change one fails before it writes anything.
  *
  * @param days how long new certificates are valid
  */
@@ -163,6 +171,7 @@ public record CaDirectory(Path path, int days) {
      */
     void add(String name, CertificateClaims claims, boolean overwrite) throws IOException {
         Path directory = holder(name);
+        checkOurs(List.of(name));
         if (has(name) && !overwrite) {
             throw new Failure(ErrorCode.REFUSED, directory + " holds a different certificate")
                     .unchanged()
@@ -180,6 +189,7 @@ public record CaDirectory(Path path, int days) {
     }
 
     private void renew(String keyFile, List<String> names) throws IOException {
+        checkOurs(names);
         Map<String, CertificateClaims> claims = new LinkedHashMap<>();
         for (String name : names) {
             claims.put(name, claims(name));
@@ -192,46 +202,132 @@ public record CaDirectory(Path path, int days) {
 
     private void issue(CertificateAuthority ca, String name, CertificateClaims claims)
             throws IOException {
-        Path directory = Files.createDirectories(holder(name), OWNER_ONLY);
         CertifiedKey issued = ca.issue(name, claims, Validity.days(days));
+        List<X509Certificate> chain = new ArrayList<>(issued.chain());
+        if (!CertificateAuthority.hasWritten(ca.certificate())) {
+            checkAllowed(ca, chain, claims);
+        }
+        if (!Certificates.isSelfIssued(ca.certificate())) {
+            chain.add(ca.certificate());
+        }
+        Path directory = Files.createDirectories(holder(name), OWNER_ONLY);
         write(directory.resolve(TlsFiles.CA), Pem.encode(trusted()));
+        // The key comes last, because a key without a certificate counts as somebody else's.
+        write(directory.resolve(TlsFiles.CERTIFICATE), Pem.encode(chain));
         write(directory.resolve(TlsFiles.KEY), Pem.encode(issued.key()));
-        write(directory.resolve(TlsFiles.CERTIFICATE), Pem.encode(issued.chain()));
+    }
+
+    /** Fails unless an operator's CA is valid and may issue this certificate. */
+    private void checkAllowed(
+            CertificateAuthority ca, List<X509Certificate> chain, CertificateClaims claims)
+            throws TlsException {
+        TrustedAuthorities issuer = new TrustedAuthorities(ca.signer().chain(), TlsFiles.CA);
+        issuer.verify(chain, Side.CLIENT, Instant.now()).withinConstraints();
+        if (claims.node() != null) {
+            issuer.verify(chain, Side.SERVER, Instant.now()).withinConstraints();
+        }
     }
 
     /**
-     * Loads the CA whose key is in {@code keyFile}. Renews the CA's own certificate if it would
-     * expire before a newly issued certificate, or if it is not valid yet.
+     * Loads the CA whose key is in {@code keyFile}. If raftctl has created the CA, renews its
+     * certificate if it would expire before a newly issued certificate, or is not valid yet.
      */
     private CertificateAuthority authority(String keyFile) throws IOException {
         List<X509Certificate> trusted = new ArrayList<>(trusted());
-        for (int i = 0; i < trusted.size(); i++) {
-            X509Certificate certificate = trusted.get(i);
-            CertifiedKey signer = new CertifiedKey(
-                    Pem.read(existing(keyFile)).key(certificate), List.of(certificate));
-            if (signer.isPair() && signer.key().getAlgorithm().equals("EC")) {
-                CertificateAuthority ca = new CertificateAuthority(signer);
-                if (Certificates.validUntil(certificate)
-                                .isBefore(Validity.days(days).until())
-                        || Certificates.validFrom(certificate).isAfter(Instant.now())) {
-                    // Do not move the start of the validity period forward. When a node rechecks
-                    // the certificate of an open connection, it compares the validity period with
-                    // the time of the connection's handshake. The CA must still be valid at that
-                    // time.
-                    Validity fresh = caValidity();
-                    Instant from = Collections.min(
-                            List.of(fresh.from(), Certificates.validFrom(certificate)));
-                    ca = ca.renew(new Validity(from, fresh.until()));
-                    trusted.set(i, ca.certificate());
-                    trust(trusted);
+        CertificateAuthority ca = signer(keyFile, trusted);
+        X509Certificate certificate = ca.certificate();
+        boolean lasts = Certificates.isValidAt(certificate, Instant.now())
+                && Certificates.isValidAt(certificate, Validity.days(days).until());
+        if (lasts || !hasOurCa()) {
+            return ca;
+        }
+        // Do not move the start of the validity period forward. When a node rechecks an open
+        // connection with a peer, the CA must have been valid at the time of the handshake.
+        Validity fresh = caValidity();
+        Instant from = Collections.min(List.of(fresh.from(), Certificates.validFrom(certificate)));
+        ca = ca.renew(new Validity(from, fresh.until()));
+        trusted.set(trusted.indexOf(certificate), ca.certificate());
+        trust(trusted);
+        return ca;
+    }
+
+    private CertificateAuthority signer(String keyFile, List<X509Certificate> trusted)
+            throws TlsException {
+        Pem key = Pem.read(existing(keyFile));
+        List<TlsException> unreadable = new ArrayList<>();
+        for (X509Certificate certificate : trusted) {
+            try {
+                CertifiedKey signer = new CertifiedKey(key.key(certificate), List.of(certificate));
+                if (signer.isPair()) {
+                    return checkCanSign(signer);
                 }
-                return ca;
+            } catch (TlsException otherAlgorithm) {
+                unreadable.add(otherAlgorithm);
             }
+        }
+        if (unreadable.size() == trusted.size()) {
+            throw unreadable.get(0);
         }
         throw new Failure(
                         ErrorCode.CORRUPT,
-                        path.resolve(keyFile) + " is not the ECDSA key of a CA in ca.crt")
+                        path.resolve(keyFile) + " is not the key of a CA in ca.crt")
                 .withNext("restore both files from your backup");
+    }
+
+    private static CertificateAuthority checkCanSign(CertifiedKey signer) {
+        if (!CertificateAuthority.canSignWith(signer.certificate().getPublicKey())) {
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            "raftctl signs only with ECDSA and RSA keys, but the CA's key is "
+                                    + signer.key().getAlgorithm())
+                    .unchanged()
+                    .withNext(
+                            "issue the certificate with your own tools, and list it under [roles]");
+        }
+        return new CertificateAuthority(signer);
+    }
+
+    /** Returns whether raftctl has written all that is in ca.crt. */
+    private boolean hasOurCa() throws IOException {
+        return isOurs(existing(TlsFiles.CA), CertificateAuthority::hasWritten);
+    }
+
+    private static boolean isOurs(Path file, Predicate<X509Certificate> ours) throws TlsException {
+        Pem pem = Pem.read(file);
+        return pem.holdsOnlyCertificates() && pem.certificates().stream().allMatch(ours);
+    }
+
+    /** Returns a file in a holder's directory that raftctl has not written, or null. */
+    private @Nullable Path foreignFile(String name) throws IOException {
+        TrustedAuthorities ours = new TrustedAuthorities(trusted(), TlsFiles.CA);
+        Path directory = holder(name);
+        for (String file : List.of(TlsFiles.CERTIFICATE, TlsFiles.CA)) {
+            Path pem = directory.resolve(file);
+            if (Files.exists(pem)
+                    && !isOurs(
+                            pem,
+                            one -> CertificateAuthority.hasWritten(one) || ours.includes(one))) {
+                return pem;
+            }
+        }
+        Path key = directory.resolve(TlsFiles.KEY);
+        return !has(name) && Files.exists(key) ? key : null;
+    }
+
+    private void checkOurs(List<String> names) throws IOException {
+        for (String name : names) {
+            Path foreign = foreignFile(name);
+            if (foreign != null) {
+                throw notOurs(foreign)
+                        .withNext("choose another name, or move " + ShellWord.of(holder(name))
+                                + " out of " + this);
+            }
+        }
+    }
+
+    private static Failure notOurs(Path file) {
+        return new Failure(ErrorCode.REFUSED, file + " holds what raftctl did not write")
+                .unchanged();
     }
 
     /**
@@ -248,6 +344,11 @@ public record CaDirectory(Path path, int days) {
      * in three steps.
      */
     int nextRotationStep() throws IOException {
+        if (!hasOurCa()) {
+            throw notOurs(path.resolve(TlsFiles.CA))
+                    .withNext("replace your own CA with your own tools");
+        }
+        checkOurs(holders());
         return trusted().size() == 1 ? 1 : Files.exists(path.resolve(NEXT_KEY)) ? 2 : 3;
     }
 
@@ -274,7 +375,9 @@ public record CaDirectory(Path path, int days) {
 
     private void trust(List<X509Certificate> authorities) throws IOException {
         for (String name : holders()) {
-            write(holder(name).resolve(TlsFiles.CA), Pem.encode(authorities));
+            if (foreignFile(name) == null) {
+                write(holder(name).resolve(TlsFiles.CA), Pem.encode(authorities));
+            }
         }
         write(path.resolve(TlsFiles.CA), Pem.encode(authorities));
     }

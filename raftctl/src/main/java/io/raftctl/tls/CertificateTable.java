@@ -4,6 +4,7 @@ import io.raftctl.output.Column;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
+import io.raftd.tls.CertificateAuthority;
 import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsException;
@@ -75,7 +76,10 @@ record CertificateTable(List<Row> rows, Instant now) implements Document {
         page.table(COLUMNS, rows);
         for (Row row : rows) {
             if (now.isAfter(row.until())) {
-                page.heading(row.name() + " has expired; run: raftctl tls renew DIR");
+                page.heading(row.name() + " has expired"
+                        + (CertificateAuthority.hasWritten(row.certificate)
+                                ? "; run: raftctl tls renew DIR"
+                                : ""));
             } else if (now.isBefore(row.from())) {
                 page.heading(
                         row.name() + " is not valid before " + row.from() + "; check the clock");

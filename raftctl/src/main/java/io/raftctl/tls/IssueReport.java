@@ -5,12 +5,14 @@ import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import io.raftd.protocol.Endpoint;
 import io.raftd.text.ShellWord;
-
+import io.raftd.tls.HostNames;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The output of a {@code raftctl tls} subcommand that writes certificates. It includes the commands
@@ -21,27 +23,61 @@ import java.util.Map;
 record IssueReport(String message, List<Path> written, List<String> next) implements Document {
     static final IssueReport UNCHANGED = new IssueReport("unchanged", List.of(), List.of());
 
-    /** The directory on each node to which the suggested commands copy the certificate files. */
-    private static final String ON_NODE = "/etc/raftd/tls";
+    /** Where the suggested commands put a node's certificate files and its data. */
+    private record Place(Endpoint address, boolean sharesMachine, String id) {
+        static Place of(String id, Map<String, Endpoint> nodes) {
+            Endpoint own = Objects.requireNonNull(nodes.get(id));
+            long neighbours = nodes.values().stream()
+                    .filter(other -> HostNames.areSame(own.host(), other.host())
+                            || isLocal(own) && isLocal(other))
+                    .count();
+            return new Place(own, neighbours > 1, id);
+        }
 
-    /**
-     * Returns the command that copies a node's files to its host and overwrites any older files.
-     */
-    static String copyCommand(Path files, Endpoint node) {
-        String host = node.toString().substring(0, node.toString().lastIndexOf(':'));
-        return "scp -p " + ShellWord.of(files) + "/* " + host + ":" + ON_NODE + "/";
+        private static boolean isLocal(Endpoint node) {
+            InetAddress address = HostNames.ipAddress(node.host());
+            return address == null
+                    ? HostNames.areSame(node.host(), "localhost")
+                    : address.isLoopbackAddress();
+        }
+
+        /** Returns whether the node is one of several on this machine, and so needs no copy. */
+        boolean isTrial() {
+            return sharesMachine && isLocal(address);
+        }
+
+        String directory(String usual) {
+            return sharesMachine ? usual + "-" + id : usual;
+        }
+
+        String tls() {
+            return directory("/etc/raftd/tls");
+        }
+
+        String copyCommand(Path files) {
+            String host = address.toString().substring(0, address.toString().lastIndexOf(':'));
+            return "scp -p " + ShellWord.of(files) + "/* " + host + ":" + tls() + "/";
+        }
     }
 
     /**
-     * Returns the commands that set up a new node. {@code seeds} is the node's {@code --bootstrap}
-     * or {@code --join} option, including the value.
+     * Returns the commands that set up a new node, which is one of {@code nodes}. {@code seeds} is
+     * the node's {@code --bootstrap} or {@code --join} option, including the value.
      */
-    static List<String> setupCommands(Path files, String id, Endpoint node, String seeds) {
+    static List<String> setupCommands(
+            Path files, String id, Map<String, Endpoint> nodes, String seeds) {
+        Place place = Place.of(id, nodes);
+        String host = place.address.host();
+        String start = "raftd --id " + id + " --listen " + place.address + " --data ";
+        if (place.isTrial()) {
+            return List.of(
+                    start + "data-" + id + " --tls " + ShellWord.of(files) + " " + seeds + " &");
+        }
         return List.of(
-                "ssh " + node.host() + " mkdir -p -m 700 " + ON_NODE,
-                copyCommand(files, node),
-                "on " + node.host() + ": raftd --id " + id + " --listen " + node
-                        + " --data /var/lib/raftd --tls " + ON_NODE + " " + seeds);
+                "ssh " + host + " mkdir -p -m 700 " + place.tls(),
+                place.copyCommand(files),
+                "on " + host + ": " + start + place.directory("/var/lib/raftd") + " --tls "
+                        + place.tls() + " " + seeds);
     }
 
     /**
@@ -53,11 +89,11 @@ record IssueReport(String message, List<Path> written, List<String> next) implem
         Map<String, Endpoint> nodes = ca.nodes();
         List<String> next = new ArrayList<>();
         for (String name : names) {
-            Endpoint node = nodes.get(name);
-            next.add(
-                    node == null
-                            ? "copy " + ca.holder(name) + " to every machine that uses it"
-                            : copyCommand(ca.holder(name), node));
+            if (!nodes.containsKey(name)) {
+                next.add("copy " + ca.holder(name) + " to every machine that uses it");
+            } else if (!Place.of(name, nodes).isTrial()) {
+                next.add(Place.of(name, nodes).copyCommand(ca.holder(name)));
+            }
         }
         next.add("wait 10 s until the nodes have read the files, then: " + last);
         return new IssueReport(message, names.stream().map(ca::holder).toList(), next);

@@ -4,7 +4,6 @@ import io.raftctl.cli.Syntax;
 import io.raftd.protocol.Endpoint;
 import io.raftd.text.Phrases;
 import io.raftd.text.ShellWord;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +33,9 @@ final class TlsInitCommand extends IssuingVerb {
         ca.create(nodes);
         List<String> next = new ArrayList<>();
         String seeds = "--bootstrap " + NodeAddresses.format(nodes, ",");
-        nodes.forEach((id, address) ->
-                next.addAll(IssueReport.setupCommands(ca.holder(id), id, address, seeds)));
+        nodes.keySet()
+                .forEach(id ->
+                        next.addAll(IssueReport.setupCommands(ca.holder(id), id, nodes, seeds)));
         next.add("export RAFTCTL_TLS="
                 + ShellWord.of(ca.holder(CaDirectory.ADMIN).toAbsolutePath()));
         next.add("export RAFTCTL_ENDPOINTS=" + NodeAddresses.endpoints(nodes));

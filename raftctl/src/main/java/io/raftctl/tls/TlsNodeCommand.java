@@ -3,7 +3,6 @@ package io.raftctl.tls;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftd.protocol.Endpoint;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +50,7 @@ final class TlsNodeCommand extends IssuingVerb {
             return IssueReport.ofReplaced(message, ca, List.of(id), "raftctl health");
         }
         List<String> next =
-                new ArrayList<>(IssueReport.setupCommands(ca.holder(id), id, address, seeds));
+                new ArrayList<>(IssueReport.setupCommands(ca.holder(id), id, nodes, seeds));
         next.add("raftctl member add " + id + " " + address);
         return new IssueReport(message, List.of(ca.holder(id)), next);
     }

@@ -134,7 +134,7 @@ class TlsAccessIT {
                 "app.example",
                 new CertificateClaims(null, null, "", List.of("app.example")),
                 Validity.days(1));
-        assertDenied(external, "kv get k", "has the role monitor");
+        assertDenied(external, "kv get k", "has the role monitor", "under [roles]");
         try (ClusterClient open = external.client(ProcessCluster.BOUND)) {
             ByteString key = ByteString.copyFromUtf8("k");
             cluster.configure("[roles]\n\"CN=app.example\" = \"writer\"\n");
@@ -258,7 +258,7 @@ class TlsAccessIT {
                 "kv del secret",
                 "kv scan",
                 "snapshot save --overwrite " + backup)) {
-            assertDenied(web, command, "'web'", "only keys that start with 'web/'", "tls client");
+            assertDenied(web, command, "'web'", "only keys that start with 'web/'", "next: ");
         }
         try (ClusterClient client = web.client(ProcessCluster.BOUND)) {
             Scan fromOutside = Scan.newBuilder()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.raftd.protocol.Endpoint;
+import io.raftd.tls.TlsCredentials;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -43,7 +44,7 @@ class TlsFloodIT {
         long term = cluster.status().get("term").getAsLong();
         ByteBuffer hello = ByteBuffer.allocate(1 << 15);
         requireNonNull(cluster.reach(ProcessCluster.BOUND).tls())
-                .newClientEngine()
+                .newClientEngine("127.0.0.1", TlsCredentials.ALPN)
                 .wrap(ByteBuffer.allocate(0), hello);
         // Most connections go silent before, during or after their first message. Every fifth
         // connection instead keeps sending that message, one byte at a time.

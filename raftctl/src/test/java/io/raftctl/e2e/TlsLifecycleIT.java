@@ -91,7 +91,13 @@ class TlsLifecycleIT {
         daemons.get("n1").signal("HUP");
         awaitDegraded(cluster, "CERTIFICATE_UNUSABLE", "is not the key of", "3 of 3 voters up");
 
-        cluster.tls("renew", "--days", "1");
+        for (String id : SecuredCluster.IDS) {
+            cluster.issue(
+                    cluster.ca(),
+                    id,
+                    CertificateClaims.ofNode(id, List.of("127.0.0.1")),
+                    new Validity(Instant.EPOCH, Validity.days(1).until()));
+        }
         cluster.deploy(SecuredCluster.IDS);
         awaitDegraded(cluster, "CERTIFICATE_EXPIRES", "raftctl tls renew DIR n2");
 

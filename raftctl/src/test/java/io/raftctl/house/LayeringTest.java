@@ -240,7 +240,7 @@ class LayeringTest {
 
     /** Maps each library to the classes that may use it. */
     private static final Map<String, DescribedPredicate<JavaClass>> LIBRARIES = Map.of(
-            "io.netty", in(CONFIG, ETCD, SECURITY, TRANSPORT, SERVER, MONITORING, DAEMON),
+            "io.netty", in(ETCD, SECURITY, TRANSPORT, SERVER, MONITORING, DAEMON),
             "com.google.protobuf",
                     in(
                                     BUDGET,

@@ -84,7 +84,8 @@ class HealthAlertsTest {
             case LOW_DISK -> one("RaftdDiskFillsUp", n -> n.follower.setLogBytes(1L << 60));
             case CERTIFICATE_EXPIRES, CERTIFICATE_UNUSABLE ->
                 alarm("RaftdCertificateOrBackup", reason.name());
-            case ACCEPTS_PLAIN -> alarm("RaftdDegraded", reason.name());
+            case ACCEPTS_PLAIN, CERTIFICATE_CONSTRAINT, RELOAD_FAILED, RULE_MATCHES_NOTHING ->
+                alarm("RaftdDegraded", reason.name());
             case BACKUP_OVERDUE ->
                 one(
                         "RaftdCertificateOrBackup",

@@ -46,7 +46,8 @@ final class ConfigurationPage {
         page.section("ACCESS RULES")
                 .paragraph("The following two settings need TLS. They cannot be given on"
                         + " the command line. NAME is the common name of a certificate,"
-                        + " or its whole subject.")
+                        + " its whole subject, or an alternative name such as"
+                        + " DNS:web.example.com or spiffe://example.com/web.")
                 .item(
                         Roff.bold("deny") + " = [\"NAME\", ...]",
                         "The node refuses connections that use one of these certificates.")
@@ -101,6 +102,7 @@ final class ConfigurationPage {
                             "NAME",
                             "HOST:PORT",
                             "LEVEL",
+                            "VERSION",
                             "FORMAT" -> "\"" + Roff.placeholders(parameter) + "\"";
                     case "NUMBER" -> Roff.placeholders(parameter);
                     case "HOST:PORT,...", "ID=HOST:PORT,..." ->

@@ -115,6 +115,7 @@ final class Programs {
         return switch (arg.paramLabel()) {
             case "LEVEL" -> ValueCompletion.words(DaemonFacts.logLevels());
             case "FORMAT" -> ValueCompletion.words(DaemonFacts.logFormats());
+            case "VERSION" -> ValueCompletion.words(List.of("1.2", "1.3"));
             case "BOOLEAN" -> ValueCompletion.words(List.of("true", "false"));
             default -> common(path, arg);
         };

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -96,7 +97,9 @@ class TlsCommandTest {
                 "renew pki n9",
                 "rotate-ca pki",
                 "show pki",
-                "show pki/n1/tls.key")) {
+                "show pki/n1/tls.key",
+                "init pki2 n1=127.0.0.1:7001,n2=localhost:7002,n3=a.example:7001,n4=a.example:7002",
+                "renew pki2 n1 n4")) {
             transcript.run(cli, words(line));
         }
         transcript.verify("tls");
@@ -137,6 +140,67 @@ class TlsCommandTest {
                         Pem.read(pki().resolve("n1/ca.crt")).certificates().get(0)))
                 .isEqualTo(Instant.EPOCH);
         verifyWithOpenSsl();
+    }
+
+    private Map<Path, String> contents() throws IOException {
+        Map<Path, String> contents = new TreeMap<>();
+        try (Stream<Path> all = Files.walk(pki())) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                contents.put(file, Files.readString(file));
+            }
+        }
+        return contents;
+    }
+
+    private void assertChangesNothing(String line, String problem) throws IOException {
+        Map<Path, String> before = contents();
+        Cli.Result result = cli.run(words(line));
+        assertThat(result.exit()).as(line).isNotZero();
+        assertThat(result.err()).contains(problem);
+        assertThat(contents()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {OpenSslPki.EC, OpenSslPki.RSA})
+    void signsWithAnOperatorsCaAndLeavesItAlone(String newKey) throws IOException {
+        new OpenSslPki(pki(), newKey).ca("ca", "nameConstraints=critical,permitted;DNS:example");
+        Files.writeString(pki().resolve("nodes.txt"), "n1=n1.example:7001\n");
+        Map<Path, String> before = contents();
+        succeed("client pki web --role writer");
+        succeed("renew pki");
+        ExternalTool.run(pki(), "openssl verify -CAfile ca.crt -purpose sslclient web/tls.crt");
+        assertThat(contents()).containsAllEntriesOf(before);
+        assertChangesNothing("rotate-ca pki --force", "what raftctl did not write");
+        assertChangesNothing("node pki n2=n2.other:7001", "name constraints");
+    }
+
+    @Test
+    void leavesAnOperatorsFilesInItsOwnDirectoryAlone() throws IOException {
+        succeed("init pki --days 1 " + NODES);
+        OpenSslPki theirs = new OpenSslPki(pki().resolve("theirs"), OpenSslPki.EC);
+        theirs.ca("ca");
+        theirs.issue("tls", "ca", "/CN=theirs", "subjectAltName=URI:raftd:client:reader");
+        Files.writeString(
+                Files.createDirectory(pki().resolve("pending")).resolve("tls.key"), "key");
+        for (String line : List.of(
+                "client pki theirs --role admin --overwrite",
+                "client pki pending --role admin",
+                "node pki theirs=10.0.0.9:7001 --overwrite",
+                "renew pki",
+                "rotate-ca pki --force")) {
+            assertChangesNothing(line, "what raftctl did not write");
+        }
+
+        // This renews the CA's certificate, and so rewrites the other holders' ca.crt.
+        String theirCa = Files.readString(pki().resolve("theirs/ca.crt"));
+        succeed("renew pki n1 --days 9000");
+        assertThat(pki().resolve("theirs/ca.crt")).hasContent(theirCa);
+
+        Files.writeString(pki().resolve("ca.crt"), theirCa, StandardOpenOption.APPEND);
+        String bundle = Files.readString(pki().resolve("ca.crt"));
+        succeed("renew pki n1 --days 20000");
+        assertThat(pki().resolve("ca.crt")).hasContent(bundle);
+        assertChangesNothing("rotate-ca pki --force", "ca.crt holds what raftctl did not write");
     }
 
     @ParameterizedTest

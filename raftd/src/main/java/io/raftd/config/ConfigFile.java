@@ -4,6 +4,7 @@ import io.raftd.config.SettingValues.Given;
 import io.raftd.files.FileProblem;
 import io.raftd.files.TextFile;
 import io.raftd.security.AccessPolicy;
+import io.raftd.security.CertificateRule;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Phrases;
 import io.raftd.text.TypedText;
@@ -83,8 +84,8 @@ public final class ConfigFile {
             throw syntaxError(source.line(number), first).at(name + ":" + source.number(number));
         }
         Map<Setting, Given> settings = new EnumMap<>(Setting.class);
-        Map<String, AccessRole> roles = Map.of();
-        List<String> denied = List.of();
+        Map<CertificateRule, AccessRole> roles = Map.of();
+        List<CertificateRule> denied = List.of();
         BackupTable backup = BackupTable.NONE;
         for (String key : toml.keySet()) {
             int number =
@@ -110,17 +111,18 @@ public final class ConfigFile {
         return new Content(settings, new AccessPolicy(roles, denied), backup);
     }
 
-    private static Map<String, AccessRole> roles(Object value) {
+    private static Map<CertificateRule, AccessRole> roles(Object value) {
         String form =
                 "put [roles] last in the file, with lines such as \"app.example\" = \"reader\"";
         if (!(value instanceof TomlTable table)) {
             throw new InvalidInputException("roles must be a table", form);
         }
-        Map<String, AccessRole> roles = new HashMap<>();
+        Map<CertificateRule, AccessRole> roles = new HashMap<>();
         for (String subject : table.keySet()) {
+            CertificateRule rule = new CertificateRule(subject);
             try {
                 roles.put(
-                        AccessPolicy.parseRule(subject),
+                        rule,
                         AccessRole.parse(
                                 table.get(List.of(subject)) instanceof String role ? role : ""));
             } catch (InvalidInputException e) {
@@ -133,13 +135,13 @@ public final class ConfigFile {
         return roles;
     }
 
-    private static List<String> denied(Object value) {
+    private static List<CertificateRule> denied(Object value) {
         if (!(value instanceof TomlArray array)
                 || !array.toList().stream().allMatch(String.class::isInstance)) {
             throw new InvalidInputException("deny must be a list of strings", "deny = [\"NAME\"]");
         }
         return array.toList().stream()
-                .map(rule -> AccessPolicy.parseRule((String) rule))
+                .map(rule -> new CertificateRule((String) rule))
                 .toList();
     }
 

@@ -55,6 +55,27 @@ public enum Setting {
             null,
             "Read the node's private key from FILE instead of from tls.key in the"
                     + " --tls directory."),
+    PEER_CACERT(
+            "FILE",
+            null,
+            "Trust the certificate authorities in FILE for other nodes, and those of --cacert"
+                    + " only for clients."),
+    PEER_CERT(
+            "FILE",
+            null,
+            "Present the certificate in FILE to other nodes, and that of --cert only to clients."),
+    PEER_KEY("FILE", null, "The private key of --peer-cert."),
+    TLS_MIN_VERSION(
+            "VERSION",
+            "1.2",
+            "The oldest version of TLS that clients may use: 1.2 or 1.3. Nodes and raftctl"
+                    + " always use 1.3."),
+    ENFORCE_CA_CONSTRAINTS(
+            null,
+            null,
+            "Refuse a certificate that its CA was not allowed to issue, because of the CA's"
+                    + " name constraints, usages or path length. Without this setting, raftctl"
+                    + " health warns of such a certificate."),
     ACCEPT_PLAIN(
             null,
             null,
@@ -164,27 +185,23 @@ public enum Setting {
                     + " must listen on a loopback address.");
 
     /** The names that etcd and Consul use for the same settings. */
-    private static final Map<String, Setting> FOREIGN_NAMES = Map.of(
-            "name",
-            ID,
-            "node",
-            ID,
-            "node-id",
-            ID,
-            "bind",
-            LISTEN,
-            "port",
-            LISTEN,
-            "initial-cluster",
-            BOOTSTRAP,
-            "retry-join",
-            JOIN,
-            "listen-metrics-urls",
-            METRICS_LISTEN,
-            "snapshot-count",
-            SNAPSHOT_ENTRIES,
-            "quota-backend-bytes",
-            MAX_STATE);
+    private static final Map<String, Setting> FOREIGN_NAMES = Map.ofEntries(
+            Map.entry("name", ID),
+            Map.entry("node", ID),
+            Map.entry("node-id", ID),
+            Map.entry("bind", LISTEN),
+            Map.entry("port", LISTEN),
+            Map.entry("initial-cluster", BOOTSTRAP),
+            Map.entry("retry-join", JOIN),
+            Map.entry("listen-metrics-urls", METRICS_LISTEN),
+            Map.entry("snapshot-count", SNAPSHOT_ENTRIES),
+            Map.entry("quota-backend-bytes", MAX_STATE),
+            Map.entry("trusted-ca-file", CACERT),
+            Map.entry("cert-file", CERT),
+            Map.entry("key-file", KEY),
+            Map.entry("peer-trusted-ca-file", PEER_CACERT),
+            Map.entry("peer-cert-file", PEER_CERT),
+            Map.entry("peer-key-file", PEER_KEY));
 
     private final @Nullable String parameter;
     private final @Nullable String fallback;

@@ -1,34 +1,30 @@
 package io.raftd.config;
 
-import io.netty.util.concurrent.DefaultEventExecutor;
-import io.raftd.logging.DaemonThreads;
 import io.raftd.protocol.Endpoint;
 import io.raftd.security.AccessPolicy;
-import io.raftd.security.AuditTrail;
 import io.raftd.security.NodeCertificate;
 import io.raftd.security.NodeTls;
-import io.raftd.security.PeerAdmission;
 import io.raftd.text.InvalidInputException;
 import io.raftd.tls.TlsException;
 import io.raftd.tls.TlsFiles;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS part of the daemon's configuration.
  *
  * @param certificate the node's certificate, already loaded and checked
- * @param acceptsPlain whether connections without TLS are allowed too
  */
-public record TlsConfig(NodeCertificate certificate, AccessPolicy policy, boolean acceptsPlain) {
-    private static final long RELOAD_SECONDS = 10;
+public record TlsConfig(
+        NodeCertificate certificate, AccessPolicy policy, NodeTls.Accepted accepted) {
+    private static final List<Setting> NEED_TLS = List.of(
+            Setting.PEER_CACERT, Setting.PEER_CERT, Setting.PEER_KEY, Setting.TLS_MIN_VERSION);
 
     /** Returns whether the settings turn TLS on. */
     static boolean isOn(SettingValues options) {
@@ -40,14 +36,8 @@ public record TlsConfig(NodeCertificate certificate, AccessPolicy policy, boolea
 
     /** Returns null if TLS is off. Throws ExitException if a setting or a file is unusable. */
     static @Nullable TlsConfig of(SettingValues options, String id, Endpoint address) {
-        boolean acceptsPlain = options.isOn(Setting.ACCEPT_PLAIN);
         if (!isOn(options)) {
-            if (acceptsPlain || !options.policy().isEmpty()) {
-                throw ExitException.usage(
-                        (acceptsPlain ? "--accept-plain has" : "deny and [roles] have")
-                                + " no effect without TLS",
-                        "add --tls DIR");
-            }
+            checkNothingNeedsTls(options);
             return null;
         }
         try {
@@ -60,13 +50,69 @@ public record TlsConfig(NodeCertificate certificate, AccessPolicy policy, boolea
                 throw ExitException.usage(
                         "--cert and --key are missing", "add both, or use --tls DIR");
             }
-            return new TlsConfig(
-                    new NodeCertificate(files, id, address.host()), options.policy(), acceptsPlain);
+            NodeTls.Accepted accepted = new NodeTls.Accepted(
+                    options.isOn(Setting.ACCEPT_PLAIN),
+                    options.get(Setting.TLS_MIN_VERSION, TlsConfig::versionsFrom));
+            NodeCertificate certificate = new NodeCertificate(
+                    files,
+                    peerFiles(options, files),
+                    id,
+                    address.host(),
+                    options.isOn(Setting.ENFORCE_CA_CONSTRAINTS));
+            return new TlsConfig(certificate, options.policy(), accepted);
         } catch (InvalidInputException e) {
             throw ExitException.usage(e);
         } catch (TlsException e) {
             throw ExitException.usage(String.valueOf(e.getMessage()));
         }
+    }
+
+    private static void checkNothingNeedsTls(SettingValues options) {
+        String useless = Stream.concat(
+                        Stream.of(Setting.ACCEPT_PLAIN, Setting.ENFORCE_CA_CONSTRAINTS)
+                                .filter(options::isOn),
+                        NEED_TLS.stream().filter(options::has))
+                .map(setting -> setting.flag() + " has")
+                .findFirst()
+                .orElse(options.policy().isEmpty() ? null : "deny and [roles] have");
+        if (useless != null) {
+            throw ExitException.usage(useless + " no effect without TLS", "add --tls DIR");
+        }
+    }
+
+    /** Returns the files for peers. What has no setting of its own is shared with the clients. */
+    private static TlsFiles peerFiles(SettingValues options, TlsFiles shared) {
+        Path ca = Objects.requireNonNullElse(path(options, Setting.PEER_CACERT), shared.ca());
+        Path certificate = path(options, Setting.PEER_CERT);
+        Path key = path(options, Setting.PEER_KEY);
+        if ((certificate == null) != (key == null)) {
+            throw ExitException.usage(
+                    (key == null ? "--peer-key" : "--peer-cert") + " is missing",
+                    "give --peer-cert and --peer-key together");
+        }
+        return key == null
+                ? new TlsFiles(ca, shared.certificate(), shared.key())
+                : new TlsFiles(ca, certificate, key);
+    }
+
+    /** Parses the oldest version, also in the spellings of etcd and Java. */
+    private static List<String> versionsFrom(String oldest) {
+        return switch (oldest.strip().replaceFirst("(?i)^TLS ?v?", "")) {
+            case "1.2" -> List.of("TLSv1.3", "TLSv1.2");
+            case "1.3" -> List.of("TLSv1.3");
+            default ->
+                throw new InvalidInputException(
+                        "'" + oldest + "' is not a supported version of TLS", "1.2 or 1.3");
+        };
+    }
+
+    /** Returns what the node will warn of when it runs. */
+    public List<String> warnings() {
+        List<String> warnings = new ArrayList<>(policy.flaws(certificate).values());
+        if (!certificate.status().getViolation().isEmpty()) {
+            warnings.add(certificate.status().getViolation());
+        }
+        return warnings;
     }
 
     /**
@@ -92,35 +138,5 @@ public record TlsConfig(NodeCertificate certificate, AccessPolicy policy, boolea
             }
             return FileNames.parse(text).toAbsolutePath();
         });
-    }
-
-    /**
-     * Starts the node's TLS layer, and a timer that rereads the files and flushes the audit trail.
-     */
-    public NodeTls start(DaemonConfig.Seeds seeds, AuditTrail audit, Consumer<Throwable> fatal) {
-        Map<String, String> bootstrap = new HashMap<>();
-        seeds.bootstrap()
-                .forEach(node -> bootstrap.put(
-                        node.node(), Endpoint.parse(node.address()).host()));
-        PeerAdmission peers = new PeerAdmission(
-                bootstrap, seeds.join().stream().map(Endpoint::host).toList());
-        NodeTls tls = new NodeTls(
-                certificate,
-                policy,
-                acceptsPlain,
-                peers,
-                audit,
-                Executors.newSingleThreadExecutor(DaemonThreads.named("raftd-tls")));
-        new DefaultEventExecutor(DaemonThreads.named("raftd-tls-files"))
-                .scheduleAtFixedRate(
-                        () -> {
-                            audit.endPeriod();
-                            tls.reloadFiles();
-                        },
-                        RELOAD_SECONDS,
-                        RELOAD_SECONDS,
-                        TimeUnit.SECONDS)
-                .addListener(ended -> fatal.accept(ended.cause()));
-        return tls;
     }
 }

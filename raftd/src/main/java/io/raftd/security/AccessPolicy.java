@@ -1,27 +1,26 @@
 package io.raftd.security;
 
-import io.raftd.text.InvalidInputException;
+import io.raftd.text.Advice;
 import io.raftd.tls.AccessRole;
+import io.raftd.tls.CertificateAuthority;
 import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsException;
-
 import java.security.cert.X509Certificate;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import javax.security.auth.x500.X500Principal;
-
 /**
- * The access rules in a node's configuration. A rule selects certificates by their common name, or
- * by their whole subject such as {@code CN=backup,O=Example}.
+ * The access rules in a node's configuration.
  *
  * @param roles maps each rule to a role. These roles apply only to certificates that do not state a
  *     role themselves.
  * @param denied the rules that select the certificates to refuse
  */
-public record AccessPolicy(Map<String, AccessRole> roles, List<String> denied) {
+public record AccessPolicy(Map<CertificateRule, AccessRole> roles, List<CertificateRule> denied) {
     public boolean isEmpty() {
         return roles.isEmpty() && denied.isEmpty();
     }
@@ -32,20 +31,23 @@ public record AccessPolicy(Map<String, AccessRole> roles, List<String> denied) {
      */
     AccessRole roleOf(X509Certificate certificate) throws TlsException {
         CertificateClaims claims = CertificateClaims.of(certificate);
-        for (String rule : denied) {
-            if (selects(rule, certificate)
-                    || rule.equalsIgnoreCase(Certificates.name(certificate))
-                    || rule.equalsIgnoreCase(claims.node())) {
+        for (CertificateRule rule : denied) {
+            if (rule.selects(certificate)
+                    || rule.isName(Certificates.name(certificate))
+                    || rule.isName(claims.node())) {
                 throw new TlsException(
                         Certificates.describe(certificate) + " is on the node's deny list",
-                        "get one with another name: raftctl tls client DIR NAME --role ROLE");
+                        "get one with another name"
+                                + (CertificateAuthority.hasWritten(certificate)
+                                        ? ": raftctl tls client DIR NAME --role ROLE"
+                                        : ""));
             }
         }
         if (claims.role() != null) {
             return claims.role();
         }
         return roles.entrySet().stream()
-                .filter(rule -> selects(rule.getKey(), certificate))
+                .filter(rule -> rule.getKey().selects(certificate))
                 .map(Map.Entry::getValue)
                 .min(Comparator.naturalOrder())
                 .orElse(AccessRole.MONITOR);
@@ -53,23 +55,66 @@ public record AccessPolicy(Map<String, AccessRole> roles, List<String> denied) {
 
     /** Returns whether a rule gives the certificate a role. */
     boolean lists(X509Certificate certificate) {
-        return roles.keySet().stream().anyMatch(rule -> selects(rule, certificate));
+        return roles.keySet().stream().anyMatch(rule -> rule.selects(certificate));
     }
 
-    /** Validates the name or subject in a rule, and returns it without surrounding blanks. */
-    public static String parseRule(String text) {
-        try {
-            return text.contains("=") ? new X500Principal(text).getName() : text.strip();
-        } catch (IllegalArgumentException e) {
-            throw new InvalidInputException(
-                    "'" + text + "' is not a certificate subject",
-                    "copy the subject from: raftctl tls show FILE -o wide");
+    /** Returns a warning for each rule that can match no certificate of this node's CAs. */
+    public Map<CertificateRule, String> flaws(NodeCertificate node) {
+        Map<CertificateRule, String> flaws = flaws("deny", denied, node.inUse());
+        flaws.putAll(flaws("[roles]", roles.keySet(), node.inUse()));
+        return flaws;
+    }
+
+    private static Map<CertificateRule, String> flaws(
+            String where, Collection<CertificateRule> rules, NodeCertificate.InUse node) {
+        Map<CertificateRule, String> flaws = new LinkedHashMap<>();
+        for (CertificateRule rule : rules) {
+            String flaw = rule.flaw(node.authorities());
+            if (flaw != null && node.own().stream().noneMatch(rule::selects)) {
+                flaws.put(
+                        rule, describe(rule, where) + " can match no certificate, because " + flaw);
+            }
         }
+        return flaws;
     }
 
-    private static boolean selects(String rule, X509Certificate certificate) {
-        return rule.contains("=")
-                ? new X500Principal(rule).equals(certificate.getSubjectX500Principal())
-                : rule.equals(Certificates.name(certificate));
+    /**
+     * Returns a warning for each rule that seems meant for an admitted certificate but has no
+     * effect on it. Only a certificate reveals such a mistake, for example half a subject.
+     */
+    Map<CertificateRule, String> nearMisses(X509Certificate certificate) throws TlsException {
+        Map<CertificateRule, String> warnings = new LinkedHashMap<>();
+        AccessRole stated = CertificateClaims.of(certificate).role();
+        boolean listed = lists(certificate);
+        roles.forEach((rule, role) -> {
+            if (stated != null && stated != role && rule.selects(certificate)) {
+                warnings.put(
+                        rule,
+                        Advice.join(
+                                describe(rule, "[roles]") + " has no effect on "
+                                        + Certificates.describe(certificate)
+                                        + ", which states the role " + stated + " itself",
+                                "issue a certificate with another name, and deny this one"));
+            } else if (stated == null && !listed && rule.resembles(certificate)) {
+                warnings.put(rule, nearMiss(rule, "[roles]", certificate));
+            }
+        });
+        for (CertificateRule rule : denied) {
+            if (rule.resembles(certificate)) {
+                warnings.put(rule, nearMiss(rule, "deny", certificate));
+            }
+        }
+        return warnings;
+    }
+
+    private static String nearMiss(
+            CertificateRule rule, String where, X509Certificate certificate) {
+        return Advice.join(
+                describe(rule, where) + " does not match " + Certificates.describe(certificate),
+                "if it should, write \"" + Certificates.shortName(certificate) + "\"");
+    }
+
+    private static String describe(CertificateRule rule, String where) {
+        return "the rule '" + Certificates.shorten(rule.toString()) + "' in " + where;
     }
 }

@@ -51,16 +51,15 @@ public final class AuditTrail {
         this.journal = journal;
     }
 
-    synchronized void record(
+    /** Returns whether the event was written, and not only counted. */
+    synchronized boolean record(
             @Nullable X509Certificate certificate,
             String host,
             String action,
             ErrorCode result,
             @Nullable String reason) {
         Map<String, @Nullable Object> event = new LinkedHashMap<>();
-        event.put(
-                "who",
-                certificate == null ? null : Certificates.shorten(Certificates.name(certificate)));
+        event.put("who", certificate == null ? null : Certificates.shortName(certificate));
         event.put("from", host);
         event.put("action", action);
         event.put("result", result.name());
@@ -68,14 +67,16 @@ public final class AuditTrail {
         var counts = action.equals(LOG_READ) && result != ErrorCode.DENIED ? logReads : repetitions;
         if (counts.containsKey(event)) {
             counts.merge(event, 1L, Long::sum);
-        } else if (counts.size() < (action.equals(CONNECT) ? MAX_CONNECTS : MAX_DISTINCT)) {
+            return false;
+        }
+        if (counts.size() < (action.equals(CONNECT) ? MAX_CONNECTS : MAX_DISTINCT)) {
             counts.put(event, 0L);
-            write(event, 1);
         } else if (result == ErrorCode.DENIED) {
             dropped++;
-        } else {
-            write(event, 1);
+            return false;
         }
+        write(event, 1);
+        return true;
     }
 
     /** Records the counted repetitions and the number of dropped refusals. */

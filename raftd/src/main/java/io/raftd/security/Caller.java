@@ -45,10 +45,8 @@ public record Caller(
         return new Caller(certificate, other, prefix, host, audit);
     }
 
-    /** Records an action of this caller in the audit trail. */
-    public void record(String action, ErrorCode result, @Nullable String reason) {
-        if (audit != null) {
-            audit.record(certificate, host, action, result, reason);
-        }
+    /** Records an action in the audit trail, and returns whether it is not a recent repetition. */
+    public boolean record(String action, ErrorCode result, @Nullable String reason) {
+        return audit != null && audit.record(certificate, host, action, result, reason);
     }
 }

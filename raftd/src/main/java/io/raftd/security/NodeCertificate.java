@@ -1,100 +1,194 @@
 package io.raftd.security;
 
 import io.raftd.protocol.wire.TlsStatus;
+import io.raftd.tls.CertificatePath;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsException;
 import io.raftd.tls.TlsFiles;
+import io.raftd.tls.TlsServer;
 import io.raftd.tls.TrustedAuthorities;
 import io.raftd.tls.TrustedAuthorities.Side;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the certificate, key and CAs that a node uses. When the files change, the node switches to
- * the new certificate only if that certificate passes the checks that the node's peers would make.
- * This class is thread-safe.
+ * Holds the certificates, keys and CAs that a node uses with clients and with peers. When the files
+ * change, the node switches to them only if they pass the checks that its peers would make. This
+ * class is thread-safe.
  */
 public final class NodeCertificate {
     private static final Logger log = LoggerFactory.getLogger(NodeCertificate.class);
 
     private final String node;
     private final String host;
-    private volatile TlsCredentials credentials;
-    private volatile TlsStatus status;
+    private final boolean strict;
+    private volatile InUse inUse;
 
-    /**
-     * Loads the TLS files, and checks that the certificate is valid for this node. {@code node} is
-     * the node's id, and {@code host} is the host at which peers reach the node.
-     */
-    public NodeCertificate(TlsFiles files, String node, String host) throws TlsException {
-        this.node = node;
-        this.host = host;
-        credentials = TlsCredentials.load(files);
-        credentials.checkKey();
-        status = check(credentials, node, host);
+    /** Why the node cannot use the files on its disk, or empty. */
+    private volatile String problem = "";
+
+    /** Checked credentials. They are the same object unless the peers have files of their own. */
+    record InUse(
+            TlsCredentials forClients,
+            TlsCredentials forPeers,
+            TlsServer server,
+            TlsStatus status) {
+        List<X509Certificate> own() {
+            return List.of(forClients.chain().get(0), forPeers.chain().get(0));
+        }
+
+        List<X509Certificate> authorities() {
+            return Stream.of(forClients, forPeers)
+                    .flatMap(credentials -> credentials.authorities().certificates().stream())
+                    .toList();
+        }
+
+        /** Returns whether the CAs for peers differ from those for clients. */
+        boolean separatesCas() {
+            return !forPeers.authorities()
+                    .certificates()
+                    .equals(forClients.authorities().certificates());
+        }
+
+        /** Returns whether no CA for peers is also one for clients. */
+        boolean hasPeerCa() {
+            return forPeers.authorities().certificates().stream()
+                    .noneMatch(forClients.authorities()::includes);
+        }
     }
 
-    TlsCredentials credentials() {
+    /**
+     * Loads the TLS files, and checks that they are valid for this node.
+     *
+     * @param host the host at which peers reach the node
+     * @param strict whether to refuse certificates that break their CA's constraints
+     */
+    public NodeCertificate(
+            TlsFiles forClients, TlsFiles forPeers, String node, String host, boolean strict)
+            throws TlsException {
+        this.node = node;
+        this.host = host;
+        this.strict = strict;
+        TlsCredentials clients = load(forClients);
+        inUse = check(clients, forPeers.equals(forClients) ? clients : load(forPeers));
+    }
+
+    private static TlsCredentials load(TlsFiles files) throws TlsException {
+        TlsCredentials credentials = TlsCredentials.load(files);
+        credentials.checkKey();
         return credentials;
+    }
+
+    InUse inUse() {
+        return inUse;
     }
 
     /** Describes the certificate in use. If the last reload failed, the status also says why. */
     public TlsStatus status() {
-        return status;
+        return inUse.status.toBuilder().setProblem(problem).build();
+    }
+
+    /** Verifies any chain as strictly as this node is configured to. */
+    CertificatePath verify(
+            TrustedAuthorities trusted, List<X509Certificate> chain, Side side, Instant at)
+            throws TlsException {
+        CertificatePath path = trusted.verify(chain, side, at);
+        return strict ? path.withinConstraints() : path;
     }
 
     /**
      * Rereads the files and returns whether the node switched to new files. This call may block.
      */
     synchronized boolean reload() {
+        InUse old = inUse;
+        boolean switched = false;
         try {
-            TlsCredentials loaded = credentials.reload();
-            if (loaded == credentials) {
-                status = status.toBuilder().clearProblem().build();
-                return false;
+            TlsCredentials clients = old.forClients.reload();
+            TlsCredentials peers = old.forPeers == old.forClients ? clients : old.forPeers.reload();
+            if (clients != old.forClients || peers != old.forPeers) {
+                inUse = check(clients, peers);
+                switched = true;
+                TlsCredentials changed = clients != old.forClients ? clients : peers;
+                log.info(
+                        "TLS files reloaded: {}",
+                        Certificates.describe(changed.chain().get(0)));
             }
-            TlsStatus checked = check(loaded, node, host);
-            credentials = loaded;
-            status = checked;
-            log.info(
-                    "TLS files reloaded: {}",
-                    Certificates.describe(loaded.chain().get(0)));
-            return true;
+            problem = "";
         } catch (TlsException e) {
-            String problem = String.valueOf(e.getMessage());
-            if (!problem.equals(status.getProblem())) {
+            if (!problem.equals(e.getMessage())) {
+                problem = String.valueOf(e.getMessage());
                 log.warn("the old TLS files stay in use: {}", problem);
-                status = status.toBuilder().setProblem(problem).build();
             }
-            return false;
         }
+        return switched;
     }
 
-    private static TlsStatus check(TlsCredentials credentials, String node, String host)
-            throws TlsException {
-        List<X509Certificate> chain = credentials.chain();
-        X509Certificate own = chain.get(0);
-        Certificates.checkNode(own, node, host);
-        TrustedAuthorities trusted = credentials.authorities();
-        trusted.verify(chain, Side.CLIENT, Instant.now());
-        X509Certificate signer = trusted.verify(chain, Side.SERVER, Instant.now());
-        Instant expiry = Stream.concat(chain.stream(), Stream.of(signer))
-                .map(Certificates::validUntil)
-                .min(Comparator.naturalOrder())
-                .orElseThrow();
+    private InUse check(TlsCredentials forClients, TlsCredentials forPeers) throws TlsException {
+        Instant now = Instant.now();
+        Certificates.checkNode(forPeers.chain().get(0), node, host);
+        List<CertificatePath> paths = new ArrayList<>();
+        paths.add(lastingPath(forPeers, Side.CLIENT, now));
+        paths.add(lastingPath(forPeers, Side.SERVER, now));
+        if (forClients != forPeers) {
+            paths.add(pathForClients(forClients, now));
+        }
+        X509Certificate own = forClients.chain().get(0);
+        X509Certificate signer = paths.get(paths.size() - 1).authority();
         TlsStatus.Builder status = TlsStatus.newBuilder()
                 .setName(Certificates.name(own))
                 .setSigner(Certificates.signer(own))
-                .setValidUntilMs(expiry.toEpochMilli())
+                .setValidUntilMs(earliestMs(paths.stream().map(CertificatePath::validUntil)))
+                .setRenewByMs(earliestMs(paths.stream().map(CertificatePath::renewBy)))
                 .setSignerKey(Certificates.fingerprint(signer.getPublicKey()));
-        trusted.certificates()
+        paths.stream()
+                .map(CertificatePath::violation)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .ifPresent(status::setViolation);
+        forClients
+                .authorities()
+                .certificates()
                 .forEach(ca -> status.addTrustedKeys(Certificates.fingerprint(ca.getPublicKey())));
-        return status.build();
+        return new InUse(forClients, forPeers, new TlsServer(forClients, forPeers), status.build());
+    }
+
+    private static long earliestMs(Stream<Instant> times) {
+        return Collections.min(times.toList()).toEpochMilli();
+    }
+
+    /** Returns the path that stays valid longest. A cross-signed chain has more than one. */
+    private CertificatePath lastingPath(TlsCredentials own, Side side, Instant now)
+            throws TlsException {
+        CertificatePath path = verify(own.authorities(), own.chain(), side, now);
+        while (true) {
+            try {
+                Instant later = path.validUntil().plusSeconds(1);
+                path = own.authorities().verify(own.chain(), side, later).withinConstraints();
+            } catch (TlsException noLaterPath) {
+                return path;
+            }
+        }
+    }
+
+    /**
+     * Checks a certificate that only clients see. As in etcd, it need not come from the CA of the
+     * clients' certificates, because the node cannot know which CAs its clients trust.
+     */
+    private CertificatePath pathForClients(TlsCredentials own, Instant now) throws TlsException {
+        X509Certificate leaf = own.chain().get(0);
+        TrustedAuthorities.checkLeaf(leaf, Side.SERVER, now);
+        try {
+            return lastingPath(own, Side.SERVER, now);
+        } catch (TlsException otherCa) {
+            return new CertificatePath(List.of(leaf), null);
+        }
     }
 }

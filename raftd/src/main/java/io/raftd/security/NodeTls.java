@@ -9,9 +9,12 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.security.NodeCertificate.InUse;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateClaims;
+import io.raftd.tls.CertificatePath;
 import io.raftd.tls.Certificates;
+import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsException;
 import io.raftd.tls.TrustedAuthorities;
 import io.raftd.tls.TrustedAuthorities.Side;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
@@ -29,65 +33,104 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adds TLS to a node's connections and authenticates the other side. When the CAs or the access
- * policy change, this class closes the connections that are no longer allowed. This class is
- * thread-safe.
+ * policy change, or a client's certificate expires, this class closes the connections that are no
+ * longer allowed. This class is thread-safe.
  */
 public final class NodeTls {
     private static final Logger log = LoggerFactory.getLogger(NodeTls.class);
 
     private final NodeCertificate certificate;
-    private final boolean acceptsPlain;
+    private final Accepted accepted;
     private final PeerAdmission peers;
     private final AuditTrail audit;
     private final Executor thread;
     private final HandshakeQueue queue;
     private final Map<Channel, Admitted> admitted = new ConcurrentHashMap<>();
+    private final TlsWarnings warnings = new TlsWarnings();
     private volatile AccessPolicy policy;
 
-    /** The inputs and the result of the certificate check that admitted an open connection. */
-    private record Admitted(List<X509Certificate> chain, Side side, Instant at, AccessRole role) {}
+    /**
+     * The kinds of connection that a node accepts.
+     *
+     * @param plain whether connections without TLS are allowed too
+     * @param tlsVersions the JDK's names of the allowed versions
+     */
+    public record Accepted(boolean plain, List<String> tlsVersions) {}
+
+    /**
+     * What the other side presented in a handshake.
+     *
+     * @param asPeer whether the connection uses the peers' certificate and CAs
+     */
+    private record Presented(List<X509Certificate> chain, Side side, boolean asPeer, Instant at) {}
+
+    /**
+     * The check that admitted an open connection.
+     *
+     * @param isNode whether this node has dialled the other side, or that has proved to be a node
+     */
+    private record Admitted(
+            Presented presented, CertificatePath path, AccessRole role, boolean isNode) {}
 
     /**
      * Creates the TLS layer of a node.
      *
-     * @param acceptsPlain whether connections without TLS are allowed too
      * @param thread a single thread for cryptography
      */
     public NodeTls(
             NodeCertificate certificate,
             AccessPolicy policy,
-            boolean acceptsPlain,
+            Accepted accepted,
             PeerAdmission peers,
             AuditTrail audit,
             Executor thread) {
         this.certificate = certificate;
         this.policy = policy;
-        this.acceptsPlain = acceptsPlain;
+        this.accepted = accepted;
         this.peers = peers;
         this.audit = audit;
         this.thread = thread;
         queue = new HandshakeQueue(thread);
+        restartWarnings();
     }
 
     public boolean acceptsPlain() {
-        return acceptsPlain;
+        return accepted.plain;
     }
 
     /**
      * Checks the caller's claim to be node {@code id} at {@code host}. Throws if the check fails.
      */
     public void checkPeer(
-            Caller caller, String id, String host, ReplicaId self, @Nullable Configuration members)
+            Channel channel,
+            Caller caller,
+            String id,
+            String host,
+            ReplicaId self,
+            @Nullable Configuration members)
             throws TlsException {
-        if (caller.certificate() != null
-                && caller.role() != AccessRole.ADMIN
-                && policy.lists(caller.certificate())) {
+        X509Certificate presented = caller.certificate();
+        if (presented == null) {
+            // The node has accepted this plain connection because of --accept-plain.
+            return;
+        }
+        InUse own = certificate.inUse();
+        Admitted facts = admitted.get(channel);
+        if (own.separatesCas() && (facts == null || !facts.presented.asPeer)) {
             throw new TlsException(
-                    Certificates.describe(caller.certificate()) + " has only the role "
-                            + caller.role(),
+                    Certificates.describe(presented) + " was presented as a client's, but "
+                            + self.node() + " has other CAs for its peers",
+                    "upgrade " + id + ", and give it --peer-cacert, --peer-cert and --peer-key");
+        }
+        boolean vouchedFor = own.hasPeerCa() || caller.role() == AccessRole.ADMIN;
+        if (!vouchedFor && policy.lists(presented)) {
+            throw new TlsException(
+                    Certificates.describe(presented) + " has only the role " + caller.role(),
                     "if it is a node, map it to admin under [roles] on " + self.node());
         }
-        peers.check(caller, id, host, self, members);
+        peers.check(presented, vouchedFor, id, host, self, members);
+        admitted.computeIfPresent(
+                channel, (same, was) -> new Admitted(was.presented, was.path, was.role, true));
     }
 
     public AuditTrail audit() {
@@ -95,18 +138,20 @@ public final class NodeTls {
     }
 
     public TlsStatus status() {
-        return certificate.status().toBuilder().setAcceptsPlain(acceptsPlain).build();
+        TlsStatus.Builder status = certificate.status().toBuilder().setAcceptsPlain(accepted.plain);
+        warnings.addTo(status);
+        return status.build();
     }
 
     /** Returns the caller of a plain connection, or throws if the node requires TLS. */
     public Caller acceptPlain(Channel channel) throws TlsException {
-        if (!acceptsPlain) {
+        if (!accepted.plain) {
             throw audited(
                     channel,
                     List.of(),
                     new TlsException(
-                            "the node requires TLS with a certificate signed by '"
-                                    + status().getSigner() + "', but the connection is plain",
+                            "the node requires TLS with a certificate signed by '" + clientCa()
+                                    + "', but the connection is plain",
                             "run again with --tls DIR"));
         }
         return new Caller(null, AccessRole.ADMIN, ByteString.EMPTY, Caller.hostOf(channel), audit);
@@ -120,18 +165,23 @@ public final class NodeTls {
      * @param urgent whether this handshake may overtake others
      */
     public Future<Caller> accept(Channel channel, List<String> protocols, boolean urgent) {
-        SSLEngine engine = certificate.credentials().newUnverifiedServerEngine();
+        SSLEngine engine = certificate.inUse().server().newUnverifiedEngine(accepted.tlsVersions);
         engine.setHandshakeApplicationProtocolSelector((unused, offered) ->
                 protocols.stream().filter(offered::contains).findFirst().orElse(""));
         return secure(channel, engine, Side.CLIENT, urgent);
     }
 
     /**
-     * Starts TLS on an outgoing connection. The future works as in {@link #accept}. It fails with
-     * NotSslRecordException if the other node does not use TLS.
+     * Starts TLS on a connection to a peer at {@code host}. The future works as in {@link #accept}.
+     * It fails with NotSslRecordException if the other node does not use TLS.
      */
-    public Future<Caller> connect(Channel channel) {
-        return secure(channel, certificate.credentials().newClientEngine(), Side.SERVER, true);
+    public Future<Caller> connect(Channel channel, String host) {
+        // Older nodes know only the second name.
+        SSLEngine engine = certificate
+                .inUse()
+                .forPeers()
+                .newClientEngine(host, TlsCredentials.PEER_ALPN, TlsCredentials.ALPN);
+        return secure(channel, engine, Side.SERVER, true);
     }
 
     private Future<Caller> secure(Channel channel, SSLEngine engine, Side other, boolean urgent) {
@@ -140,13 +190,16 @@ public final class NodeTls {
         Promise<Caller> result = channel.eventLoop().newPromise();
         handler.handshakeFuture().addListener(handshake -> {
             if (!handshake.isSuccess()) {
-                result.tryFailure(explain(channel, handshake.cause()));
+                result.tryFailure(explain(channel, handshake.cause(), other));
                 return;
             }
             executor.execute(() -> {
                 List<X509Certificate> chain = Certificates.presented(engine.getSession());
+                boolean asPeer = other == Side.SERVER
+                        || TlsCredentials.PEER_ALPN.equals(engine.getApplicationProtocol());
                 try {
-                    result.trySuccess(admit(channel, chain, other));
+                    result.trySuccess(
+                            admit(channel, new Presented(chain, other, asPeer, Instant.now())));
                 } catch (TlsException e) {
                     result.tryFailure(audited(channel, chain, e));
                 } catch (RuntimeException e) {
@@ -159,44 +212,66 @@ public final class NodeTls {
     }
 
     /** Audits and explains a handshake that one side rejected. Returns other failures unchanged. */
-    private Throwable explain(Channel channel, Throwable failure) {
+    private Throwable explain(Channel channel, Throwable failure, Side other) {
         TlsException refusal = TlsException.within(failure);
         if (refusal == null && failure instanceof SSLHandshakeException) {
             refusal = new TlsException(
                     "the TLS handshake with this node's "
                             + Certificates.describe(
-                                    certificate.credentials().chain().get(0)) + " failed: "
+                                    credentials(other == Side.SERVER).chain().get(0))
+                            + " failed: "
                             + Certificates.shorten(String.valueOf(failure.getMessage())),
                     "on the other side, run: raftctl tls show DIR");
         }
         return refusal == null ? failure : audited(channel, List.of(), refusal);
     }
 
-    private Caller admit(Channel channel, List<X509Certificate> chain, Side side)
-            throws TlsException {
-        if (chain.isEmpty()) {
+    private TlsCredentials credentials(boolean forPeers) {
+        return forPeers ? certificate.inUse().forPeers() : certificate.inUse().forClients();
+    }
+
+    private Caller admit(Channel channel, Presented presented) throws TlsException {
+        if (presented.chain.isEmpty()) {
             throw new TlsException(
-                    "the node requires a certificate signed by '" + status().getSigner()
+                    "the node requires a certificate signed by '" + clientCa()
                             + "', but the client sent none",
                     "run again with --tls DIR");
         }
-        Instant now = Instant.now();
-        AccessRole role = verify(chain, side, now);
-        admitted.put(channel, new Admitted(chain, side, now, role));
+        X509Certificate leaf = presented.chain.get(0);
+        CertificatePath path = verify(presented, presented.at);
+        AccessRole role = policy.roleOf(leaf);
+        warnings.admitted(policy, leaf);
+        admitted.put(channel, new Admitted(presented, path, role, presented.side == Side.SERVER));
         channel.closeFuture().addListener(closed -> admitted.remove(channel));
-        ByteString prefix =
-                ByteString.copyFromUtf8(CertificateClaims.of(chain.get(0)).prefix());
-        return new Caller(chain.get(0), role, prefix, Caller.hostOf(channel), audit);
+        ByteString prefix = ByteString.copyFromUtf8(CertificateClaims.of(leaf).prefix());
+        return new Caller(leaf, role, prefix, Caller.hostOf(channel), audit);
     }
 
-    private AccessRole verify(List<X509Certificate> chain, Side side, Instant at)
-            throws TlsException {
+    private String clientCa() {
+        InUse own = certificate.inUse();
+        return own.separatesCas()
+                ? Certificates.name(
+                        own.forClients().authorities().certificates().get(0))
+                : own.status().getSigner();
+    }
+
+    private CertificatePath verify(Presented presented, Instant at) throws TlsException {
         // Unauthenticated callers see the refusal, so it must not reveal the CA file's path.
-        new TrustedAuthorities(
-                        certificate.credentials().authorities().certificates(),
-                        "the node's CA file")
-                .verify(chain, side, at);
-        return policy.roleOf(chain.get(0));
+        TrustedAuthorities trusted = new TrustedAuthorities(
+                credentials(presented.asPeer).authorities().certificates(),
+                presented.asPeer && certificate.inUse().separatesCas()
+                        ? "the node's CA file for peers"
+                        : "the node's CA file");
+        CertificatePath path = certificate.verify(trusted, presented.chain, presented.side, at);
+        noteViolation(path.violation());
+        warnings.verified(presented.chain.get(0));
+        return path;
+    }
+
+    private void noteViolation(@Nullable String violation) {
+        if (violation != null && !violation.isEmpty()) {
+            warnings.tolerated(violation);
+        }
     }
 
     private TlsException audited(
@@ -210,43 +285,70 @@ public final class NodeTls {
         return refusal;
     }
 
-    /** Rereads the certificate files. This call may block. */
-    public void reloadFiles() {
+    /**
+     * Rereads the certificate files, and disconnects the clients whose certificates have expired.
+     * This call may block.
+     */
+    public void refresh(Instant now) {
         if (certificate.reload()) {
-            recheckAll();
+            restartWarnings();
+            recheck(facts -> true, now);
+        } else {
+            admitted.values().forEach(facts -> noteViolation(facts.path.violation()));
+            recheck(facts -> !facts.isNode && now.isAfter(facts.path.validUntil()), now);
         }
     }
 
     public void setPolicy(AccessPolicy changed) {
+        warnings.reloaded("");
         if (!changed.equals(policy)) {
             policy = changed;
             log.info("deny and [roles] reloaded");
-            recheckAll();
+            restartWarnings();
+            recheck(facts -> true, Instant.now());
         }
     }
 
+    /** Reports in the node's status that the old rules stay in force, until the next reload. */
+    public void reloadFailed(String cause) {
+        warnings.reloaded(cause);
+    }
+
+    private void restartWarnings() {
+        warnings.restart(policy.flaws(certificate));
+        noteViolation(certificate.status().getViolation());
+    }
+
     /**
-     * Checks all admitted connections again. The iteration runs on the handshake thread, after that
+     * Checks admitted connections again. The iteration runs on the handshake thread, after that
      * thread's current task. It therefore includes a connection that is being admitted at the time
      * of this call.
      */
-    private void recheckAll() {
-        thread.execute(() -> admitted.forEach((channel, facts) ->
-                queue.executorFor(channel, true).execute(() -> recheck(channel, facts))));
+    private void recheck(Predicate<Admitted> which, Instant now) {
+        thread.execute(() -> admitted.forEach((channel, facts) -> {
+            if (which.test(facts)) {
+                queue.executorFor(channel, true).execute(() -> recheck(channel, facts, now));
+            }
+        }));
     }
 
     /**
      * Closes a connection whose rights have changed. The node sends no refusal, because the other
      * side may have a new certificate and should reconnect.
      *
-     * <p>A certificate's validity period is compared with the time of the handshake, not with the
-     * current time. A node that reloads its own certificate therefore stays connected to peers
-     * whose certificates have expired since the handshake.
+     * <p>A node's certificate need only have been valid at the time of the handshake. A cluster
+     * whose certificates expire thus keeps its quorum until they are renewed.
      */
-    private void recheck(Channel channel, Admitted facts) {
+    private void recheck(Channel channel, Admitted facts, Instant now) {
+        Presented presented = facts.presented;
         boolean unchanged = false;
         try {
-            unchanged = verify(facts.chain, facts.side, facts.at) == facts.role;
+            boolean asAtHandshake = facts.isNode || now.isBefore(presented.at);
+            CertificatePath path = verify(presented, asAtHandshake ? presented.at : now);
+            unchanged = policy.roleOf(presented.chain.get(0)) == facts.role;
+            warnings.admitted(policy, presented.chain.get(0));
+            admitted.computeIfPresent(
+                    channel, (same, was) -> new Admitted(presented, path, was.role, was.isNode));
         } catch (TlsException e) {
             log.info("closing the connection with {}: {}", Caller.hostOf(channel), e.getMessage());
         } finally {

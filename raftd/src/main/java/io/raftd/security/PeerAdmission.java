@@ -3,7 +3,6 @@ package io.raftd.security;
 import io.raftd.protocol.Endpoint;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ReplicaId;
-import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsException;
@@ -28,24 +27,22 @@ public record PeerAdmission(Map<String, String> bootstrap, List<String> join) {
     /**
      * Throws unless the caller is the node that it claims to be.
      *
+     * @param vouchedFor whether the certificate may act as a node that this node does not know yet:
+     *     it has the role admin, or comes from a CA that is only for peers
      * @param claimedHost the host at which the caller says that it listens
      * @param configuration this node's view of the members, or null if this node has no cluster yet
      */
     void check(
-            Caller caller,
+            X509Certificate certificate,
+            boolean vouchedFor,
             String claimedId,
             String claimedHost,
             ReplicaId self,
             @Nullable Configuration configuration)
             throws TlsException {
-        X509Certificate certificate = caller.certificate();
-        if (certificate == null) {
-            // The node has accepted this plain connection because of --accept-plain.
-            return;
-        }
         CertificateClaims claims = CertificateClaims.of(certificate);
         List<String> hosts = knownHosts(claimedId, configuration);
-        if (hosts.isEmpty() && (!claims.isExternal() || caller.role() == AccessRole.ADMIN)) {
+        if (hosts.isEmpty() && (!claims.isExternal() || vouchedFor)) {
             hosts = List.of(claimedHost);
         }
         boolean joining = configuration == null || configuration.member(self) == null;

@@ -16,18 +16,22 @@ import io.raftd.protocol.wire.Txn;
 import io.raftd.text.Advice;
 import io.raftd.text.ShellWord;
 import io.raftd.tls.AccessRole;
+import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.Certificates;
 import java.security.cert.X509Certificate;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Defines the role that each kind of client request needs, and checks that the caller has that
  * role.
  */
 public final class Permissions {
+    private static final Logger log = LoggerFactory.getLogger(Permissions.class);
     private static final String OUTSIDE_PREFIX = "outside the certificate's prefix";
 
     private Permissions() {}
@@ -68,8 +72,11 @@ public final class Permissions {
             // The audit trail must not quote the key prefix, because clients with the monitor role
             // can read the trail but may not see keys.
             boolean roleSuffices = caller.role().includes(neededFor(request));
-            caller.record(
-                    action(request), ErrorCode.DENIED, roleSuffices ? OUTSIDE_PREFIX : refusal);
+            String reason = roleSuffices ? OUTSIDE_PREFIX : refusal;
+            // etcd's clients are told only "permission denied", so the log has to say why.
+            if (caller.record(action(request), ErrorCode.DENIED, reason)) {
+                log.warn("refused a request from {}: {}", caller.host(), reason);
+            }
         }
         return refusal;
     }
@@ -93,11 +100,13 @@ public final class Permissions {
             return null;
         }
         AccessRole needed = neededFor(request);
-        String problem;
         if (!caller.role().includes(needed)) {
-            problem = " has the role " + caller.role() + ", but '" + action(request) + "' needs "
-                    + needed;
-        } else if (needed != AccessRole.MONITOR
+            return Advice.join(
+                    Certificates.describe(certificate) + " has the role " + caller.role()
+                            + ", but '" + action(request) + "' needs " + needed,
+                    howToGet(needed, certificate));
+        }
+        if (needed != AccessRole.MONITOR
                 && !caller.prefix().isEmpty()
                 && !staysWithin(request, caller.prefix())) {
             String prefix = caller.prefix().toStringUtf8();
@@ -105,12 +114,15 @@ public final class Permissions {
                     Certificates.describe(certificate) + " allows only keys that start with '"
                             + prefix + "'",
                     stepWithin(prefix, request, needed));
-        } else {
-            return null;
         }
-        return Advice.join(
-                Certificates.describe(certificate) + problem,
-                "raftctl tls client DIR NAME --role " + needed);
+        return null;
+    }
+
+    private static String howToGet(AccessRole role, X509Certificate certificate) {
+        return CertificateClaims.statesRole(certificate)
+                ? "raftctl tls client DIR NAME --role " + role
+                : "add \"" + Certificates.shortName(certificate) + "\" = \"" + role
+                        + "\" under [roles] in each node's configuration file, and send SIGHUP";
     }
 
     /** Returns the next step for a caller whose request reaches beyond its prefix. */

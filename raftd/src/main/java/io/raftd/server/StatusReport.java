@@ -30,8 +30,6 @@ import org.jspecify.annotations.Nullable;
  * its metrics.
  */
 public final class StatusReport {
-    private static final long EXPIRY_WARNING_MS = TimeUnit.DAYS.toMillis(30);
-
     private final Supplier<NodeStatus> node;
     private final Gauges gauges;
     private final Housekeeping housekeeping;
@@ -153,7 +151,7 @@ public final class StatusReport {
             return;
         }
         status.setTls(tls);
-        if (tls.getValidUntilMs() - status.getWallTimeMs() < EXPIRY_WARNING_MS) {
+        if (status.getWallTimeMs() > tls.getRenewByMs()) {
             status.addAlarms("CERTIFICATE_EXPIRES");
         }
         if (!tls.getProblem().isEmpty()) {
@@ -161,6 +159,15 @@ public final class StatusReport {
         }
         if (tls.getAcceptsPlain()) {
             status.addAlarms("ACCEPTS_PLAIN");
+        }
+        if (!tls.getViolation().isEmpty()) {
+            status.addAlarms("CERTIFICATE_CONSTRAINT");
+        }
+        if (!tls.getFailedReload().isEmpty()) {
+            status.addAlarms("RELOAD_FAILED");
+        }
+        if (!tls.getFlawedRule().isEmpty()) {
+            status.addAlarms("RULE_MATCHES_NOTHING");
         }
     }
 

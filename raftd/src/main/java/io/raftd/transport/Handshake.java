@@ -96,11 +96,11 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         Hello hello = parse(frame);
         boolean relay = hello.getPurpose() == Hello.Purpose.RELAY;
         if (hello.getPurpose() != Hello.Purpose.CLIENT && !relay) {
-            checkNodeIdentity(sender, hello);
+            checkNodeIdentity(ctx, sender, hello);
         } else if (!hello.getNode().isEmpty()) {
             // This client is a member that forwards writes. It is given the writer role here,
             // because a certificate from an external certificate authority names no role.
-            checkNodeIdentity(sender, hello);
+            checkNodeIdentity(ctx, sender, hello);
             sender = sender.withRole(AccessRole.WRITER);
         }
         listener.onHello(hello);
@@ -135,7 +135,8 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     }
 
     /** Throws unless the sender's certificate belongs to the node that the HELLO names. */
-    private void checkNodeIdentity(Caller sender, Hello hello) throws IOException {
+    private void checkNodeIdentity(ChannelHandlerContext ctx, Caller sender, Hello hello)
+            throws IOException {
         NodeTls tls = listener.local.tls();
         if (tls == null) {
             return;
@@ -143,6 +144,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         NodeStatus now = listener.local.status().get();
         try {
             tls.checkPeer(
+                    ctx.channel(),
                     sender,
                     NodeId.parse(hello.getNode()),
                     Endpoint.parseStored(hello.getAddress()).host(),

@@ -341,7 +341,7 @@ final class PeerLink implements ForwardingLink {
             if (tls == null) {
                 sendHello(ctx);
             } else {
-                var peer = tls.connect(ctx.channel());
+                var peer = tls.connect(ctx.channel(), Endpoint.parse(address).host());
                 peer.addListener(done -> {
                     if (peer.isSuccess()) {
                         authenticated(ctx, peer.getNow());

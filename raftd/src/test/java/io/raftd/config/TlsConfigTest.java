@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftd.security.AccessPolicy;
+import io.raftd.security.CertificateRule;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateAuthority;
 import io.raftd.tls.CertificateAuthority.Validity;
@@ -55,7 +56,9 @@ class TlsConfigTest {
                 "cacert='DIR/ca.crt';cert='DIR/tls.crt';key='DIR/tls.key';"
                         + "deny=[' web '];[roles];'CN = a, O = b'='Reader'");
         assertThat(requireNonNull(config.tls()).policy())
-                .isEqualTo(new AccessPolicy(Map.of("CN=a,O=b", AccessRole.READER), List.of("web")));
+                .isEqualTo(new AccessPolicy(
+                        Map.of(new CertificateRule("CN = a, O = b"), AccessRole.READER),
+                        List.of(new CertificateRule("web"))));
     }
 
     @ParameterizedTest
@@ -70,6 +73,10 @@ class TlsConfigTest {
                 "n2|tls='DIR';key='-----BEGIN secret'|the content of a PEM file",
                 "n2|insecure=true;deny=['web']|no effect without TLS",
                 "n2|insecure=true;accept-plain=true|no effect without TLS",
+                "n2|insecure=true;peer-cacert='DIR/ca.crt'|--peer-cacert has no effect without TLS",
+                "n2|tls='DIR';peer-cert='DIR/tls.crt'|--peer-key is missing",
+                "n2|tls='DIR';tls-min-version='1.1'|1.2 or 1.3",
+                "n2|tls='DIR';[roles];'issuer=CN = a'='reader'|is not a certificate subject",
                 "n2|tls='DIR';deny='web'|deny must be a list",
                 "n2|tls='DIR';[roles];a='reader';deny=['web']|put [roles] last",
                 "n2|tls='DIR';[roles];a='root'|monitor, reader, writer or admin"

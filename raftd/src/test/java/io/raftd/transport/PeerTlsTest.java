@@ -7,6 +7,7 @@ import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.security.AccessPolicy;
 import io.raftd.security.AuditTrail;
+import io.raftd.security.CertificateRule;
 import io.raftd.security.NodeCertificate;
 import io.raftd.security.NodeTls;
 import io.raftd.security.PeerAdmission;
@@ -67,9 +68,14 @@ class PeerTlsTest {
         Files.writeString(files.resolve(TlsFiles.CERTIFICATE), Pem.encode(key.chain()));
         Files.writeString(files.resolve(TlsFiles.KEY), Pem.encode(key.key()));
         return new NodeTls(
-                new NodeCertificate(TlsFiles.in(files), name, claims.hosts().get(0)),
+                new NodeCertificate(
+                        TlsFiles.in(files),
+                        TlsFiles.in(files),
+                        name,
+                        claims.hosts().get(0),
+                        false),
                 new AccessPolicy(Map.of(), List.of()),
-                false,
+                new NodeTls.Accepted(false, List.of("TLSv1.3")),
                 new PeerAdmission(Map.of(), List.of()),
                 new AuditTrail((type, fields) ->
                         audited.add(fields.get("who") + ": " + fields.get("action"))),
@@ -121,14 +127,16 @@ class PeerTlsTest {
         TestNode n1 = start(SampleMessages.N1, tls);
         TestNode n4 = start(N4, external("new", "127.0.0.1"));
         assertRefused(n4, n1, "claims to be n4, which n1 does not know");
-        tls.setPolicy(new AccessPolicy(Map.of("CN=new", AccessRole.ADMIN), List.of()));
+        tls.setPolicy(new AccessPolicy(
+                Map.of(new CertificateRule("CN=new"), AccessRole.ADMIN), List.of()));
         assertConnects(n4, n1);
     }
 
     @Test
     void clientOnAMembersHostCannotActAsThatMember() throws IOException {
         NodeTls tls = ofNode("n1");
-        tls.setPolicy(new AccessPolicy(Map.of("agent", AccessRole.READER), List.of()));
+        tls.setPolicy(new AccessPolicy(
+                Map.of(new CertificateRule("agent"), AccessRole.READER), List.of()));
         assertRefused(
                 start(SampleMessages.N2, external("agent", "127.0.0.1")),
                 start(SampleMessages.N1, tls),
@@ -142,7 +150,7 @@ class PeerTlsTest {
         TestNode n2 = start(SampleMessages.N2, ofNode("n2"));
         assertConnects(n1, n2);
         assertConnects(n2, n1);
-        tls.setPolicy(new AccessPolicy(Map.of(), List.of("n2")));
+        tls.setPolicy(new AccessPolicy(Map.of(), List.of(new CertificateRule("n2"))));
         assertRefused(n1, n2, "deny list");
         assertRefused(n2, n1, "deny list");
     }

@@ -3,7 +3,6 @@ package io.raftd.client.view;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -49,7 +48,11 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                         "cert expires",
                         false,
                         "the certificate of " + id + expiry(node),
-                        List.of("next: raftctl tls renew DIR " + id));
+                        List.of(
+                                node.getTls().getSigner().startsWith("raftd CA ")
+                                        ? "next: raftctl tls renew DIR " + id
+                                        : "next: have your CA renew it, and replace the files on "
+                                                + id));
             case "CERTIFICATE_UNUSABLE" ->
                 new AlarmText(
                         "cert unusable",
@@ -67,6 +70,32 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                         id + " accepts connections without TLS",
                         List.of("next: once all nodes and clients use TLS, restart " + id
                                 + " without --accept-plain"));
+            case "CERTIFICATE_CONSTRAINT" ->
+                new AlarmText(
+                        "cert breaks CA",
+                        false,
+                        id + " accepts what a CA forbids: " + node.getTls().getViolation(),
+                        List.of("next: replace that certificate, then restart each node with"
+                                + " --enforce-ca-constraints"));
+            case "RELOAD_FAILED" ->
+                new AlarmText(
+                        "reload failed",
+                        false,
+                        id
+                                + " could not reload its configuration, and keeps"
+                                + " the old deny and [roles]: "
+                                + node.getTls().getFailedReload(),
+                        List.of(
+                                "next: correct the file (raftd check tests it), then send " + id
+                                        + " SIGHUP",
+                                "do not restart " + id + " before that: it would not start"));
+            case "RULE_MATCHES_NOTHING" ->
+                new AlarmText(
+                        "useless rule",
+                        false,
+                        "on " + id + ", " + node.getTls().getFlawedRule(),
+                        List.of("next: copy a name or a subject from 'raftctl tls show FILE -o"
+                                + " wide', then send " + id + " SIGHUP"));
             default ->
                 new AlarmText(
                         "alarm",

@@ -474,8 +474,13 @@ final class ClusterViewBuilder {
     private void checkAlarms(Status node) {
         for (String alarm : node.getAlarmsList()) {
             Code code = switch (alarm) {
-                case "DIVERGED", "CERTIFICATE_EXPIRES", "CERTIFICATE_UNUSABLE", "ACCEPTS_PLAIN" ->
-                    Code.valueOf(alarm);
+                case "DIVERGED",
+                        "CERTIFICATE_EXPIRES",
+                        "CERTIFICATE_UNUSABLE",
+                        "ACCEPTS_PLAIN",
+                        "CERTIFICATE_CONSTRAINT",
+                        "RELOAD_FAILED",
+                        "RULE_MATCHES_NOTHING" -> Code.valueOf(alarm);
                 default -> Code.ALARM;
             };
             add(code, node.getNode(), AlarmText.of(alarm, node).message());

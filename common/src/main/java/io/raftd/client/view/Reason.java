@@ -37,7 +37,13 @@ public record Reason(Code code, @Nullable String node, String message) {
         CERTIFICATE_UNUSABLE,
         ACCEPTS_PLAIN,
         /** The last good backup is older than twice the configured backup interval. */
-        BACKUP_OVERDUE;
+        BACKUP_OVERDUE,
+        /** A certificate in use breaks a constraint of its CA, and the node tolerates that. */
+        CERTIFICATE_CONSTRAINT,
+        /** A node could not reload its configuration, so its old access rules stay in force. */
+        RELOAD_FAILED,
+        /** A rule in {@code deny} or {@code [roles]} can match no certificate. */
+        RULE_MATCHES_NOTHING;
 
         /**
          * Returns whether this is a warning about TLS. Such a problem does not affect requests yet.
@@ -45,7 +51,10 @@ public record Reason(Code code, @Nullable String node, String message) {
         public boolean isTlsWarning() {
             return this == CERTIFICATE_EXPIRES
                     || this == CERTIFICATE_UNUSABLE
-                    || this == ACCEPTS_PLAIN;
+                    || this == ACCEPTS_PLAIN
+                    || this == CERTIFICATE_CONSTRAINT
+                    || this == RELOAD_FAILED
+                    || this == RULE_MATCHES_NOTHING;
         }
 
         /** Returns whether this problem makes the cluster unavailable. */

@@ -96,7 +96,7 @@ public final class GrpcClient implements AutoCloseable {
         try {
             InetSocketAddress address =
                     new InetSocketAddress(InetAddress.getByName(endpoint.host()), endpoint.port());
-            SSLEngine engine = tls == null ? null : engine(tls);
+            SSLEngine engine = tls == null ? null : engine(tls, endpoint.host());
             client.onLoop(() -> client.dial(address, engine));
             client.result(client.ready);
             if (engine != null) {
@@ -110,10 +110,9 @@ public final class GrpcClient implements AutoCloseable {
         }
     }
 
-    private static SSLEngine engine(TlsCredentials tls) {
-        SSLEngine engine = tls.newClientEngine();
+    private static SSLEngine engine(TlsCredentials tls, String host) {
+        SSLEngine engine = tls.newClientEngine(host, "h2");
         SSLParameters parameters = engine.getSSLParameters();
-        parameters.setApplicationProtocols(new String[] {"h2"});
         // Older releases of etcd do not offer TLS 1.3.
         parameters.setProtocols(new String[] {"TLSv1.3", "TLSv1.2"});
         parameters.setCipherSuites(Arrays.stream(engine.getSupportedCipherSuites())

@@ -34,7 +34,8 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
      * before HTTP/2 (h2), because a client that offers both, such as curl, wants the JSON API. gRPC
      * clients offer only h2, so they still get HTTP/2.
      */
-    private static final List<String> ALPN = List.of(TlsCredentials.ALPN, "http/1.1", "h2");
+    private static final List<String> ALPN =
+            List.of(TlsCredentials.PEER_ALPN, TlsCredentials.ALPN, "http/1.1", "h2");
 
     private static final String HTTP2_START = "PRI ";
     private static final Set<String> HTTP_STARTS =
@@ -152,7 +153,8 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
         }
         SslHandler ssl = ctx.pipeline().get(SslHandler.class);
         return ssl.handshakeFuture().isSuccess()
-                && !TlsCredentials.ALPN.equals(ssl.engine().getApplicationProtocol());
+                && !List.of(TlsCredentials.PEER_ALPN, TlsCredentials.ALPN)
+                        .contains(ssl.engine().getApplicationProtocol());
     }
 
     private void refuse(

@@ -1,0 +1,56 @@
+package io.raftd.tls;
+
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The certificates that lead from a leaf to a trusted CA. Their signatures and dates are verified.
+ *
+ * @param certificates the leaf first, and the trusted CA last
+ * @param violation how the path breaks a CA's own constraints, or null if it does not
+ */
+public record CertificatePath(
+        List<X509Certificate> certificates, @Nullable String violation) {
+    private static final Duration LONGEST_WARNING = Duration.ofDays(30);
+
+    /** cert-manager and step-ca renew when a third of the lifetime is left, so warn later. */
+    private static final int LIFETIME_PER_WARNING = 5;
+
+    public X509Certificate authority() {
+        return certificates.get(certificates.size() - 1);
+    }
+
+    /** Returns the earliest expiry in the path. */
+    public Instant validUntil() {
+        return Collections.min(
+                certificates.stream().map(Certificates::validUntil).toList());
+    }
+
+    /**
+     * Returns when a renewal is overdue: a certificate has less than 30 days, and less than a fifth
+     * of its lifetime, left.
+     */
+    public Instant renewBy() {
+        return Collections.min(
+                certificates.stream().map(CertificatePath::renewBy).toList());
+    }
+
+    private static Instant renewBy(X509Certificate certificate) {
+        Instant until = Certificates.validUntil(certificate);
+        Duration share = Duration.between(Certificates.validFrom(certificate), until)
+                .dividedBy(LIFETIME_PER_WARNING);
+        return until.minus(Collections.min(List.of(share, LONGEST_WARNING)));
+    }
+
+    /** Returns this path, or throws if it breaks a CA's constraints. */
+    public CertificatePath withinConstraints() throws TlsException {
+        if (violation != null) {
+            throw new TlsException(violation, "get a certificate that its CA is allowed to issue");
+        }
+        return this;
+    }
+}

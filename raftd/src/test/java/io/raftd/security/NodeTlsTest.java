@@ -1,0 +1,195 @@
+package io.raftd.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.Future;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.tls.CertificateAuthority;
+import io.raftd.tls.CertificateAuthority.Validity;
+import io.raftd.tls.CertificateClaims;
+import io.raftd.tls.CertifiedKey;
+import io.raftd.tls.Pem;
+import io.raftd.tls.TlsCredentials;
+import io.raftd.tls.TlsFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.UUID;
+import javax.net.ssl.ExtendedSSLSession;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLEngine;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs real handshakes with a node's TLS layer, over channels in memory. */
+class NodeTlsTest {
+    private static final ReplicaId SELF = new ReplicaId("n1", new UUID(1, 1));
+    private static final List<String> PROTOCOLS =
+            List.of(TlsCredentials.PEER_ALPN, TlsCredentials.ALPN);
+
+    private final CertificateAuthority ca = CertificateAuthority.create(Validity.days(9));
+    private final Queue<Runnable> tasks = new ArrayDeque<>();
+
+    private final List<Connection> connections = new ArrayList<>();
+
+    @TempDir
+    private Path directory;
+
+    private final class Connection {
+        final EmbeddedChannel node = new EmbeddedChannel();
+        final EmbeddedChannel other = new EmbeddedChannel();
+        final Future<Caller> caller;
+
+        Connection(NodeTls tls, SSLEngine engine) {
+            connections.add(this);
+            caller = tls.accept(node, PROTOCOLS, false);
+            other.pipeline().addLast(new SslHandler(engine));
+            exchange();
+        }
+
+        void exchange() {
+            boolean busy;
+            do {
+                busy = !tasks.isEmpty();
+                runTasks();
+                busy |= pass(other, node);
+                busy |= pass(node, other);
+            } while (busy);
+        }
+
+        private boolean pass(EmbeddedChannel from, EmbeddedChannel to) {
+            from.runPendingTasks();
+            ByteBuf bytes = from.readOutbound();
+            if (bytes != null) {
+                to.pipeline().fireChannelRead(bytes).fireChannelReadComplete();
+            }
+            return bytes != null;
+        }
+    }
+
+    @AfterEach
+    void close() {
+        for (Connection connection : connections) {
+            for (EmbeddedChannel channel : List.of(connection.node, connection.other)) {
+                channel.pipeline().close();
+                channel.runPendingTasks();
+                channel.releaseOutbound();
+                channel.releaseInbound();
+            }
+        }
+    }
+
+    private void runTasks() {
+        while (!tasks.isEmpty()) {
+            tasks.remove().run();
+        }
+    }
+
+    private TlsFiles files(CertificateAuthority signer, String node, int days) throws IOException {
+        CertifiedKey key = signer.issue(
+                node, CertificateClaims.ofNode(node, List.of("n1.example")), Validity.days(days));
+        TlsFiles files = TlsFiles.in(Files.createTempDirectory(directory, node));
+        Files.writeString(files.ca(), Pem.encode(signer.signer().chain()));
+        Files.writeString(files.certificate(), Pem.encode(key.chain()));
+        Files.writeString(files.key(), Pem.encode(key.key()));
+        return files;
+    }
+
+    private NodeTls node(TlsFiles forClients, TlsFiles forPeers, String... versions)
+            throws IOException {
+        return new NodeTls(
+                new NodeCertificate(forClients, forPeers, "n1", "n1.example", false),
+                new AccessPolicy(Map.of(), List.of()),
+                new NodeTls.Accepted(false, List.of(versions)),
+                new PeerAdmission(Map.of(), List.of()),
+                new AuditTrail((type, fields) -> {}),
+                tasks::add);
+    }
+
+    private NodeTls node(String... versions) throws IOException {
+        TlsFiles own = files(ca, "n1", 9);
+        return node(own, own, versions);
+    }
+
+    private static SSLEngine engine(TlsFiles files, String protocol) throws IOException {
+        return TlsCredentials.load(files).newClientEngine("n1.example.", protocol);
+    }
+
+    @Test
+    void expiryDisconnectsAClientButNotANode() throws IOException {
+        NodeTls tls = node("TLSv1.3");
+        TlsFiles brief = files(ca, "n2", 1);
+        Connection client = new Connection(tls, engine(brief, TlsCredentials.PEER_ALPN));
+        Connection lasting = new Connection(tls, engine(files(ca, "n3", 5), TlsCredentials.ALPN));
+        Connection peer = new Connection(tls, engine(brief, TlsCredentials.ALPN));
+        tls.checkPeer(peer.node, peer.caller.getNow(), "n2", "n1.example", SELF, null);
+
+        tls.refresh(Instant.now());
+        runTasks();
+        assertThat(client.node.isOpen()).isTrue();
+        tls.refresh(Instant.now().plus(Duration.ofDays(2)));
+        runTasks();
+        assertThat(client.node.isOpen()).isFalse();
+        assertThat(lasting.node.isOpen()).isTrue();
+        assertThat(peer.node.isOpen()).isTrue();
+    }
+
+    @Test
+    void clientsCertificateIsNoNodeIfThePeersHaveTheirOwnCa() throws IOException {
+        CertificateAuthority peers = CertificateAuthority.create(Validity.days(9));
+        NodeTls tls = node(files(ca, "n1", 9), files(peers, "n1", 9), "TLSv1.3");
+        Connection client = new Connection(tls, engine(files(ca, "n2", 1), TlsCredentials.ALPN));
+        assertThatThrownBy(() ->
+                        tls.checkPeer(client.node, client.caller.getNow(), "n2", "h", SELF, null))
+                .hasMessageContaining("has other CAs for its peers");
+
+        TlsFiles n2 = files(peers, "n2", 1);
+        Connection peer = new Connection(tls, engine(n2, TlsCredentials.PEER_ALPN));
+        tls.checkPeer(peer.node, peer.caller.getNow(), "n2", "h", SELF, null);
+        TlsFiles other = files(ca, "n2", 1);
+        TlsFiles posing = new TlsFiles(n2.ca(), other.certificate(), other.key());
+        assertThat(new Connection(tls, engine(posing, TlsCredentials.PEER_ALPN)).caller.cause())
+                .hasMessageContaining("is not signed by a CA in the node's CA file for peers");
+    }
+
+    @Test
+    void sendsTheServerName() throws IOException {
+        Connection connection =
+                new Connection(node("TLSv1.3"), engine(files(ca, "n2", 1), TlsCredentials.ALPN));
+        var session = (ExtendedSSLSession)
+                connection.node.pipeline().get(SslHandler.class).engine().getSession();
+        assertThat(session.getRequestedServerNames())
+                .containsExactly(new SNIHostName("n1.example"));
+    }
+
+    @Test
+    void tls12IsOptionalAndCannotBeRenegotiated() throws IOException {
+        assertThat(new Connection(node("TLSv1.3"), tls12()).caller.cause())
+                .hasMessageContaining("handshake");
+
+        Connection connection = new Connection(node("TLSv1.3", "TLSv1.2"), tls12());
+        assertThat(connection.caller.isSuccess()).isTrue();
+        Future<?> again = connection.other.pipeline().get(SslHandler.class).renegotiate();
+        connection.exchange();
+        assertThat(again.cause()).isNotNull();
+    }
+
+    private SSLEngine tls12() throws IOException {
+        SSLEngine engine = engine(files(ca, "n2", 1), TlsCredentials.ALPN);
+        engine.setEnabledProtocols(new String[] {"TLSv1.2"});
+        engine.setEnabledCipherSuites(engine.getSupportedCipherSuites());
+        return engine;
+    }
+}
