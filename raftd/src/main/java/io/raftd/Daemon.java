@@ -1,5 +1,7 @@
 package io.raftd;
 
+import java.util.function.LongConsumer;
+
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.raftd.budget.Pools;
@@ -195,7 +197,8 @@ final class Daemon {
                 sockets, background, local, timeout.toMillis(), peerEvents(), this.fatal);
         InjectedFaults faults = instruments.faults();
         tracer = instrument(links, opened.recovered().self(), instruments);
-        metrics = new DaemonMetrics(storage, links, instruments.fsyncs(), tls, tracer);
+        metrics = new DaemonMetrics(storage, links, instruments.fsyncs(), tls, tracer, this::electionDeadline);
+        tracer.onCommit(((LongConsumer) commits::record).andThen(metrics::markCommitted));
         DiskThread snapshots = new DiskThread("raftd-snapshots", this.fatal);
         services = storeServices();
         Ports ports = new Ports(
@@ -259,8 +262,11 @@ final class Daemon {
                 config.timing().slowWrite(),
                 (fields, inTerm) -> journal.record("slow_write", inTerm, fields));
         peers.timeWith(made);
-        made.onCommit(commits::record);
         return made;
+    }
+
+    private long electionDeadline() {
+        return node.nextRaftTick();
     }
 
     private RpcApi etcdApi() {

@@ -1,5 +1,9 @@
 package io.raftd;
 
+import java.util.function.LongSupplier;
+import java.util.Map;
+import io.raftd.protocol.wire.Status;
+
 import io.raftd.metrics.Histogram;
 import io.raftd.metrics.Rate;
 import io.raftd.protocol.wire.Joiner;
@@ -7,6 +11,9 @@ import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.protocol.wire.WriteTrace;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Member;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
 import io.raftd.security.NodeTls;
 import io.raftd.server.Gauges;
 import io.raftd.storage.DataDirectory;
@@ -30,6 +37,10 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
     private final @Nullable NodeTls tls;
     private final WriteTracer tracer;
     private final Rate served = new Rate(System.nanoTime());
+    private final Histogram writes = new Histogram(TimeUnit.SECONDS.toNanos(1));
+    private final LongSupplier electionDeadline;
+    private long campaignTerm;
+    private long attempts;
     private long leaderChanges;
     private int servedInTurn;
 
@@ -42,12 +53,19 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
             PeerLinks links,
             Histogram fsyncs,
             @Nullable NodeTls tls,
-            WriteTracer tracer) {
+            WriteTracer tracer,
+            LongSupplier electionDeadline) {
+        this.electionDeadline = electionDeadline;
         this.storage = storage;
         this.links = links;
         this.fsyncs = fsyncs;
         this.tls = tls;
         this.tracer = tracer;
+    }
+
+    /** Records how long a batch of writes took from proposal to commit. */
+    void markCommitted(long ns) {
+        writes.record(System.nanoTime(), Math.max(0, ns));
     }
 
     /** Counts a completed read or write. */
@@ -70,6 +88,11 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
     public void accept(Event event) {
         if (event instanceof Event.LeaderChanged e && e.leader() != null) {
             leaderChanges++;
+            attempts = 0;
+        } else if (event instanceof Event.VotesRequested e) {
+            attempts = e.term() == campaignTerm ? attempts : 0;
+            attempts = e.preVote() ? attempts + 1 : Math.max(1, attempts);
+            campaignTerm = e.term();
         }
     }
 
@@ -108,7 +131,30 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
 
     @Override
     public @Nullable Long fsyncP99Us() {
-        Histogram.Summary last = fsyncs.summary(System.nanoTime());
+        return p99Us(fsyncs);
+    }
+
+    @Override
+    public @Nullable Long writeP99Us() {
+        return p99Us(writes);
+    }
+
+    @Override
+    public Map<ReplicaId, Long> roundTripsUs() {
+        return links.roundTripsUs();
+    }
+
+    @Override
+    public Status.Campaign campaign() {
+        long leftNs = Math.max(0, electionDeadline.getAsLong() - System.nanoTime());
+        return Status.Campaign.newBuilder()
+                .setAttempt(attempts)
+                .setNextAttemptMs(TimeUnit.NANOSECONDS.toMillis(leftNs))
+                .build();
+    }
+
+    private static @Nullable Long p99Us(Histogram durations) {
+        Histogram.Summary last = durations.summary(System.nanoTime());
         return last.count() == 0 ? null : TimeUnit.NANOSECONDS.toMicros(last.p99());
     }
 

@@ -343,6 +343,11 @@ public final class Node {
         return disk.wantsIdle() && idle - next < 0 ? idle : next;
     }
 
+    /** Returns when the core's next timer is due. For a candidate, that is its next attempt. */
+    public long nextRaftTick() {
+        return cluster == null ? 0 : cluster.raft.nextTick();
+    }
+
     private void take(Input input) {
         if (input instanceof Input.Completed c) {
             boolean busy = disk.isBusy();

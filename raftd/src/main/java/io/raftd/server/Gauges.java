@@ -1,9 +1,14 @@
 package io.raftd.server;
 
 import io.raftd.protocol.wire.Joiner;
+import java.util.Map;
+import io.raftd.protocol.wire.Status;
+
 import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.protocol.wire.WriteTrace;
 import io.raftd.raft.model.Member;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +30,19 @@ public interface Gauges {
      */
     @Nullable
     Long fsyncP99Us();
+
+    /**
+     * Returns the 99th percentile of the time from proposal to commit, in microseconds. Returns
+     * null if this node has not committed a write as the leader in the last second or two.
+     */
+    @Nullable
+    Long writeP99Us();
+
+    /** Returns the round-trip time to each connected peer, in microseconds. */
+    Map<ReplicaId, Long> roundTripsUs();
+
+    /** Describes this node's campaign. The result has a meaning only while the node campaigns. */
+    Status.Campaign campaign();
 
     /** Returns the rate of reads and writes over the last few seconds. */
     double opsPerSecond();

@@ -121,6 +121,9 @@ public final class StatusReport {
             status.setTransfer(transfer(now.snapshots().incoming()));
         }
         measure(status);
+        if (now.role() == RoleName.PRECANDIDATE || now.role() == RoleName.CANDIDATE) {
+            status.setCampaign(gauges.campaign());
+        }
         addTls(status, gauges.tls());
         if (faults != null) {
             status.setFaults(FaultRequests.wire(faults.active()));
@@ -292,5 +295,11 @@ public final class StatusReport {
         if (fsyncP99Us != null) {
             status.setForceP99Us(fsyncP99Us);
         }
+        Long writeP99Us = gauges.writeP99Us();
+        if (writeP99Us != null) {
+            status.setWriteP99Us(writeP99Us);
+        }
+        gauges.roundTripsUs()
+                .forEach((peer, us) -> status.addRoundTripsBuilder().setNode(peer.node()).setUs(us));
     }
 }

@@ -15,6 +15,11 @@ final class FrameBuffers {
 
     private FrameBuffers() {}
 
+    /** Returns a keepalive whose echo brings {@code id} back. */
+    static Frame keepalive(long id) {
+        return Frame.of(FrameKind.MESSAGE, id, Frame.EMPTY, Frame.EMPTY);
+    }
+
     static boolean isKeepalive(Frame frame) {
         return frame.kind() == FrameKind.MESSAGE
                 && frame.header().length == 0

@@ -72,6 +72,7 @@ final class PeerLink implements ForwardingLink {
     private boolean refused;
     private int failures;
     private int unanswered;
+    private @Nullable Long roundTripUs;
     /**
      * True if the peer closed a working connection and no handshake has succeeded since. While this
      * flag is set, ECONNREFUSED means that the peer's process has exited. Other connection failures
@@ -141,6 +142,20 @@ final class PeerLink implements ForwardingLink {
     @Nullable
     String problem() {
         return problem;
+    }
+
+    /** Returns the latest keepalive's round-trip time, or null if this connection has none. */
+    @Nullable
+    Long roundTripUs() {
+        return roundTripUs;
+    }
+
+    /**
+     * Returns the age of the connection, which serves as the id of a keepalive. It is never 0, the
+     * id of a keepalive that the peer sends unasked.
+     */
+    private long ageNs() {
+        return Math.max(1, System.nanoTime() - dialledAt);
     }
 
     void dial() {
@@ -250,6 +265,7 @@ final class PeerLink implements ForwardingLink {
 
     /** Marks the link as down. Logs the reason unless it equals the previous reason. */
     private void disconnected(String why) {
+        roundTripUs = null;
         ready = null;
         connection = null;
         if (!closed && !why.equals(problem)) {
@@ -294,7 +310,7 @@ final class PeerLink implements ForwardingLink {
             lose("it stopped answering");
         } else {
             unanswered++;
-            c.writeAndFlush(FrameBuffers.KEEPALIVE, c.voidPromise());
+            c.writeAndFlush(FrameBuffers.keepalive(ageNs()), c.voidPromise());
         }
     }
 
@@ -432,6 +448,8 @@ final class PeerLink implements ForwardingLink {
                 }
             } else if (!FrameBuffers.isKeepalive(frame)) {
                 lose("it answered with a " + frame.kind());
+            } else if (frame.id() > 0) {
+                roundTripUs = Math.max(0, ageNs() - frame.id()) / 1000;
             }
         }
 

@@ -380,6 +380,18 @@ public final class PeerLinks implements Transport, AutoCloseable {
         return problems;
     }
 
+    /** Returns the round-trip time to each connected peer, in microseconds. */
+    public Map<ReplicaId, Long> roundTripsUs() {
+        Map<ReplicaId, Long> times = new TreeMap<>();
+        peers.forEach((peer, link) -> {
+            Long us = link.roundTripUs();
+            if (us != null) {
+                times.put(peer, us);
+            }
+        });
+        return times;
+    }
+
     private void tick() {
         peers.values().forEach(PeerLink::tick);
         bootstrapLinks.values().removeIf(bootstrap -> !bootstrap.tick());

@@ -223,6 +223,9 @@ class RequestDispatcherTest {
         assertThat(status.getState()).isEqualTo("member");
         assertThat(status.getAlarmsList()).containsExactly("NO_SPACE");
         assertThat(status.getForceP99Us()).isEqualTo(250);
+        assertThat(status.getWriteP99Us()).isEqualTo(4100);
+        assertThat(status.getRoundTrips(0).getUs()).isEqualTo(400);
+        assertThat(status.hasCampaign()).isFalse();
         assertThat(status.getPeers(0).getLastContactMs()).isEqualTo(40);
         assertThat(status.getLease().getDurationMs()).isEqualTo(1000);
         assertThat(status.getLease().getMaxDriftPpm()).isEqualTo(10_000);

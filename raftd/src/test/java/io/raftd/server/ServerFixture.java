@@ -1,5 +1,8 @@
 package io.raftd.server;
 
+import io.raftd.protocol.wire.Faults;
+import io.raftd.protocol.wire.Status;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -256,6 +259,21 @@ final class ServerFixture {
         @Override
         public Long fsyncP99Us() {
             return 250L;
+        }
+
+        @Override
+        public Long writeP99Us() {
+            return 4100L;
+        }
+
+        @Override
+        public Map<ReplicaId, Long> roundTripsUs() {
+            return Map.of(N2, 400L);
+        }
+
+        @Override
+        public Status.Campaign campaign() {
+            return Status.Campaign.newBuilder().setAttempt(4).build();
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.raftd.transport;
 
+import java.util.Objects;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -122,6 +124,18 @@ class PeerLinksTest {
         await().atMost(SOON)
                 .untilAsserted(() ->
                         assertThat(n2.problems()).containsExactly("refused, MISMATCH: " + why));
+    }
+
+    @Test
+    void reportsRoundTripTimeOnlyWhileConnected() {
+        TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
+        long start = System.nanoTime();
+        n1.connect(n2.member());
+        Long us = await().atMost(SOON).until(() -> n1.roundTripsUs().get(SampleMessages.N2), Objects::nonNull);
+        assertThat(us).isBetween(1L, (System.nanoTime() - start) / 1000);
+        n2.close();
+        open.remove(n2);
+        await().atMost(SOON).until(() -> n1.roundTripsUs().isEmpty());
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.raftd.transport;
 
+import io.raftd.sim.Fault;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -231,6 +233,10 @@ final class TestNode implements AutoCloseable {
 
     List<Member> elsewhere() {
         return onLoop(links::elsewhere);
+    }
+
+    Map<ReplicaId, Long> roundTripsUs() {
+        return onLoop(links::roundTripsUs);
     }
 
     List<String> problems() {
