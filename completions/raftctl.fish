@@ -733,7 +733,7 @@ function __raftctl_options
             printf '%s\t%s\n' --once 'print one screen as text and exit'
             printf '%s\t%s\n' --view 'view to start with, 1 to 7'
             printf '%s\t%s\n' --record 'save a recording to a new file'
-            printf '%s\t%s\n' --replay 'play a recording at its original pace'
+            printf '%s\t%s\n' --replay 'play a recording, which you can pause, step and speed up'
         case 'elections history'
             printf '%s\t%s\n' --data-dir 'read the events from the data directory of a running or stopped node; can be repeated'
             printf '%s\t%s\n' --since 'start at this time (UTC), such as 03:20, 2026-01-31 or 2026-01-31T12:00:00Z'

@@ -1,7 +1,5 @@
 package io.raftd;
 
-import java.util.function.LongConsumer;
-
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.raftd.budget.Pools;
@@ -69,6 +67,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -197,7 +196,8 @@ final class Daemon {
                 sockets, background, local, timeout.toMillis(), peerEvents(), this.fatal);
         InjectedFaults faults = instruments.faults();
         tracer = instrument(links, opened.recovered().self(), instruments);
-        metrics = new DaemonMetrics(storage, links, instruments.fsyncs(), tls, tracer, this::electionDeadline);
+        metrics = new DaemonMetrics(
+                storage, links, instruments.fsyncs(), tls, tracer, this::electionDeadline);
         tracer.onCommit(((LongConsumer) commits::record).andThen(metrics::markCommitted));
         DiskThread snapshots = new DiskThread("raftd-snapshots", this.fatal);
         services = storeServices();

@@ -1,16 +1,11 @@
 package io.raftd;
 
-import java.util.function.LongSupplier;
-import java.util.Map;
-import io.raftd.protocol.wire.Status;
-
 import io.raftd.metrics.Histogram;
 import io.raftd.metrics.Rate;
 import io.raftd.protocol.wire.Joiner;
+import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.protocol.wire.WriteTrace;
-import io.raftd.raft.model.Event;
-import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
@@ -22,8 +17,10 @@ import io.raftd.trace.WriteTracer;
 import io.raftd.transport.PeerLinks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,7 +4,9 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.dashboard.model.DashboardOptions;
+import io.raftctl.dashboard.model.Playback;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.output.Text;
 import io.raftd.protocol.ErrorCode;
@@ -79,8 +81,8 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
                 .takes(Path.class, value -> record = value);
         syntax.option("--replay")
                 .label("FILE")
-                .about("play a recording at its original pace. If FILE is -, the recording is"
-                        + " read from stdin, and you must also give --once")
+                .about("play a recording, which you can pause, step and speed up. If FILE is -, it"
+                        + " is read from stdin, and you must also give --once")
                 .takes(Path.class, value -> replay = value);
         syntax.examples(
                 "raftctl dashboard",
@@ -156,20 +158,23 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
         return new TerminalEnvironment(globals().console().environment());
     }
 
-    private DashboardRunner runner(boolean replayed, long refreshMs) {
+    private DashboardRunner runner(@Nullable Playback playback, long refreshMs) {
+        ClusterContext context = playback == null ? globals().context() : null;
         DashboardOptions options = new DashboardOptions(
-                readonly || replayed,
+                readonly || playback != null,
                 ascii || !terminal().isUtf8(),
                 globals().colors("STDOUT"),
-                replayed,
-                refreshMs);
+                playback,
+                refreshMs,
+                context == null || context.name() == null
+                        ? null
+                        : new DashboardOptions.Context(context.name(), context.production()));
         return new DashboardRunner(globals(), options, view);
     }
 
     private int showCluster() {
         globals().endpoints();
-        globals().context();
-        DashboardRunner runner = runner(false, refresh.toMillis());
+        DashboardRunner runner = runner(null, refresh.toMillis());
         if (once) {
             return printOnce(runner);
         }
@@ -203,13 +208,14 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
         try (RecordingReader recording = isStream(file)
                 ? RecordingReader.open(globals().console().in(), "stdin")
                 : RecordingReader.open(file)) {
-            DashboardRunner runner = runner(true, recording.refreshMs());
+            RecordingPlayer player = new RecordingPlayer(recording);
+            DashboardRunner runner = runner(player, recording.refreshMs());
             int exit = 0;
             if (once) {
                 Stream<Poll> polls = Stream.generate(recording::next).takeWhile(Objects::nonNull);
                 runner.printOnce(polls, terminal().columns(), terminal().rows());
             } else {
-                exit = runner.live(new RecordingPlayer(recording));
+                exit = runner.live(player);
             }
             if (recording.truncation() != null) {
                 globals().say(recording.truncation());

@@ -80,6 +80,7 @@ final class DashboardProbe implements Closeable {
         var events = journals.next(answering);
         Map<String, LogTail> logs = tails.read(view);
         return Poll.of(clusterId, timeMs, sightings, events, logs, readUs, readError)
+                .withLogDenial(tails.denial())
                 .with(locks(view.leaderNode(), readUs != null));
     }
 

@@ -43,6 +43,7 @@ final class RecordingCodec {
         previousLogs = poll.logs();
         return Json.object(json -> locks(json.put("timeMs", poll.timeMs()), poll.locks())
                 .put("clusterId", Objects.toString(poll.cluster().clusterId(), null))
+                .put("logDenial", poll.logDenial())
                 .put("readUs", poll.readUs())
                 .put("unserved", poll.readError())
                 .array("nodes", poll.sightings(), RecordingCodec::sighting)
@@ -141,6 +142,7 @@ final class RecordingCodec {
                         logs,
                         poll.numberOrNull("readUs"),
                         poll.stringOrNull("unserved"))
+                .withLogDenial(poll.has("logDenial") ? poll.stringOrNull("logDenial") : null)
                 .with(previousLocks);
     }
 

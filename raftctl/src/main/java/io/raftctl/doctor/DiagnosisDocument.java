@@ -26,9 +26,15 @@ record DiagnosisDocument(Diagnosis diagnosis, SuggestedCommands commands) implem
         if (diagnosis.findings().isEmpty()) {
             page.line("No problems found");
         }
+        List<Finding> folded = page.style().wide() ? List.of() : minorSlowWrites();
         for (Finding finding : diagnosis.findings()) {
-            page.line("");
-            block(page, finding);
+            if (!folded.contains(finding)) {
+                page.line("");
+                block(page, finding);
+                if (finding.code() == FindingCode.SLOW_WRITES && !folded.isEmpty()) {
+                    page.line(INDENT + "Less often: " + SlowWriteCheck.causes(folded) + ".");
+                }
+            }
         }
         if (page.style().wide()) {
             page.line("");
@@ -36,6 +42,14 @@ record DiagnosisDocument(Diagnosis diagnosis, SuggestedCommands commands) implem
                     + Phrases.count(diagnosis.view().nodes().size(), "node") + " answered");
             page.line("Checks: " + String.join(", ", diagnosis.checked()));
         }
+    }
+
+    /** Returns the causes of slow writes after the commonest. Together they get one line. */
+    private List<Finding> minorSlowWrites() {
+        return diagnosis.findings().stream()
+                .filter(finding -> finding.code() == FindingCode.SLOW_WRITES)
+                .skip(1)
+                .toList();
     }
 
     private long answered() {

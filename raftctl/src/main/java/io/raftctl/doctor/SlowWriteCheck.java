@@ -4,7 +4,6 @@ import io.raftctl.events.timeline.EventTypes;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.events.timeline.SlowWriteText;
 import io.raftd.text.Phrases;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A check of {@code raftctl doctor} that summarizes the slow writes of the last ten minutes. Nodes
@@ -39,6 +39,16 @@ final class SlowWriteCheck implements DoctorCheck {
                 .sorted(Comparator.comparingLong(SlowWriteCheck::writes).reversed())
                 .map(events -> summary(facts, events))
                 .toList();
+    }
+
+    /** Names the causes of these findings, such as "fsync on n2 (12 writes)". */
+    static String causes(List<Finding> findings) {
+        return findings.stream()
+                .map(finding -> SlowWriteText.cause(
+                                String.valueOf(finding.evidence().get("step")),
+                                finding.nodes().get(0))
+                        + " (" + finding.evidence().get("writes") + " writes)")
+                .collect(Collectors.joining(", "));
     }
 
     private static long writes(List<NodeEvent> events) {

@@ -3,8 +3,13 @@ package io.raftctl.events;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.events.timeline.ElectionNarrator;
 import io.raftctl.events.timeline.EventOrder;
 import io.raftctl.events.timeline.EventTypes;
+import io.raftctl.events.timeline.ReorderBuffer;
+import io.raftctl.output.Text;
+import io.raftd.text.TerminalText;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl elections watch}: prints election events as they happen, until interrupted. */
@@ -17,8 +22,10 @@ final class ElectionsWatchCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Follow elections live",
-                "Prints timeouts, votes and new leaders as they happen, until you press Ctrl-C.",
-                "With --since, it first prints the election events since that time.",
+                "Tells each election as it happens, until you press Ctrl-C: who asks for votes,"
+                        + " who wins and why. If an election fails, it adds each voter's"
+                        + " answer and what is missing. -o jsonl prints the events instead.",
+                "With --since, it first prints the elections since that time.",
                 "To look at a past period or at a stopped node, use raftctl elections"
                         + " history.");
         source.describe(syntax);
@@ -41,6 +48,15 @@ final class ElectionsWatchCommand extends Verb implements Callable<Integer> {
                     .withNext("use " + option + " with raftctl elections history");
         }
         TimeRangeOptions.Span span = timeRange.span(System.currentTimeMillis());
+        if (globals().format().isJson()) {
+            printEvents(span);
+        } else {
+            narrate(span);
+        }
+        return 0;
+    }
+
+    private void printEvents(TimeRangeOptions.Span span) {
         EventStream stream = new EventStream(
                 globals(),
                 "elections watch",
@@ -55,6 +71,38 @@ final class ElectionsWatchCommand extends Verb implements Callable<Integer> {
             }
             stream.follow(journals);
         }
-        return 0;
+    }
+
+    /** Reads the past even without --since, because it names the voters and the former leader. */
+    private void narrate(TimeRangeOptions.Span span) {
+        ElectionNarrator narrator = new ElectionNarrator();
+        ReorderBuffer buffer = new ReorderBuffer();
+        try (RemoteJournals journals = JournalSourceOptions.running(globals())) {
+            Journals.Batch first = source.first(globals(), journals.next());
+            List<ElectionNarrator.Passage> past =
+                    narrator.next(EventOrder.ordered(first.found()), first::hasRead);
+            if (timeRange.hasBeginning()) {
+                print(past, span);
+            }
+            while (true) {
+                globals().pause(JournalSourceOptions.INTERVAL);
+                Journals.Batch batch = source.warn(globals(), journals.next());
+                print(narrator.next(buffer.next(batch.found()), batch::hasRead), span);
+            }
+        }
+    }
+
+    private void print(List<ElectionNarrator.Passage> passages, TimeRangeOptions.Span span) {
+        for (ElectionNarrator.Passage passage : passages) {
+            if (span.has(passage.timeMs())) {
+                String time = Text.clockWithMillis(passage.timeMs(), System.currentTimeMillis());
+                print(time + "  " + passage.sentence());
+                passage.details().forEach(line -> print(" ".repeat(time.length() + 4) + line));
+            }
+        }
+    }
+
+    private void print(String line) {
+        globals().output().write(TerminalText.escape(line) + "\n");
     }
 }

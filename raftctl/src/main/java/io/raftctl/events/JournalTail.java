@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JournalTail {
     /** How many of a journal's existing events to include at the start. */
-    private static final long LATEST = 200;
+    private static final long LATEST = 2000;
 
     private static final int MAX_PAGES = 4;
 

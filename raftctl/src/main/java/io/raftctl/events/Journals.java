@@ -2,7 +2,6 @@ package io.raftctl.events;
 
 import io.raftctl.events.CollectedEvents.Unread;
 import io.raftctl.events.timeline.NodeEvent;
-
 import java.io.Closeable;
 import java.util.List;
 
@@ -17,7 +16,12 @@ interface Journals extends Closeable {
      * @param unread the journals that could not be read at all
      * @param flaws descriptions of any damage in the journals that were read
      */
-    record Batch(List<NodeEvent> found, int read, List<Unread> unread, List<String> flaws) {}
+    record Batch(List<NodeEvent> found, int read, List<Unread> unread, List<String> flaws) {
+        /** Returns false if this node's journal is known to be missing from the batch. */
+        boolean hasRead(String node) {
+            return unread.stream().noneMatch(journal -> journal.name().equals(node));
+        }
+    }
 
     Batch next();
 

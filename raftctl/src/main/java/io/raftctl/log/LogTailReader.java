@@ -37,6 +37,8 @@ public final class LogTailReader {
     private final Duration timeout;
     private final Map<String, List<Line>> known = new HashMap<>();
 
+    private @Nullable String denial;
+
     /** Creates a reader that uses the probe's client, with the given timeout per request. */
     public LogTailReader(ClusterProbe probe, Duration timeout) {
         this.probe = probe;
@@ -46,6 +48,7 @@ public final class LogTailReader {
     /** Returns the tails by node id. Unreachable nodes and unreadable logs are left out. */
     public Map<String, LogTail> read(ClusterView view) {
         Map<String, LogTail> tails = new HashMap<>();
+        denial = null;
         for (NodeView node : view.nodes()) {
             Status status = node.status();
             String id = node.id();
@@ -59,6 +62,11 @@ public final class LogTailReader {
         return tails;
     }
 
+    /** Returns why a node denied the last {@link #read} access to its log, or null. */
+    public @Nullable String denial() {
+        return denial;
+    }
+
     /** Updates and returns one node's tail. Returns null if the log cannot be read. */
     private @Nullable List<Line> lines(String address, Status status) {
         List<Line> before = known.getOrDefault(address, List.of());
@@ -69,6 +77,9 @@ public final class LogTailReader {
             return now;
         } catch (Failure | DamageException e) {
             Failure.checkInterrupted();
+            if (e instanceof Failure failure && failure.code() == ErrorCode.DENIED) {
+                denial = failure.getMessage();
+            }
             return null;
         }
     }

@@ -205,7 +205,7 @@ class DashboardCommandTest {
         Result result = new Cli()
                 .stdin(pipe.toString(StandardCharsets.UTF_8))
                 .run("dashboard", "--once", "--replay", "-");
-        assertThat(result.out()).as(result.err()).contains("HEALTHY      leader n1");
+        assertThat(result.out()).as(result.err()).contains("HEALTHY   leader n1");
         assertThat(Path.of("-")).doesNotExist();
     }
 

@@ -80,4 +80,33 @@ class RecordingPlayerTest {
             assertThat(System.nanoTime() - begin).isLessThan(TimeUnit.SECONDS.toNanos(10));
         }
     }
+
+    @Test
+    void stepPlaysOnePollAtOnceAndPauses() throws InterruptedException {
+        try (RecordingReader recording = recording(0, 50_000, 50_001, 50_002);
+                RecordingPlayer player = new RecordingPlayer(recording)) {
+            UiEventQueue queue = new UiEventQueue();
+            player.start(queue);
+            assertThat(queue.next(10_000)).hasSize(1);
+            player.step();
+            assertThat(queue.next(10_000)).hasSize(1);
+            assertThat(player.isPaused()).isTrue();
+            assertThat(queue.next(50)).isEmpty();
+            assertThat(player.nowMs()).isEqualTo(FIRST + 50_000);
+            player.togglePause();
+            assertThat(queue.next(10_000)).isNotEmpty();
+        }
+    }
+
+    @Test
+    void fasterReplayShortensTheWaits() throws InterruptedException {
+        try (RecordingReader recording = recording(0, 32_000);
+                RecordingPlayer player = new RecordingPlayer(recording)) {
+            for (int i = 0; i < 10; i++) {
+                player.changeSpeed(true);
+            }
+            assertThat(player.speed()).isEqualTo(64);
+            assertThat(play(player)).hasSize(3);
+        }
+    }
 }

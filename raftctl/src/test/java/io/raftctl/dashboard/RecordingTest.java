@@ -310,4 +310,11 @@ class RecordingTest {
             assertThat(recording.error()).hasMessage(file + ":3: the line is not UTF-8 text");
         }
     }
+
+    @Test
+    void keepsWhyTheLogWasDenied() {
+        Poll denied = POLLS.get(0).withLogDenial("needs admin");
+        assertThat(new RecordingCodec().read(new RecordingCodec().write(denied)))
+                .isEqualTo(denied);
+    }
 }

@@ -108,7 +108,7 @@ class DashboardIT {
         tmux.press("Escape");
         tmux.await(screen -> !screen.contains(NODE_PAGE));
         tmux.press("Down");
-        tmux.await(screen -> screen.lines().anyMatch(line -> line.matches("\u25b8 . n2 .*")));
+        tmux.await(screen -> screen.lines().anyMatch(line -> line.matches(".*\u25b8 . n2 .*")));
     }
 
     /** Transfers leadership through the dialog and returns the new leader. */

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 public final class LaunchedDaemons
         implements ProcessCluster, BeforeEachCallback, AfterEachCallback {
-    private static final int MAX_DAEMONS = 5;
+    private static final int MAX_DAEMONS = 7;
 
     /** The first port to use, from {@code -Dcluster.port=N}. If null, any free ports are used. */
     private static final @Nullable Integer PORT = Integer.getInteger("cluster.port");
@@ -64,6 +64,24 @@ public final class LaunchedDaemons
     /** Bootstraps a cluster of n1, n2 and so on, and waits until every daemon is ready. */
     public void bootstrap(int count) {
         bootstrap(count, daemon -> {});
+    }
+
+    /** Bootstraps a cluster of nodes with these ids, and waits until every daemon is ready. */
+    public void bootstrap(List<String> ids) {
+        Map<String, String> addresses = new LinkedHashMap<>();
+        ids.forEach(id -> addresses.put(id, "127.0.0.1:" + ports.get(addresses.size())));
+        List<String> arguments = new ArrayList<>(options);
+        arguments.add("--bootstrap");
+        arguments.add(ids.stream()
+                .map(id -> id + "=" + addresses.get(id))
+                .collect(Collectors.joining(",")));
+        addresses.forEach((id, address) -> {
+            LaunchedDaemon daemon = new LaunchedDaemon(id, address, directory(id), arguments);
+            daemon.use(checkout);
+            all.put(id, daemon);
+            daemon.launch();
+        });
+        all.values().forEach(LaunchedDaemon::awaitReady);
     }
 
     /** Returns the value of {@code --bootstrap} for a cluster of this size. */

@@ -267,7 +267,7 @@ class LockIT {
             jobs.awaitWaiters("queue", i);
         }
         assertThat(cluster.inside("dashboard", "--once", "--view", "7").out())
-                .containsPattern("queue +sh .* 10\n");
+                .containsPattern("queue +sh .* 10 ");
         String leader = cluster.awaitLeader();
         cluster.signal("kill", leader);
         try (RaftdClient client = RaftdClient.connect(cluster.reach(ProcessCluster.BOUND))) {

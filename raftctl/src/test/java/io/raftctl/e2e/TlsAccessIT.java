@@ -218,6 +218,10 @@ class TlsAccessIT {
         assertDenied(cluster.as("reader"), "trace put k v", "needs writer");
         assertThat(cluster.as("monitor").inside("doctor").out()).doesNotContain("certificate");
         assertThat(cluster.as("monitor").inside("dashboard", "--once").out()).contains("HEALTHY");
+        assertThat(cluster.as("monitor")
+                        .inside("dashboard", "--once", "--view", "4")
+                        .out())
+                .contains("You may not read the log");
         checkPrefix(cluster.as("web"), backup);
         checkLocksAndWatches(cluster, large);
         checkLocksWithinPrefix(cluster.as("web"));

@@ -48,8 +48,10 @@ class TraceIT {
 
         assertThat(daemons.inside("events", "--type", "slow_write").out())
                 .contains("n3's disk takes", "the round trip to n3 takes", "n1's disk takes");
-        assertThat(daemons.inside("dashboard", "--once").out()).contains("n1's disk takes");
-        assertThat(daemons.inside("doctor").out())
+        assertThat(daemons.inside("dashboard", "--once", "--view", "5").out())
+                .contains("fsync on n1");
+        assertThat(daemons.inside("doctor").out()).containsOnlyOnce("SLOW_WRITES");
+        assertThat(daemons.inside("doctor", "-o", "wide").out())
                 .containsPattern("SLOW_WRITES: n3's disk takes .* for an fsync");
     }
 

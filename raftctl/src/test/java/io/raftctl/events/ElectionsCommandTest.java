@@ -325,4 +325,14 @@ class ElectionsCommandTest {
         assertThat(result.err())
                 .contains("bytes of events/00000000000000000001.events are damaged");
     }
+
+    @Test
+    void watchTellsElectionsInSentences() {
+        Result result = follow(1, "elections", "watch", "--since", "2023-11-14T22:13:21Z");
+        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(result.out().lines().map(String::strip))
+                .containsExactly(
+                        "2023-11-14 22:13:25.005Z  n2 won term 2 in 213 ms with the votes of"
+                                + " n2 and n3, after n1 was silent for 1.4 s");
+    }
 }

@@ -53,7 +53,7 @@ class JournalTailTest {
 
     @Test
     void startsNearEndOfLongJournalAndLimitsPagesPerCall() {
-        for (int i = 0; i < 300; i++) {
+        for (int i = 0; i < 2100; i++) {
             journals.event("n1", i, 1, "snapshot_taken", "index=" + i);
         }
         List<Long> seqs = new ArrayList<>();
@@ -65,7 +65,7 @@ class JournalTailTest {
         }
         assertThat(seqs)
                 .containsExactlyElementsOf(
-                        LongStream.rangeClosed(101, 300).boxed().toList());
+                        LongStream.rangeClosed(101, 2100).boxed().toList());
     }
 
     @Test

@@ -1,15 +1,13 @@
 package io.raftd.server;
 
 import io.raftd.protocol.wire.Joiner;
-import java.util.Map;
 import io.raftd.protocol.wire.Status;
-
 import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.protocol.wire.WriteTrace;
 import io.raftd.raft.model.Member;
-import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**

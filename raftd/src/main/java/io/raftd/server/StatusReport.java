@@ -300,6 +300,7 @@ public final class StatusReport {
             status.setWriteP99Us(writeP99Us);
         }
         gauges.roundTripsUs()
-                .forEach((peer, us) -> status.addRoundTripsBuilder().setNode(peer.node()).setUs(us));
+                .forEach((peer, us) ->
+                        status.addRoundTripsBuilder().setNode(peer.node()).setUs(us));
     }
 }

@@ -202,11 +202,21 @@ class RequestDispatcherTest {
         ask(Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()), Frame.EMPTY);
         assertThat(server.inputs).isEmpty();
         Status status = expect(client, 1, ErrorCode.OK).getStatus();
-        assertThat(status.getAllFields().keySet())
-                .as("every field is set except joint, learners, faults, backup_time_ms,"
-                        + " joiners and held_back_by. The check skips uptime_ms, which may be 0.")
-                .filteredOn(field -> !field.getName().equals("uptime_ms"))
-                .hasSize(Status.getDescriptor().getFields().size() - 7);
+        assertThat(Status.getDescriptor().getFields())
+                .filteredOn(field -> !status.getAllFields().containsKey(field))
+                .extracting(field -> field.getName())
+                .as("the fields that are not set; uptime_ms may be 0")
+                .isSubsetOf(
+                        "joint",
+                        "learners",
+                        "faults",
+                        "backup_time_ms",
+                        "held_back_by",
+                        "joiners",
+                        "state_full",
+                        "memory_warnings",
+                        "campaign",
+                        "uptime_ms");
         assertThat(status.getLearnersCount()).isZero();
         assertThat(status.getSnapshotIndex()).isEqualTo(12);
         assertThat(status.getSnapshotTerm()).isEqualTo(2);

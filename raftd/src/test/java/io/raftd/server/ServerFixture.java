@@ -1,8 +1,5 @@
 package io.raftd.server;
 
-import io.raftd.protocol.wire.Faults;
-import io.raftd.protocol.wire.Status;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -31,6 +28,7 @@ import io.raftd.protocol.wire.Put;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Session;
+import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.protocol.wire.WriteTrace;

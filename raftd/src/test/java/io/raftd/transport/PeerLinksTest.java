@@ -1,7 +1,5 @@
 package io.raftd.transport;
 
-import java.util.Objects;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -21,6 +19,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -131,7 +130,8 @@ class PeerLinksTest {
         TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
         long start = System.nanoTime();
         n1.connect(n2.member());
-        Long us = await().atMost(SOON).until(() -> n1.roundTripsUs().get(SampleMessages.N2), Objects::nonNull);
+        Long us = await().atMost(SOON)
+                .until(() -> n1.roundTripsUs().get(SampleMessages.N2), Objects::nonNull);
         assertThat(us).isBetween(1L, (System.nanoTime() - start) / 1000);
         n2.close();
         open.remove(n2);

@@ -1,7 +1,5 @@
 package io.raftd.transport;
 
-import io.raftd.sim.Fault;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

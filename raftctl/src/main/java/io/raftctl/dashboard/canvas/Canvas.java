@@ -1,9 +1,10 @@
 package io.raftctl.dashboard.canvas;
 
+import com.googlecode.lanterna.SGR;
 import com.googlecode.lanterna.TextCharacter;
 import com.googlecode.lanterna.graphics.TextGraphics;
-
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * A rectangular area of the terminal screen to draw text on. All drawing is clipped to the area.
@@ -22,20 +23,24 @@ public final class Canvas {
     public static final int NORMAL = 80;
 
     /** A window of at least this width has room for extra table columns. */
-    public static final int WIDE = 120;
+    public static final int WIDE = 100;
 
     private final TextGraphics graphics;
     private final boolean ascii;
-    private final boolean color;
+    private final Function<CellStyle, TextCharacter> blank;
     private final Area area;
 
     /** A rectangle in screen coordinates, which start at the top left corner. */
     private record Area(int left, int top, int columns, int rows) {}
 
-    private Canvas(TextGraphics graphics, boolean ascii, boolean color, Area area) {
+    private Canvas(
+            TextGraphics graphics,
+            boolean ascii,
+            Function<CellStyle, TextCharacter> blank,
+            Area area) {
         this.graphics = graphics;
         this.ascii = ascii;
-        this.color = color;
+        this.blank = blank;
         this.area = area;
     }
 
@@ -43,7 +48,10 @@ public final class Canvas {
     public static Canvas of(TextGraphics graphics, boolean ascii, boolean color) {
         var size = graphics.getSize();
         return new Canvas(
-                graphics, ascii, color, new Area(0, 0, size.getColumns(), size.getRows()));
+                graphics,
+                ascii,
+                style -> style.blank(color),
+                new Area(0, 0, size.getColumns(), size.getRows()));
     }
 
     public int columns() {
@@ -61,7 +69,7 @@ public final class Canvas {
         return new Canvas(
                 graphics,
                 ascii,
-                color,
+                blank,
                 new Area(
                         area.left + l,
                         area.top + t,
@@ -81,6 +89,33 @@ public final class Canvas {
                 (area.rows - Math.min(rows, area.rows)) / 2,
                 columns,
                 rows);
+    }
+
+    /** Returns this canvas, on which all text is bold and keeps its colour. */
+    public Canvas bold() {
+        return new Canvas(
+                graphics, ascii, blank.andThen(cell -> cell.withModifier(SGR.BOLD)), area);
+    }
+
+    /** Returns this canvas, on which all text is faint. It serves as the backdrop of a popup. */
+    public Canvas dimmed() {
+        return new Canvas(graphics, ascii, style -> blank.apply(CellStyle.FAINT), area);
+    }
+
+    public int width(Spans text) {
+        return width(text.text());
+    }
+
+    /** Draws a line, truncated at the right edge. */
+    public void put(int column, int row, Spans text) {
+        int at = column;
+        for (Spans.Span part : text.parts()) {
+            put(at, row, part.text(), part.style());
+            at += width(part.text());
+        }
+        if (at > area.columns && column < area.columns - 3) {
+            putRight(column, row, glyph(Glyph.DOTS), CellStyle.FAINT);
+        }
     }
 
     public String glyph(Glyph glyph) {
@@ -113,7 +148,7 @@ public final class Canvas {
         if (row < 0 || row >= area.rows || column < 0 || space <= 0) {
             return;
         }
-        TextCharacter sample = style.blank(color);
+        TextCharacter sample = blank.apply(style);
         String line = fit(text, space);
         int at = area.left + column;
         for (int i = 0; i < line.length(); i = line.offsetByCodePoints(i, 1)) {
@@ -149,18 +184,16 @@ public final class Canvas {
         }
     }
 
-    /** Clears the canvas, draws a border with a title, and returns the area inside the border. */
-    public Canvas box(String title, CellStyle style) {
+    /** Draws a border, and returns the area inside it. */
+    public Canvas border(CellStyle style) {
         int last = area.rows - 1;
         String line = glyph(Glyph.HORIZONTAL).repeat(Math.max(0, area.columns - 2));
-        clear();
         put(0, 0, glyph(Glyph.TOP_LEFT) + line + glyph(Glyph.TOP_RIGHT), style);
         put(0, last, glyph(Glyph.BOTTOM_LEFT) + line + glyph(Glyph.BOTTOM_RIGHT), style);
         for (int row = 1; row < last; row++) {
             put(0, row, glyph(Glyph.VERTICAL), style);
             put(area.columns - 1, row, glyph(Glyph.VERTICAL), style);
         }
-        put(2, 0, area.columns - 4, " " + title + " ", style);
         return part(2, 1, area.columns - 4, area.rows - 2);
     }
 }

@@ -3,7 +3,6 @@ package io.raftctl.dashboard.canvas;
 import com.googlecode.lanterna.SGR;
 import com.googlecode.lanterna.TextCharacter;
 import com.googlecode.lanterna.TextColor.ANSI;
-
 import io.raftctl.output.Tone;
 
 /**
@@ -19,6 +18,10 @@ public enum CellStyle {
     GOOD(ANSI.GREEN),
     WARNING(ANSI.YELLOW),
     BAD(ANSI.RED),
+    /** The accent for the leader and for elections. */
+    LEADER(ANSI.CYAN),
+    /** A label that must not be overlooked. */
+    ALERT(ANSI.RED),
     /** The item that the next key press acts on. */
     SELECTED(ANSI.DEFAULT);
 
@@ -46,9 +49,11 @@ public enum CellStyle {
         TextCharacter cell =
                 TextCharacter.DEFAULT_CHARACTER.withForegroundColor(colored ? color : ANSI.DEFAULT);
         return switch (this) {
-            case STRONG, WARNING, BAD -> cell.withModifier(SGR.BOLD);
+            case STRONG -> cell.withModifier(SGR.BOLD);
+            case ALERT -> cell.withModifier(SGR.BOLD).withModifier(SGR.REVERSE);
             case SELECTED -> cell.withModifier(SGR.REVERSE);
-            case PLAIN, FAINT, GOOD -> cell;
+            case WARNING, BAD -> colored ? cell : cell.withModifier(SGR.BOLD);
+            case PLAIN, FAINT, GOOD, LEADER -> cell;
         };
     }
 }

@@ -22,12 +22,28 @@ public enum Glyph {
 
     HORIZONTAL("─", "-"),
     VERTICAL("│", "|"),
-    TOP_LEFT("┌", "+"),
-    TOP_RIGHT("┐", "+"),
-    BOTTOM_LEFT("└", "+"),
-    BOTTOM_RIGHT("┘", "+"),
+    TOP_LEFT("╭", "+"),
+    TOP_RIGHT("╮", "+"),
+    BOTTOM_LEFT("╰", "+"),
+    BOTTOM_RIGHT("╯", "+"),
+    MORE_ABOVE("↑", "^"),
+    MORE_BELOW("↓", "v"),
+    /** A label's place on a chart's vertical axis. */
+    TICK("┤", "+"),
+    ORIGIN("└", "+"),
+    /** A chart's horizontal axis where there is no data. */
+    NO_DATA("┈", "."),
+    ELECTION("▲", "^"),
+    /** A lane while its node leads. The block is not full, so that two lanes do not touch. */
+    LEADING("▇", "#"),
+    /** A lane while its node is down. */
+    ABSENT("·", "."),
+    METER_FULL("▇", "#"),
+    METER_EMPTY("▁", "."),
+    /** A value in a chart of levels. */
+    LEVEL("━", "="),
     /** The bar characters for charts, from lowest to highest. */
-    RAMP("▁▂▃▄▅▆▇█", " .:-=+*#");
+    RAMP("▁▂▃▄▅▆▇█", "__..::##");
 
     private final String sign;
     private final String ascii;

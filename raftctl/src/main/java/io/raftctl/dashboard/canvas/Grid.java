@@ -1,22 +1,25 @@
 package io.raftctl.dashboard.canvas;
 
 import io.raftctl.dashboard.canvas.GridColumn.Align;
-
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Draws a table on a canvas. The table scrolls to keep the selected row visible, and drops less
- * important columns if the canvas is too narrow.
+ * important columns if the canvas is too narrow. The selected row is bold and keeps its colours.
  */
 public final class Grid<T> {
     private static final int GAP = 2;
-    private static final int MARK = 2;
-    private static final int MIN_REST_WIDTH = 16;
+    private static final int CURSOR = 2;
     private static final int MIN_WIDTH_LIMIT = 8;
 
     private final List<GridColumn<T>> columns;
+
+    /** A column with its width. */
+    private record Slot<T>(GridColumn<T> column, int width) {}
 
     public Grid(List<GridColumn<T>> columns) {
         this.columns = List.copyOf(columns);
@@ -26,47 +29,39 @@ public final class Grid<T> {
      * Draws the header and as many rows as fit.
      *
      * @param selected the index of the selected row, or a negative number for none
-     * @return the number of canvas rows used
      */
-    public int draw(Canvas canvas, List<T> rows, int selected) {
-        List<GridColumn<T>> shown = new ArrayList<>(columns);
-        int maxWidth = Math.max(MIN_WIDTH_LIMIT, canvas.columns() / 4);
-        List<Integer> widths = fit(canvas, shown, rows, maxWidth);
-        int column = MARK;
-        for (int c = 0; c < shown.size(); c++) {
-            GridColumn<T> col = shown.get(c);
-            int width = widths.get(c);
-            put(canvas, column, 0, width, col.align(), col.header(), CellStyle.FAINT);
-            column += width + GAP;
-        }
+    public void draw(Canvas canvas, List<T> rows, int selected) {
+        List<Slot<T>> slots = fit(canvas, rows);
+        drawRow(canvas, slots, slot -> Spans.faint(slot.column.header()));
         int space = Math.max(0, canvas.rows() - 1);
         int first = first(rows.size(), selected, space);
-        int count = Math.min(space, rows.size() - first);
-        for (int r = 0; r < count; r++) {
-            boolean marked = first + r == selected;
-            drawRow(
-                    canvas.part(0, 1 + r, canvas.columns(), 1),
-                    shown,
-                    widths,
-                    rows.get(first + r),
-                    marked);
+        int end = Math.min(rows.size(), first + space);
+        for (int i = first; i < end; i++) {
+            T row = rows.get(i);
+            Canvas line = canvas.below(1 + i - first);
+            if (i == selected) {
+                line = line.bold();
+                line.put(0, 0, line.glyph(Glyph.SELECTED), CellStyle.PLAIN);
+            } else if (i == first && first > 0 || i == end - 1 && end < rows.size()) {
+                line.put(
+                        0,
+                        0,
+                        line.glyph(i == first ? Glyph.MORE_ABOVE : Glyph.MORE_BELOW),
+                        CellStyle.FAINT);
+            }
+            drawRow(line, slots, slot -> slot.column.cell().of(row, slot.width));
         }
-        return 1 + count;
     }
 
-    private void drawRow(
-            Canvas line, List<GridColumn<T>> shown, List<Integer> widths, T row, boolean selected) {
-        if (selected) {
-            line.blank(0, CellStyle.SELECTED);
-            line.put(0, 0, line.glyph(Glyph.SELECTED), CellStyle.SELECTED);
-        }
-        int column = MARK;
-        for (int c = 0; c < shown.size(); c++) {
-            GridColumn<T> col = shown.get(c);
-            int width = widths.get(c);
-            CellStyle style = selected ? CellStyle.SELECTED : col.style().apply(row);
-            put(line, column, 0, width, col.align(), col.text().apply(row), style);
-            column += width + GAP;
+    private void drawRow(Canvas line, List<Slot<T>> slots, Function<Slot<T>, Spans> content) {
+        int left = CURSOR;
+        for (Slot<T> slot : slots) {
+            Spans text = content.apply(slot);
+            int indent = slot.column.align() == Align.RIGHT
+                    ? Math.max(0, slot.width - line.width(text))
+                    : 0;
+            line.part(left, 0, slot.width, 1).put(indent, 0, text);
+            left += slot.width + GAP;
         }
     }
 
@@ -75,60 +70,43 @@ public final class Grid<T> {
         return Math.max(0, Math.min(selected - space / 2, rows - space));
     }
 
-    /**
-     * Removes columns from {@code shown} until the table fits. Returns the widths of the remaining
-     * columns.
-     */
-    private List<Integer> fit(
-            Canvas canvas, List<GridColumn<T>> shown, List<T> rows, int maxWidth) {
-        List<Integer> widths = new ArrayList<>();
-        for (GridColumn<T> col : shown) {
-            widths.add(measure(canvas, col, rows, maxWidth));
-        }
-        while (sum(widths) > canvas.columns()) {
-            GridColumn<T> dropped = shown.stream()
-                    .max(Comparator.comparingInt(GridColumn::rank))
-                    .orElse(null);
-            if (dropped == null || dropped.rank() == 0) {
+    private List<Slot<T>> fit(Canvas canvas, List<T> rows) {
+        List<Slot<T>> slots = new ArrayList<>();
+        columns.forEach(column -> slots.add(new Slot<>(column, measure(canvas, column, rows))));
+        while (width(slots) > canvas.columns()) {
+            Slot<T> least =
+                    Collections.max(slots, Comparator.comparingInt(slot -> slot.column.rank()));
+            if (least.column.rank() == 0) {
                 break;
             }
-            widths.remove(shown.indexOf(dropped));
-            shown.remove(dropped);
+            slots.remove(least);
         }
-        for (int c = 0; c < shown.size(); c++) {
-            if (shown.get(c).align() == Align.REST) {
-                widths.set(c, Math.max(0, widths.get(c) + canvas.columns() - sum(widths)));
-            }
-        }
-        return widths;
+        long sharers =
+                slots.stream().filter(slot -> slot.column.align() == Align.REST).count();
+        int share = (int) Math.floorDiv(canvas.columns() - width(slots), Math.max(1, sharers));
+        slots.replaceAll(slot -> slot.column.align() == Align.REST
+                ? new Slot<>(slot.column, Math.max(0, slot.width + share))
+                : slot);
+        return slots;
     }
 
-    private static int sum(List<Integer> widths) {
-        int gaps = GAP * Math.max(0, widths.size() - 1);
-        return MARK + gaps + widths.stream().mapToInt(Integer::intValue).sum();
+    private int width(List<Slot<T>> slots) {
+        return CURSOR - GAP + slots.stream().mapToInt(slot -> slot.width + GAP).sum();
     }
 
-    private static <T> int measure(
-            Canvas canvas, GridColumn<T> column, List<T> rows, int maxWidth) {
+    private int measure(Canvas canvas, GridColumn<T> column, List<T> rows) {
         if (column.align() == Align.REST) {
-            return MIN_REST_WIDTH;
+            return column.minWidth();
         }
         int width = canvas.width(column.header());
         for (T row : rows) {
-            width = Math.max(width, canvas.width(column.text().apply(row)));
+            width = Math.max(width, canvas.width(column.cell().of(row, 0)));
         }
-        return Math.min(width, maxWidth);
+        return Math.max(column.minWidth(), Math.min(width, maxWidth(canvas)));
     }
 
-    private static void put(
-            Canvas canvas,
-            int column,
-            int row,
-            int width,
-            Align align,
-            String text,
-            CellStyle style) {
-        int indent = align == Align.RIGHT ? Math.max(0, width - canvas.width(text)) : 0;
-        canvas.put(column + indent, row, width - indent, text, style);
+    /** Returns the width beyond which a column's values are truncated. */
+    public static int maxWidth(Canvas canvas) {
+        return Math.max(MIN_WIDTH_LIMIT, canvas.columns() * 2 / 5);
     }
 }

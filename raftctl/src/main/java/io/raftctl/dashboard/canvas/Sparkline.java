@@ -1,41 +1,27 @@
 package io.raftctl.dashboard.canvas;
 
-import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-
-/** Renders a series of numbers as a one-line bar chart. */
+/** Renders numbers in one line: a series as small bars, or a share as a meter. */
 public final class Sparkline {
     private Sparkline() {}
 
-    /**
-     * Renders one bar per value. A null value becomes a space.
-     *
-     * @param max the value of the highest bar
-     * @param ramp the bar characters, from lowest to highest
-     */
-    public static String of(List<@Nullable Double> values, double max, String ramp) {
+    /** Renders one bar per value, where {@code top} fills the line. NaN becomes a space. */
+    public static String of(Canvas canvas, double[] values, double top) {
+        String ramp = canvas.glyph(Glyph.RAMP);
+        // The highest bar is left out, so that the lines of a table do not touch.
+        int levels = ramp.length() - 1;
         StringBuilder line = new StringBuilder();
-        for (Double value : values) {
-            line.append(value == null ? ' ' : ramp.charAt(level(value, max, ramp.length())));
+        for (double value : values) {
+            long level = Math.max(1, Math.min(levels, Math.round(value / top * levels)));
+            line.append(Double.isNaN(value) ? ' ' : ramp.charAt((int) level - 1));
         }
         return line.toString();
     }
 
-    private static int level(double value, double max, int levels) {
-        if (!(value > 0) || !(max > 0)) {
-            return 0;
-        }
-        return (int) Math.max(1, Math.min(levels - 1, Math.round(value / max * (levels - 1))));
-    }
-
-    /** Returns the largest finite value, or 0 if there is none. */
-    public static double max(List<@Nullable Double> values) {
-        return values.stream()
-                .filter(Objects::nonNull)
-                .mapToDouble(Double::doubleValue)
-                .filter(Double::isFinite)
-                .max()
-                .orElse(0);
+    /** Renders a meter that is filled to {@code share}, from 0 to 1. */
+    public static Spans meter(Canvas canvas, double share, int width, CellStyle style) {
+        int cells = Math.max(0, width);
+        int full = (int) Math.max(0, Math.min(cells, Math.round(share * cells + 0.45)));
+        return Spans.of(canvas.glyph(Glyph.METER_FULL).repeat(full), style)
+                .add(canvas.glyph(Glyph.METER_EMPTY).repeat(cells - full), CellStyle.FAINT);
     }
 }

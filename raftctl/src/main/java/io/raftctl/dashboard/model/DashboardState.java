@@ -1,12 +1,15 @@
 package io.raftctl.dashboard.model;
 
 import io.raftctl.events.timeline.ElectionHistory;
+import io.raftctl.events.timeline.EventTypes;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.lock.LockSurvey;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,10 +29,12 @@ import org.jspecify.annotations.Nullable;
  * @param answered the cluster view from the last poll that got an answer, or null if no node has
  *     answered yet
  * @param nodes the nodes, sorted by id
- * @param events the last {@link #EVENTS} events that the nodes reported, oldest first
+ * @param events the latest events that the nodes reported, oldest first: up to {@link #EVENTS} that
+ *     explain elections, and as many others
  * @param changes the changes of leader, derived from {@code events}, oldest first
  * @param samples the last {@link #SAMPLES} performance samples, oldest first
  * @param logs each node's last log entries, by node id
+ * @param logDenial why the user may not read the logs, or null
  * @param outages the failures that the dashboard itself has observed
  */
 public record DashboardState(
@@ -44,10 +49,11 @@ public record DashboardState(
         List<LeaderChange> changes,
         List<PerformanceSample> samples,
         Map<String, NodeLog> logs,
+        @Nullable String logDenial,
         Outages outages,
         LockSurvey locks) {
     public static final int EVENTS = 2000;
-    public static final int SAMPLES = 600;
+    public static final int SAMPLES = 700;
 
     public static final DashboardState EMPTY = new DashboardState(
             0,
@@ -60,6 +66,7 @@ public record DashboardState(
             List.of(),
             List.of(),
             Map.of(),
+            null,
             Outages.NONE,
             LockSurvey.NONE);
 
@@ -84,6 +91,7 @@ public record DashboardState(
                 changes,
                 samples,
                 logs,
+                logDenial,
                 outages,
                 locks);
     }
@@ -93,7 +101,7 @@ public record DashboardState(
         ClusterView cluster = poll.cluster();
         List<NodeState> next = NodeState.next(nodes, cluster.nodes(), poll.timeMs());
         boolean anyAnswer = cluster.isAnswered();
-        List<NodeEvent> all = last(events, poll.events(), EVENTS);
+        List<NodeEvent> all = eventsWith(poll.events());
         return new DashboardState(
                 poll.timeMs(),
                 poll.timeMs(),
@@ -102,11 +110,32 @@ public record DashboardState(
                 anyAnswer ? cluster : answered,
                 next,
                 all,
-                poll.events().isEmpty() ? changes : ElectionHistory.withLosses(all),
-                last(samples, List.of(PerformanceSample.of(poll)), SAMPLES),
+                poll.events().stream().anyMatch(EventTypes::explainsElections)
+                        ? ElectionHistory.withLosses(all)
+                        : changes,
+                last(samples, List.of(PerformanceSample.of(poll, samples)), SAMPLES),
                 logs(poll),
+                poll.logDenial(),
                 outages.with(poll, nodes, next),
                 locks.updated(poll.locks()));
+    }
+
+    /** Elections have a limit of their own, so that other events cannot push them out. */
+    private List<NodeEvent> eventsWith(List<NodeEvent> more) {
+        if (more.isEmpty()) {
+            return events;
+        }
+        Deque<NodeEvent> kept = new ArrayDeque<>();
+        List<NodeEvent> all = last(events, more, Integer.MAX_VALUE);
+        int elections = 0;
+        int others = 0;
+        for (int i = all.size() - 1; i >= 0; i--) {
+            int count = EventTypes.explainsElections(all.get(i)) ? ++elections : ++others;
+            if (count <= EVENTS) {
+                kept.addFirst(all.get(i));
+            }
+        }
+        return List.copyOf(kept);
     }
 
     /** Concatenates the two lists and keeps the last {@code max} elements. */

@@ -1,9 +1,12 @@
 package io.raftctl.dashboard.model;
 
 import io.raftctl.events.timeline.NodeEvent;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -13,18 +16,24 @@ import org.jspecify.annotations.Nullable;
  * because a dead node cannot record its own failure. Times are in ms since the epoch.
  *
  * @param silences the latest occasions on which a node stopped answering
+ * @param roles the latest changes of role that the polls have shown, including each node's first
  * @param ledMs the time of the last poll that found a leader, or null if none did
  */
-public record Outages(List<Silence> silences, @Nullable Long ledMs) {
-    static final Outages NONE = new Outages(List.of(), null);
+public record Outages(
+        List<Silence> silences,
+        List<Role.Change> roles,
+        @Nullable Long ledMs) {
+    static final Outages NONE = new Outages(List.of(), List.of(), null);
 
     private static final int MAX_SILENCES = 200;
+    private static final int MAX_ROLES = 2000;
 
     /** A node that stopped answering, and the time of its last answer. */
     public record Silence(String node, long timeMs) {}
 
     public Outages {
         silences = List.copyOf(silences);
+        roles = List.copyOf(roles);
     }
 
     /** Returns a copy that also lists the nodes that stopped answering at this poll. */
@@ -39,7 +48,27 @@ public record Outages(List<Silence> silences, @Nullable Long ledMs) {
                 .toList();
         return new Outages(
                 DashboardState.last(silences, more, MAX_SILENCES),
+                DashboardState.last(roles, roleChanges(poll, before, after), MAX_ROLES),
                 poll.cluster().leaderNode() == null ? ledMs : (Long) poll.timeMs());
+    }
+
+    private static List<Role.Change> roleChanges(
+            Poll poll, List<NodeState> before, List<NodeState> after) {
+        boolean answeredBefore = before.stream().anyMatch(NodeState::isLive);
+        Map<String, Role> known = new HashMap<>();
+        before.forEach(node -> known.put(node.key(), Role.of(node, answeredBefore)));
+        List<Role.Change> changes = new ArrayList<>();
+        for (NodeState node : after) {
+            Role role = Role.of(node, poll.cluster().isAnswered());
+            if (role != known.get(node.key())) {
+                if (role == Role.DOWN && node.heardMs() != null) {
+                    changes.add(new Role.Change(
+                            node.name(), Math.min(poll.timeMs(), node.heardMs() + 1), role));
+                }
+                changes.add(new Role.Change(node.name(), poll.timeMs(), role));
+            }
+        }
+        return changes;
     }
 
     /**

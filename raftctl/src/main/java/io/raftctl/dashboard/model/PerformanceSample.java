@@ -1,36 +1,140 @@
 package io.raftctl.dashboard.model;
 
+import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
+import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.protocol.wire.Status;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The throughput and latency measured by one poll: one data point of the dashboard's charts.
+ * What one poll measured: one point of the dashboard's charts. A value is null if it is unknown.
  *
  * @param timeMs the time of the poll, in ms since the epoch
+ * @param commit how far the cluster's log was committed
+ * @param writesPerSecond how fast the commit index rose, so it counts the writes of all clients
+ * @param readUs the latency of the dashboard's own linearizable read
+ * @param ownReads how many reads the dashboard itself made in this poll
  * @param nodes the values of the nodes that answered, by {@link NodeState#key}
- * @param readUs the latency of a linearizable read, or null if no read was served
  */
 public record PerformanceSample(
-        long timeMs, Map<String, Speed> nodes, @Nullable Long readUs) {
-    /** One node's values. {@code fsyncP99Us} is null if the node reported no recent fsync. */
-    public record Speed(double opsPerSecond, @Nullable Long fsyncP99Us) {}
+        long timeMs,
+        @Nullable Commit commit,
+        @Nullable Double writesPerSecond,
+        @Nullable Long writeP99Us,
+        @Nullable Long readUs,
+        int ownReads,
+        @Nullable Long locks,
+        @Nullable Long lockWaiters,
+        Map<String, Speed> nodes) {
+    /** The shortest time over which the rate of writes is measured, if there are such samples. */
+    private static final long RATE_MS = 900;
+
+    /** A node reports its requests per second as the average of this time. */
+    private static final long NODE_RATE_MS = 10_000;
+
+    /** A commit index, with the leader that reported it and that leader's clock. */
+    public record Commit(long index, @Nullable String leader, long clockMs) {}
+
+    /**
+     * One node's values.
+     *
+     * @param requestsPerSecond the reads and writes that it served, without the dashboard's own
+     * @param roundTripsUs the round-trip time to each peer, by node id
+     */
+    public record Speed(
+            double requestsPerSecond, @Nullable Long fsyncP99Us, Map<String, Long> roundTripsUs) {}
 
     public PerformanceSample {
         nodes = Map.copyOf(nodes);
     }
 
-    static PerformanceSample of(Poll poll) {
-        Map<String, Speed> speeds = new LinkedHashMap<>();
-        for (NodeView node : poll.cluster().nodes()) {
+    /** Returns the requests per second that all nodes served, or null if no node answered. */
+    public @Nullable Double requestsPerSecond() {
+        return nodes.isEmpty()
+                ? null
+                : (Double) nodes.values().stream()
+                        .mapToDouble(Speed::requestsPerSecond)
+                        .sum();
+    }
+
+    static PerformanceSample of(Poll poll, List<PerformanceSample> earlier) {
+        ClusterView cluster = poll.cluster();
+        Status leader =
+                cluster.leaderNode() == null ? null : cluster.leaderNode().status();
+        Commit commit = cluster.commitIndex() == null
+                ? null
+                : new Commit(
+                        cluster.commitIndex(),
+                        cluster.leader(),
+                        leader == null ? 0 : leader.getWallTimeMs());
+        boolean coordinates = leader != null && leader.hasCoordination();
+        CoordinationStatus locks =
+                leader == null ? CoordinationStatus.getDefaultInstance() : leader.getCoordination();
+        boolean surveyed = locks.getLocks() > 0 && poll.locks().error() == null;
+        Map<String, Speed> speeds = new HashMap<>();
+        for (NodeView node : cluster.nodes()) {
             Status status = node.status();
             if (status != null) {
-                Long fsync = status.hasForceP99Us() ? status.getForceP99Us() : null;
-                speeds.put(NodeState.key(node), new Speed(status.getOpsPerSecond(), fsync));
+                speeds.put(NodeState.key(node), speed(status, poll.timeMs(), earlier));
             }
         }
-        return new PerformanceSample(poll.timeMs(), speeds, poll.readUs());
+        return new PerformanceSample(
+                poll.timeMs(),
+                commit,
+                commit == null ? null : writeRate(commit, poll.timeMs(), earlier),
+                leader != null && leader.hasWriteP99Us() ? leader.getWriteP99Us() : null,
+                poll.readUs(),
+                poll.readUs() == null ? 0 : surveyed ? 2 : 1,
+                coordinates ? locks.getLocks() : null,
+                coordinates ? locks.getLockWaiters() : null,
+                speeds);
+    }
+
+    private static @Nullable Double writeRate(
+            Commit now, long timeMs, List<PerformanceSample> earlier) {
+        int i = earlier.size() - 1;
+        while (i > 0 && timeMs - earlier.get(i).timeMs < RATE_MS) {
+            i--;
+        }
+        Commit then = i < 0 ? null : earlier.get(i).commit;
+        if (then == null) {
+            return null;
+        }
+        // A poll ends when the slowest node has answered, so the leader's clock is more exact.
+        boolean oneClock = now.clockMs > then.clockMs
+                && then.clockMs > 0
+                && Objects.equals(now.leader, then.leader);
+        long ms = oneClock ? now.clockMs - then.clockMs : timeMs - earlier.get(i).timeMs;
+        return ms <= 0 ? null : (Double) (Math.max(0, now.index - then.index) * 1000.0 / ms);
+    }
+
+    private static Speed speed(Status status, long timeMs, List<PerformanceSample> earlier) {
+        Map<String, Long> roundTrips = new HashMap<>();
+        status.getRoundTripsList().forEach(peer -> roundTrips.put(peer.getNode(), peer.getUs()));
+        double others = status.getOpsPerSecond() - ownRate(status, timeMs, earlier);
+        return new Speed(
+                (double) Math.max(0, Math.round(others)),
+                status.hasForceP99Us() ? status.getForceP99Us() : null,
+                Map.copyOf(roundTrips));
+    }
+
+    /**
+     * Returns the share of a node's rate that is due to the dashboard's reads. The node counts
+     * whole seconds since its start, and leaves out the current one.
+     */
+    private static double ownRate(Status node, long timeMs, List<PerformanceSample> earlier) {
+        long windowMs = Math.min(NODE_RATE_MS, node.getUptimeMs() / 1000 * 1000);
+        long endMs = timeMs - node.getUptimeMs() % 1000;
+        long reads = 0;
+        for (int i = earlier.size() - 1; i >= 0 && earlier.get(i).timeMs >= endMs - windowMs; i--) {
+            PerformanceSample sample = earlier.get(i);
+            boolean served = sample.commit != null && node.getNode().equals(sample.commit.leader);
+            reads += served && sample.timeMs < endMs ? sample.ownReads : 0;
+        }
+        return windowMs <= 0 ? 0 : reads * 1000.0 / windowMs;
     }
 }

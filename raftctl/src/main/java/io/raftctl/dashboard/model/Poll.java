@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param events the events that the nodes have recorded since the previous poll, in order. In the
  *     first poll, this list holds each node's most recent events.
  * @param logs the last log entries of each node that answered, by node id
+ * @param logDenial why the user may not read the logs, or null
  * @param readUs the latency of a linearizable read, or null if no read was served
  * @param readError why the read failed, or null if it succeeded or was not tried
  */
@@ -34,6 +35,7 @@ public record Poll(
         ClusterView cluster,
         List<NodeEvent> events,
         Map<String, LogTail> logs,
+        @Nullable String logDenial,
         @Nullable Long readUs,
         @Nullable String readError,
         LockSurvey locks) {
@@ -64,6 +66,7 @@ public record Poll(
                 checkLogs(cluster, logs),
                 events,
                 logs,
+                null,
                 readUs,
                 readError,
                 LockSurvey.NONE);
@@ -71,7 +74,13 @@ public record Poll(
 
     /** Returns a copy of this poll that includes the given list of the cluster's locks. */
     public Poll with(LockSurvey survey) {
-        return new Poll(timeMs, sightings, cluster, events, logs, readUs, readError, survey);
+        return new Poll(
+                timeMs, sightings, cluster, events, logs, logDenial, readUs, readError, survey);
+    }
+
+    /** Returns a copy of this poll that says why the user may not read the logs. */
+    public Poll withLogDenial(@Nullable String denial) {
+        return new Poll(timeMs, sightings, cluster, events, logs, denial, readUs, readError, locks);
     }
 
     /** Returns the view, marked as diverged if two members have committed different entries. */

@@ -27,7 +27,7 @@ public final class ActionDialog implements Popup {
 
     /**
      * The number of screen rows above the first node in the table of nodes. These rows hold the
-     * tabs, a blank line and the table's header.
+     * tabs, the panel's title and the table's header.
      */
     private static final int ROWS_ABOVE_NODES = 3;
 
@@ -127,26 +127,27 @@ public final class ActionDialog implements Popup {
     /**
      * Offers a key to the focused control, and returns true if the key was consumed.
      *
-     * <p>If a push button has the focus, some keys still reach a control. Typed text goes to the
-     * confirmation field once the dry run has succeeded, and otherwise to the first text field. The
-     * keys Up and Down go to the radio buttons, unless the dialog needs these keys for scrolling.
+     * <p>If a push button has the focus, some keys still reach a control. Text that continues the
+     * confirmation goes to its field. Up and Down go to the radio buttons, unless the dialog needs
+     * these keys for scrolling. Other text, such as a "y" out of habit, goes nowhere.
      */
     private boolean pressControl(KeyStroke key) {
         List<FormControl> controls = controls();
-        if (focus >= controls.size()
-                && confirmation != null
-                && isAllowed()
-                && FormControl.isText(key)) {
+        if (focus >= controls.size() && FormControl.isText(key) && !hasStarted()) {
+            if (confirmation == null
+                    || expected == null
+                    || !expected.startsWith(confirmation.text() + key.getCharacter())) {
+                hint = expected == null
+                        ? "Choose a button with Tab, then press Enter."
+                        : "Type " + expected + " to confirm.";
+                return false;
+            }
             focus = controls.indexOf(confirmation);
         }
         if (focus < controls.size()) {
             return controls.get(focus).press(key);
         }
         for (int i = 0; i < controls.size(); i++) {
-            if (controls.get(i) instanceof FormControl.Input input && FormControl.isText(key)) {
-                focus = i;
-                return input.press(key);
-            }
             boolean vertical =
                     key.getKeyType() == KeyType.ArrowUp || key.getKeyType() == KeyType.ArrowDown;
             if (controls.get(i) instanceof FormControl.Choice choice
@@ -182,6 +183,7 @@ public final class ActionDialog implements Popup {
         answer = null;
         if (action == null) {
             hint = "Fill in all fields first.";
+            focus = 0;
             phase = Phase.ASKING;
         } else {
             phase = Phase.PLANNING;
@@ -192,7 +194,8 @@ public final class ActionDialog implements Popup {
     /** Handles Enter, and returns true if the dialog stays open. */
     private boolean enter() {
         if (focus < controls().size()) {
-            moveFocus(1);
+            // Enter goes on, so it passes over Cancel. Without a plan, there is nowhere to go yet.
+            moveFocus(focus + 1 < controls().size() ? 1 : buttons().size() > 1 ? 2 : 0);
             return true;
         }
         int button = focus - controls().size();

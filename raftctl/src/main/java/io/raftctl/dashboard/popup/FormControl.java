@@ -2,11 +2,9 @@ package io.raftctl.dashboard.popup;
 
 import com.googlecode.lanterna.input.KeyStroke;
 import com.googlecode.lanterna.input.KeyType;
-
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -118,15 +116,12 @@ sealed interface FormControl {
             return shown;
         }
 
-        /**
-         * Selects the next option if the key is Down, Space or Enter. Selects the previous option
-         * if the key is Up.
-         */
+        /** Down and Space select the next option, and Up selects the previous one. */
         @Override
         public boolean press(KeyStroke key) {
             int by = switch (key.getKeyType()) {
                 case ArrowUp -> -1;
-                case ArrowDown, Enter -> 1;
+                case ArrowDown -> 1;
                 case Character -> key.getCharacter() == ' ' ? 1 : 0;
                 default -> 0;
             };

@@ -2,10 +2,8 @@ package io.raftctl.dashboard.popup;
 
 import com.googlecode.lanterna.input.KeyStroke;
 import com.googlecode.lanterna.input.KeyType;
-
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
-
 import java.util.List;
 
 /**
@@ -14,6 +12,7 @@ import java.util.List;
  */
 final class PopupWindow {
     private static final int PAGE = 8;
+    private static final int MARGIN = 4;
 
     private final int maxWidth;
     private int top;
@@ -55,9 +54,10 @@ final class PopupWindow {
     Canvas draw(Canvas canvas, String title, int rows, String keys) {
         int width = columns(canvas) + 4;
         Canvas band = canvas.below(Math.max(0, canvas.rows() - rows - 2));
-        band.clear();
+        band.middle(width + 2 * MARGIN, band.rows()).clear();
         Canvas box = band.middle(width, band.rows());
-        Canvas inside = box.box(title, CellStyle.STRONG);
+        Canvas inside = box.border(CellStyle.STRONG);
+        box.put(2, 0, width - 4, " " + title + " ", CellStyle.STRONG);
         box.put(
                 2,
                 box.rows() - 1,

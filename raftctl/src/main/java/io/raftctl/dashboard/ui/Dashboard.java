@@ -5,10 +5,12 @@ import com.googlecode.lanterna.input.KeyStroke;
 import com.googlecode.lanterna.input.KeyType;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
+import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
+import io.raftctl.dashboard.model.Playback;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.popup.ActionDialog;
 import io.raftctl.dashboard.popup.ActionForm;
@@ -25,10 +27,12 @@ import io.raftctl.dashboard.view.NodeItem;
 import io.raftctl.dashboard.view.NodePage;
 import io.raftctl.dashboard.view.Pane;
 import io.raftctl.dashboard.view.ViewItem;
+import io.raftctl.dashboard.view.Zoom;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView.Membership;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +59,7 @@ public final class Dashboard {
     private DashboardState shown = DashboardState.EMPTY;
 
     private int current;
+    private Zoom zoom = Zoom.MINUTE;
     private boolean paused;
     private boolean typing;
     private boolean replayEnded;
@@ -255,7 +260,25 @@ public final class Dashboard {
         }
     }
 
+    void zoom(boolean in) {
+        zoom = in ? zoom.in() : zoom.out();
+    }
+
+    /** Uses a control of the replay. */
+    void play(Consumer<Playback> control) {
+        if (options.playback() == null) {
+            message = "This key works only in a replay";
+        } else {
+            control.accept(options.playback());
+        }
+    }
+
+    /** Pauses a replay, or freezes the screen while a live cluster is still polled. */
     void pause() {
+        if (options.replayed()) {
+            play(Playback::togglePause);
+            return;
+        }
         paused = !paused;
         if (!paused) {
             update(latest);
@@ -348,46 +371,79 @@ public final class Dashboard {
             message = dialog.summary(canvas);
         }
         canvas.clear();
-        new HealthLine(canvas, shown).draw(paused ? latest.nowMs() - shown.nowMs() : null);
+        // In a narrow window, the context moves to the second line.
+        Spans context = HealthLine.context(canvas, options.context());
+        boolean narrow = columns < Canvas.NORMAL;
+        new HealthLine(canvas, shown, narrow ? Spans.EMPTY : context)
+                .draw(paused ? latest.nowMs() - shown.nowMs() : null);
         ScreenFrame frame = new ScreenFrame(canvas, shown);
-        frame.drawViews(panes, current, tag());
+        Spans tag = Spans.of(tag(), CellStyle.WARNING);
+        frame.drawViews(
+                panes,
+                current,
+                narrow && !context.parts().isEmpty()
+                        ? tag.add(" ", CellStyle.PLAIN).add(context)
+                        : tag);
+        Canvas body = popup == null ? frame.body() : frame.body().dimmed();
         if (page != null) {
-            page.draw(frame.body());
+            page.draw(body, options);
         } else if (shown.polled() != null) {
-            pane().draw(frame.drawHeading(pane().heading(shown)), shown, options);
+            pane().draw(body, shown, zoom, options);
         }
-        drawBottom(frame, keys(canvas));
+        drawBottom(frame);
         if (popup != null) {
             popup.draw(canvas.part(0, 1, columns, rows - 2));
         }
     }
 
-    private void drawBottom(ScreenFrame frame, String keys) {
+    private void drawBottom(ScreenFrame frame) {
         if (typing) {
-            frame.drawBottom("/" + pane().filter() + "_   Enter keep  Esc clear", CellStyle.STRONG);
+            frame.drawBottom(Spans.of("/" + pane().filter() + "_", CellStyle.STRONG)
+                    .add("   Enter keep  Esc clear", CellStyle.FAINT));
         } else if (!message.isEmpty()) {
-            frame.drawBottom(message, CellStyle.WARNING);
+            frame.drawBottom(Spans.of(message, CellStyle.WARNING));
         } else {
-            frame.drawKeys(keys);
+            frame.drawKeys(keys().line());
         }
     }
 
-    private String keys(Canvas canvas) {
+    private KeyLine keys() {
         boolean changes =
                 options.mayChange() && shown.polled() != null && shown.polled().leader() != null;
+        boolean live = !options.replayed();
+        KeyLine keys = new KeyLine(columns)
+                .add("? help")
+                .addIf(
+                        columns >= Canvas.NARROW,
+                        page != null
+                                ? "Esc back"
+                                : pane().listsElections() ? "Enter steps" : "Enter details")
+                .addIf(live && columns >= Canvas.NARROW, "d doctor")
+                .add("q quit")
+                .addIf(!live, "p pause", ". step", "> faster");
         if (page != null) {
-            return KeyLine.ofOneNode(canvas, changes);
+            return keys.addIf(changes, "T transfer", "S snapshot", "R remove");
         }
-        if (pane().listsLocks()) {
-            return KeyLine.ofLocks(canvas);
-        }
-        return pane().isHistory() ? KeyLine.ofHistory(canvas) : KeyLine.ofNodes(canvas, changes);
+        return keys.addIf(
+                        changes && pane().listsNodes(),
+                        "T transfer",
+                        "S snapshot",
+                        "A add",
+                        "R remove")
+                .addIf(pane().listsElections() || current == 0, "+/- zoom")
+                .add("/ filter")
+                .addIf(pane().isHistory(), "G newest")
+                .addIf(live, "p pause");
     }
 
     private String tag() {
-        if (options.replayed()) {
-            return replayEnded ? "replay ended" : "replay";
+        Playback playback = options.playback();
+        if (playback == null) {
+            return options.readonly() ? "readonly" : "";
         }
-        return options.readonly() ? "readonly" : "";
+        if (replayEnded || playback.isPaused()) {
+            return replayEnded ? "replay ended" : "replay paused";
+        }
+        return playback.speed() == 1 ? "replay" : "replay " + playback.speed() + "x";
     }
 }

@@ -4,10 +4,13 @@ import io.raftctl.cluster.ClusterSummary;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
+import io.raftctl.dashboard.canvas.Spans;
+import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.view.ShortText;
 import io.raftctl.output.Text;
 import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.Reason;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -17,19 +20,30 @@ import org.jspecify.annotations.Nullable;
  * window, the clock and the leader are left out.
  */
 final class HealthLine {
-    private static final int LEADER_COLUMN = 15;
-    private static final int VOTERS_COLUMN = 37;
-    private static final int GAP = 2;
+    private static final int MAX_CONTEXT_WIDTH = 24;
     private static final int MIN_LEADER_WIDTH = "no leader".length();
 
     private final Canvas canvas;
     private final DashboardState state;
     private final boolean narrow;
+    private final Spans context;
 
-    HealthLine(Canvas canvas, DashboardState state) {
+    /** Returns the name of the context, which stands out if the context is production. */
+    static Spans context(Canvas canvas, DashboardOptions.@Nullable Context context) {
+        if (context == null) {
+            return Spans.EMPTY;
+        }
+        String name = canvas.fit(context.name(), MAX_CONTEXT_WIDTH);
+        return context.production()
+                ? Spans.of(" " + name + " ", CellStyle.ALERT)
+                : Spans.of(name, CellStyle.STRONG);
+    }
+
+    HealthLine(Canvas canvas, DashboardState state, Spans context) {
+        this.context = context;
         this.canvas = canvas;
         this.state = state;
-        narrow = canvas.columns() < Canvas.NORMAL;
+        narrow = canvas.columns() < Canvas.NORMAL + Math.max(0, canvas.width(context) - 6);
     }
 
     /**
@@ -51,8 +65,11 @@ final class HealthLine {
         if (pausedMs != null) {
             right = "PAUSED " + ShortText.age(pausedMs);
         }
-        canvas.putRight(0, 0, right, pausedMs == null ? CellStyle.PLAIN : CellStyle.WARNING);
-        drawSummary(canvas.part(0, 0, canvas.columns() - right.length() - 1, 1), view);
+        Spans end = context.add(context.parts().isEmpty() ? "" : " ", CellStyle.PLAIN)
+                .add(right, pausedMs == null ? CellStyle.FAINT : CellStyle.WARNING);
+        int column = canvas.columns() - canvas.width(end);
+        canvas.put(column, 0, end);
+        drawSummary(canvas.part(0, 0, column - 1, 1), view);
     }
 
     private void drawSummary(Canvas line, ClusterView view) {
@@ -63,30 +80,30 @@ final class HealthLine {
             default -> state.isSilent() ? Glyph.UNKNOWN : Glyph.DOWN;
         };
         String word = line.glyph(glyph) + " " + summary.word().toUpperCase(Locale.ROOT);
-        line.put(0, 0, word, CellStyle.of(summary.tone()));
+        line.bold().put(0, 0, word, CellStyle.of(summary.tone()));
 
         String voters = state.isSilent()
                 ? lastKnown()
                 : narrow ? summary.voters().replaceFirst(" voters?", "") : summary.voters();
-        if (canvas.columns() >= Canvas.WIDE && view.leader() != null) {
-            voters += "   commit index " + view.commitIndex();
-        }
-        int column = narrow ? word.length() + GAP : LEADER_COLUMN;
-        int space = line.columns() - column - GAP - voters.length();
+        int gap = narrow ? 2 : 3;
+        int column = word.length() + gap;
+        int space = line.columns() - column - gap - voters.length();
         if (space >= MIN_LEADER_WIDTH) {
-            String leader = line.fit(leader(view, summary), space);
-            line.put(column, 0, leader, CellStyle.PLAIN);
-            column = Math.max(narrow ? 0 : VOTERS_COLUMN, column + line.width(leader) + GAP);
+            String leader = line.fit(leader(view, summary, space), space);
+            line.put(column, 0, leader, view.leader() == null ? CellStyle.PLAIN : CellStyle.LEADER);
+            column += line.width(leader) + gap;
         }
         line.put(column, 0, voters, CellStyle.PLAIN);
     }
 
-    private String leader(ClusterView view, ClusterSummary summary) {
+    private String leader(ClusterView view, ClusterSummary summary, int space) {
         if (state.isSilent()) {
             return "for " + ShortText.age(state.silentMs());
         }
         if (view.leader() != null) {
-            return narrow ? "leader " + view.leader() : summary.leader();
+            return narrow || canvas.width(summary.leader()) > space
+                    ? "leader " + ShortText.name(canvas, view.leader(), space - "leader ".length())
+                    : summary.leader();
         }
         Long ms = state.leaderlessMs();
         return summary.leader() + (narrow || ms == null ? "" : " for " + ShortText.age(ms));
@@ -97,7 +114,7 @@ final class HealthLine {
         if (known == null) {
             return "";
         }
-        boolean noQuorum = known.quorum() != null && !known.quorum().isThere();
+        boolean noQuorum = known.has(Reason.Code.NO_QUORUM);
         return "last known: "
                 + (noQuorum ? "no quorum" : ClusterSummary.of(known).word());
     }

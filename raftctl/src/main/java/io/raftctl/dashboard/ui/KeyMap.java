@@ -2,6 +2,7 @@ package io.raftctl.dashboard.ui;
 
 import com.googlecode.lanterna.input.KeyStroke;
 import com.googlecode.lanterna.input.KeyType;
+import io.raftctl.dashboard.model.Playback;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -28,8 +29,8 @@ final class KeyMap {
     /** The bindings, in the order in which the help popup lists them. */
     static final List<Binding> ALL = List.of(
             view(1, "nodes and problems"),
-            view(2, "changes of leader"),
-            view(3, "links between nodes"),
+            view(2, "who led, and elections"),
+            view(3, "round trips between nodes"),
             view(4, "logs side by side"),
             view(5, "all events"),
             view(6, "latency and load"),
@@ -44,7 +45,12 @@ final class KeyMap {
             bind("Enter", "open the selected row", Dashboard::details, "Enter"),
             bind("Esc", "back, or clear the filter", Dashboard::escape, "Escape"),
             bind("/", "filter the rows", Dashboard::editFilter, "/"),
-            bind("p", "pause or resume", Dashboard::pause, "p"),
+            bind("+", "zoom in on who led", d -> d.zoom(true), "+", "="),
+            bind("-", "zoom out, up to a week", d -> d.zoom(false), "-"),
+            bind("p, Space", "pause or resume", Dashboard::pause, "p", " "),
+            bind(".", "replay: one step", d -> d.play(Playback::step), "."),
+            bind(">", "replay: faster", d -> d.play(replay -> replay.changeSpeed(true)), ">"),
+            bind("<", "replay: slower", d -> d.play(replay -> replay.changeSpeed(false)), "<"),
             bind("d", "run raftctl doctor", Dashboard::doctor, "d"),
             bind("?", "this help", Dashboard::help, "?"),
             bind("q, ^C", "quit", Dashboard::quit, "q", "^c", "EOF"),

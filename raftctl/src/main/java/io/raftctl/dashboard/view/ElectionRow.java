@@ -1,31 +1,36 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.dashboard.canvas.CellStyle;
+import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.events.timeline.ElectionStep;
 import io.raftctl.events.timeline.EventText;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.LeaderChangeText;
 import io.raftctl.output.Text;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A row of the dashboard's Elections view: one change of leader. */
 record ElectionRow(LeaderChange change, DashboardState state) implements ViewItem {
-    /**
-     * Returns one line for each step of the election, such as a vote. The line includes the step's
-     * time and node.
-     */
-    List<String> steps() {
-        return ElectionStep.of(change, state.events()).stream()
-                .map(step -> ShortText.clock(step.timeMs(), change.timeMs()) + "  " + step.node()
-                        + "  " + step.text())
-                .toList();
-    }
-
-    List<String> refusals() {
-        return change.refusals().stream()
-                .map(refusal -> refusal.voter() + ": " + EventText.refusal(refusal.reason()))
-                .toList();
+    /** Returns a line for each step of the election, such as a vote, and for each refusal. */
+    List<Spans> steps() {
+        List<Spans> lines = new ArrayList<>();
+        for (ElectionStep step : ElectionStep.of(change, state.events())) {
+            lines.add(Spans.faint(ShortText.clock(step.timeMs(), change.timeMs()) + "  ")
+                    .add(
+                            step.node(),
+                            step.node().equals(change.leader())
+                                    ? CellStyle.LEADER
+                                    : CellStyle.PLAIN)
+                    .add("  " + step.text(), CellStyle.PLAIN));
+        }
+        change.refusals()
+                .forEach(refusal -> lines.add(Spans.of(
+                        refusal.voter() + " refused: " + EventText.refusal(refusal.reason()),
+                        CellStyle.WARNING)));
+        return lines;
     }
 
     @Override
@@ -57,8 +62,8 @@ record ElectionRow(LeaderChange change, DashboardState state) implements ViewIte
                 .put("no leader for", LeaderChangeText.leaderless(change))
                 .put("detail", change.sentence());
         String name = "steps";
-        for (String step : steps()) {
-            all.put(name, step);
+        for (Spans step : steps()) {
+            all.put(name, step.text());
             name = "";
         }
         return all.build();

@@ -2,27 +2,22 @@ package io.raftctl.dashboard.view;
 
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
-import io.raftctl.dashboard.canvas.Grid;
 import io.raftctl.dashboard.canvas.GridColumn;
+import io.raftctl.dashboard.canvas.Layout;
+import io.raftctl.dashboard.canvas.Panel;
+import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.events.timeline.LeaderChangeText;
-
-import java.util.ArrayList;
+import io.raftd.text.Phrases;
 import java.util.List;
 
 /**
- * The dashboard's Elections view. It lists the changes of leader. Below that list, it shows the
- * selected election step by step.
+ * The dashboard's Elections view: who led when, the election in progress, the earlier changes of
+ * leader, and the steps of the selected one.
  */
 final class ElectionsView implements View<ElectionRow> {
-
-    private static final int MIN_TABLE_ROWS = 4;
-
-    /**
-     * The number of screen rows reserved for the steps of the selected election. Two more rows are
-     * reserved for each node.
-     */
-    private static final int STEP_ROWS = 7;
+    private static final int TALL = 30;
+    private static final int MIN_ROWS = 4;
 
     @Override
     public List<ElectionRow> items(DashboardState state) {
@@ -32,63 +27,68 @@ final class ElectionsView implements View<ElectionRow> {
     }
 
     @Override
-    public boolean saysFollowing() {
-        return false;
-    }
-
-    @Override
-    public void draw(Canvas canvas, ViewInput<ElectionRow> input) {
-        int rows = Math.max(
-                MIN_TABLE_ROWS,
-                canvas.rows() - STEP_ROWS - 2 * input.state().nodes().size());
-        int used =
-                drawTable(canvas.part(0, 0, Math.min(Canvas.WIDE, canvas.columns()), rows), input);
-        if (input.selected() >= 0) {
-            drawSteps(canvas.below(used + 1), input.items().get(input.selected()));
+    public void arrange(Layout layout, ViewInput<ElectionRow> input) {
+        Lanes.add(layout, 0, input);
+        boolean electing = ElectionPanel.add(layout, input.state());
+        boolean tall = layout.rows() >= TALL;
+        Panel list = input.table(
+                electing ? "Earlier elections" : "Elections",
+                columns(layout.inside(), input.state().nowMs()));
+        layout.add(
+                        1,
+                        list.noted(input.note(
+                                Phrases.count(input.items().size(), "change") + " of leader")))
+                .rows(
+                        electing || input.state().nodes().size() > MIN_ROWS ? 2 : MIN_ROWS,
+                        tall ? 7 : MIN_ROWS);
+        ElectionRow row = input.selection();
+        if (row != null) {
+            layout.add(
+                            2,
+                            Panel.of(
+                                    "Term " + row.change().term() + ", step by step",
+                                    canvas -> drawSteps(canvas, row)))
+                    .rows(tall ? 6 : MIN_ROWS, 7);
         }
+        input.charts().add(layout, 3, List.of(Series.WRITES, Series.WRITE_LATENCY));
     }
 
-    private static int drawTable(Canvas canvas, ViewInput<ElectionRow> input) {
-        long now = input.state().nowMs();
-        List<GridColumn<ElectionRow>> columns = new ArrayList<>(List.of(
-                GridColumn.left(
-                        EventsView.timeHeader(canvas),
-                        0,
-                        row -> ShortText.utc(row.change().timeMs(), now)),
+    private static List<GridColumn<ElectionRow>> columns(Canvas canvas, long nowMs) {
+        return List.of(
+                GridColumn.<ElectionRow>left(
+                                "TIME", 0, row -> ShortText.utc(row.change().timeMs(), nowMs))
+                        .faint(),
                 GridColumn.right("TERM", 0, row -> String.valueOf(row.change().term())),
-                GridColumn.left("LEADER", 0, row -> LeaderChangeText.leader(row.change())),
-                GridColumn.rest("WHY", row -> row.change().why())));
-        if (canvas.columns() >= Canvas.NORMAL) {
-            columns.add(GridColumn.right(
-                    "NO LEADER FOR", 0, row -> LeaderChangeText.leaderless(row.change())));
-        }
-        return new Grid<>(columns).draw(canvas, input.items(), input.selected());
+                GridColumn.<ElectionRow>left(
+                                "LEADER",
+                                0,
+                                row -> ShortText.name(
+                                        canvas,
+                                        LeaderChangeText.leader(row.change()),
+                                        canvas.columns() / 4))
+                        .styled(row -> row.change().hasLeader() ? CellStyle.LEADER : CellStyle.BAD),
+                GridColumn.<ElectionRow>rest("WHY", row -> row.change().why()).atLeast(20),
+                GridColumn.<ElectionRow>left(
+                                "VOTES",
+                                2,
+                                row -> ShortText.orNone(
+                                        String.join(" ", row.change().votes())))
+                        .atLeast(20),
+                GridColumn.right(
+                        "NO LEADER FOR", 1, row -> LeaderChangeText.leaderless(row.change())));
     }
 
     private static void drawSteps(Canvas canvas, ElectionRow row) {
-        List<String> steps = row.steps();
-        List<String> refusals = row.refusals().isEmpty() ? List.of("None") : row.refusals();
-        drawBlock(canvas, "Term " + row.change().term() + ", step by step", steps);
-        if (row.change().hasLeader()) {
-            drawBlock(canvas.below(steps.size() + 2), "Refused votes", refusals);
-        }
-    }
-
-    private static void drawBlock(Canvas canvas, String title, List<String> lines) {
-        if (canvas.rows() < 2) {
-            return;
-        }
-        canvas.put(0, 0, title, CellStyle.STRONG);
-        int shown = lines.size() < canvas.rows() ? lines.size() : canvas.rows() - 2;
+        List<Spans> steps = row.steps();
+        int shown = steps.size() <= canvas.rows() ? steps.size() : canvas.rows() - 1;
         for (int i = 0; i < shown; i++) {
-            canvas.put(2, i + 1, lines.get(i), CellStyle.PLAIN);
+            canvas.put(0, i, steps.get(i));
         }
-        if (shown < lines.size()) {
+        if (shown < steps.size()) {
             canvas.put(
-                    2,
-                    shown + 1,
-                    "and " + (lines.size() - shown) + " more; Enter shows all",
-                    CellStyle.FAINT);
+                    0,
+                    shown,
+                    Spans.faint("and " + (steps.size() - shown) + " more; Enter shows all"));
         }
     }
 }

@@ -2,15 +2,19 @@ package io.raftctl.dashboard.view;
 
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.events.timeline.EventText;
+import io.raftctl.events.timeline.FoldedEvent;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.output.Text;
-
 import java.util.List;
 
 /** A row of the dashboard's Events view. */
-record EventLine(NodeEvent event) implements ViewItem {
+record EventLine(FoldedEvent folded) implements ViewItem {
+    NodeEvent event() {
+        return folded.last();
+    }
+
     CellStyle style() {
-        return switch (event.type()) {
+        return switch (event().type()) {
             case "diverged", "entries_lost", "storage_fault" -> CellStyle.BAD;
             case "election_timeout",
                     "stepped_down",
@@ -21,39 +25,51 @@ record EventLine(NodeEvent event) implements ViewItem {
                     "slow_write",
                     "events_dropped",
                     "removed" -> CellStyle.WARNING;
-            case "leader_elected", "quorum_regained", "storage_recovered" -> CellStyle.GOOD;
+            case "leader_elected" -> CellStyle.LEADER;
+            case "quorum_regained", "storage_recovered" -> CellStyle.GOOD;
             default -> CellStyle.PLAIN;
         };
     }
 
     @Override
     public String key() {
-        return event.node() + "/" + event.seq();
+        return folded.id();
     }
 
     @Override
     public String node() {
-        return event.node();
+        return event().node();
     }
 
     @Override
     public String text() {
         return String.join(
-                " ", event.node(), event.type(), "term " + event.term(), EventText.of(event));
+                " ",
+                event().node(),
+                event().type(),
+                "term " + event().term(),
+                folded.detail(),
+                folded.sentence());
     }
 
     @Override
     public Details details() {
-        Details.Builder all = new Details.Builder("Event " + event.type())
-                .put("time", Text.time(event.timeMs()))
-                .put("node", event.node())
-                .put("seq", event.seq())
-                .put("term", event.term())
-                .put("detail", EventText.of(event));
-        event.fields()
+        Details.Builder all = new Details.Builder("Event " + event().type())
+                .put("time", Text.time(event().timeMs()))
+                .put("node", event().node())
+                .put("seq", event().seq())
+                .put("term", event().term())
+                .put("detail", EventText.of(event()));
+        if (folded.events().size() > 1) {
+            all.put(
+                    "repeats",
+                    folded.events().size() + " events since "
+                            + Text.time(folded.events().get(0).timeMs()));
+        }
+        event().fields()
                 .forEach((name, value) -> all.put(
                         name,
-                        value instanceof List<?> ? String.join(", ", event.texts(name)) : value));
+                        value instanceof List<?> ? String.join(", ", event().texts(name)) : value));
         return all.build();
     }
 }

@@ -1,52 +1,49 @@
 package io.raftctl.dashboard.view;
 
 import io.raftctl.dashboard.canvas.Canvas;
-import io.raftctl.dashboard.canvas.Grid;
 import io.raftctl.dashboard.canvas.GridColumn;
+import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.events.timeline.EventText;
-import io.raftctl.events.timeline.NodeEvent;
-
-import java.util.Comparator;
+import io.raftctl.events.timeline.FoldedEvent;
+import java.util.ArrayList;
 import java.util.List;
 
-/** The dashboard's Events view: a table of the events that the nodes have recently recorded. */
+/** The dashboard's Events view: what the nodes have recently recorded, with repeats folded. */
 final class EventsView implements View<EventLine> {
-    /** This header is padded to the longest event type, so that the next column never moves. */
-    private static final String TYPE_HEADER = "TYPE              ";
-
-    /**
-     * Returns the header of a column of times. Except in a narrow window, the header is padded so
-     * that the column has room for a date.
-     */
-    static String timeHeader(Canvas canvas) {
-        return canvas.columns() < Canvas.NORMAL ? "TIME UTC" : "TIME UTC      ";
-    }
+    private static final int TYPE_WIDTH = "snapshot_installed".length();
+    private static final int MIN_ROWS = 16;
 
     @Override
     public List<EventLine> items(DashboardState state) {
-        return state.events().stream()
-                .sorted(Comparator.comparingLong(NodeEvent::timeMs))
-                .map(EventLine::new)
-                .toList();
+        return FoldedEvent.of(state.events()).stream().map(EventLine::new).toList();
     }
 
     @Override
-    public void draw(Canvas canvas, ViewInput<EventLine> input) {
-
-        long now = input.state().nowMs();
-        List<GridColumn<EventLine>> columns = List.of(
-                GridColumn.left(
-                        timeHeader(canvas),
-                        0,
-                        line -> ShortText.clock(line.event().timeMs(), now)),
-                GridColumn.left("NODE", 0, EventLine::node),
-                GridColumn.<EventLine>left(
-                                canvas.columns() < Canvas.NORMAL ? "TYPE" : TYPE_HEADER,
-                                0,
-                                line -> line.event().type())
-                        .styled(EventLine::style),
-                GridColumn.rest("DETAIL", line -> EventText.of(line.event())));
-        new Grid<>(columns).draw(canvas, input.items(), input.selected());
+    public void arrange(Layout layout, ViewInput<EventLine> input) {
+        Canvas canvas = layout.inside();
+        long nowMs = input.state().nowMs();
+        List<GridColumn<EventLine>> columns = new ArrayList<>();
+        columns.add(GridColumn.<EventLine>left(
+                        "TIME", 0, line -> ShortText.clock(line.event().timeMs(), nowMs))
+                .faint());
+        columns.add(GridColumn.left(
+                "NODE", 0, line -> ShortText.name(canvas, line.node(), canvas.columns() / 4)));
+        if (canvas.columns() >= Canvas.WIDE) {
+            columns.add(GridColumn.right(
+                    "TERM", 0, line -> String.valueOf(line.event().term())));
+            columns.add(
+                    GridColumn.<EventLine>left("TYPE", 0, line -> line.event().type())
+                            .atLeast(TYPE_WIDTH)
+                            .styled(EventLine::style));
+            columns.add(GridColumn.rest("DETAIL", line -> line.folded().detail()));
+        } else {
+            columns.add(
+                    GridColumn.<EventLine>rest("EVENT", line -> line.folded().sentence())
+                            .styled(EventLine::style));
+        }
+        Lanes.add(layout, 1, input);
+        layout.add(0, input.table("Events", columns).noted(input.count()))
+                .rows(MIN_ROWS)
+                .growing();
     }
 }

@@ -2,15 +2,18 @@ package io.raftctl.dashboard.view;
 
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
+import io.raftctl.dashboard.canvas.Glyph;
 import io.raftctl.dashboard.canvas.Grid;
 import io.raftctl.dashboard.canvas.GridColumn;
+import io.raftctl.dashboard.canvas.Layout;
+import io.raftctl.dashboard.canvas.Panel;
+import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.lock.LockOwner;
 import io.raftctl.lock.LockQueue;
 import io.raftctl.lock.LockSurvey;
 import io.raftctl.output.Text;
 import io.raftd.text.ShellWord;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -20,8 +23,10 @@ import java.util.function.Function;
  * clients that are waiting for the selected lock.
  */
 final class LocksView implements View<LocksView.Row> {
-    /** The number of rows above the list of waiters: a blank line, a title and a table header. */
-    private static final int QUEUE_HEADER_ROWS = 3;
+    private static final int TALL = 30;
+
+    /** How many fields of the details describe the holder. The waiters follow them. */
+    private static final int HOLDER_FIELDS = 6;
 
     record Row(LockQueue lock) implements ViewItem {
         @Override
@@ -61,59 +66,97 @@ final class LocksView implements View<LocksView.Row> {
     }
 
     @Override
-    public String heading(DashboardState state, String count) {
-        LockSurvey survey = state.locks();
-        if (survey.error() != null) {
-            return (survey.locks().isEmpty() ? "Locks unknown: " : count + " last known: ")
-                    + survey.error();
-        }
-        return survey.more() ? "First " + count + "; raftctl locks lists all" : count;
-    }
-
-    @Override
-    public void draw(Canvas canvas, ViewInput<Row> input) {
-        if (input.items().isEmpty()) {
-            if (input.state().locks().equals(LockSurvey.NONE)) {
-                canvas.put(2, 1, "Take one with: raftctl lock NAME -- CMD", CellStyle.FAINT);
-            }
-            return;
-        }
-        long now = input.state().nowMs();
+    public void arrange(Layout layout, ViewInput<Row> input) {
+        LockSurvey survey = input.state().locks();
+        int rows = layout.rows() < TALL
+                ? 5
+                : Math.max(5, Math.min(12, 1 + input.items().size()));
+        TextBlock remark = remark(layout.inside(), survey);
+        Row selected = input.selection();
+        long nowMs = input.state().nowMs();
         List<GridColumn<Row>> columns = new ArrayList<>(
-                columns("HOLDER", "HELD FOR", now, (Row row) -> row.lock().holder()));
+                columns("HOLDER", "HELD FOR", nowMs, (Row row) -> row.lock().holder()));
         columns.add(0, GridColumn.left("NAME", 0, Row::key));
         columns.add(GridColumn.right(
                 "WAITING", 0, row -> String.valueOf(row.lock().waiters().size())));
-        int used = new Grid<>(columns)
-                .draw(
-                        canvas.part(0, 0, canvas.columns(), Math.max(2, canvas.rows() * 3 / 5)),
-                        input.items(),
-                        input.selected());
-        drawWaiters(canvas.below(used), input.items().get(input.selected()).lock(), now);
+        Panel locks = Panel.of("Locks", canvas -> {
+            remark.draw(canvas);
+            if (selected != null) {
+                new Grid<>(columns)
+                        .draw(canvas.below(remark.rows()), input.items(), input.selected());
+            }
+        });
+        layout.add(0, locks.noted(survey.error() == null ? input.count() : ""))
+                .rows(
+                        remark.rows() + (selected == null ? 0 : 3),
+                        remark.rows() + (selected == null ? 0 : rows));
+        if (selected != null) {
+            Panel queue = queue(selected.lock(), nowMs);
+            boolean wide = layout.inside().columns() >= Canvas.WIDE;
+            layout.add(1, wide ? List.of(holder(selected), queue) : List.of(queue))
+                    .rows(3, wide ? HOLDER_FIELDS : rows);
+        }
+        input.charts().add(layout, 2, List.of(Series.LOCKS, Series.WAITERS));
+        input.charts().add(layout, 3, List.of(Series.WRITES, Series.WRITE_LATENCY));
     }
 
-    private static void drawWaiters(Canvas canvas, LockQueue lock, long now) {
-        int room = canvas.rows() - QUEUE_HEADER_ROWS;
-        if (lock.waiters().isEmpty()) {
-            canvas.put(0, 1, "Nobody waits for " + lock.name(), CellStyle.FAINT);
-        } else if (room > 0) {
-            canvas.put(
-                    0,
-                    1,
-                    "Waiting for " + lock.name() + ", in order"
-                            + (lock.waiters().size() > room ? "; Enter shows all" : ""),
-                    CellStyle.STRONG);
-            new Grid<LockQueue.Place>(columns("WAITER", "WAITED", now, place -> place))
-                    .draw(canvas.below(2), lock.waiters(), -1);
+    /** Says why the list is empty, old or incomplete. */
+    private static TextBlock remark(Canvas canvas, LockSurvey survey) {
+        TextBlock block = new TextBlock();
+        if (survey.error() != null) {
+            String what = survey.locks().isEmpty() ? "Cannot list the locks: " : "As last known: ";
+            return block.wrap(
+                    canvas,
+                    canvas.glyph(Glyph.WARNING) + " ",
+                    what + survey.error(),
+                    CellStyle.WARNING);
         }
+        if (survey.more()) {
+            return block.add(Spans.faint("These are the first; raftctl locks lists all"));
+        }
+        return survey.locks().isEmpty()
+                ? block.add(Spans.plain("No lock is held."))
+                        .add(Spans.faint("Take one with: raftctl lock NAME -- CMD"))
+                : block;
+    }
+
+    private static Panel holder(Row row) {
+        Details details = row.details();
+        return Panel.of(details.title(), canvas -> {
+            for (int i = 0; i < HOLDER_FIELDS; i++) {
+                Details.Field field = details.fields().get(i);
+                canvas.put(
+                        0,
+                        i,
+                        Spans.faint(TextBlock.pad(canvas, field.name(), 12))
+                                .add(field.value(), CellStyle.PLAIN));
+            }
+        });
+    }
+
+    private static Panel queue(LockQueue lock, long nowMs) {
+        List<LockQueue.Place> waiters = lock.waiters();
+        return Panel.of("Waiting for " + lock.name(), canvas -> {
+                    if (waiters.isEmpty()) {
+                        canvas.put(0, 0, Spans.faint("Nobody"));
+                    } else {
+                        new Grid<LockQueue.Place>(
+                                        columns("WAITER", "WAITED", nowMs, place -> place))
+                                .draw(canvas, waiters, -1);
+                    }
+                })
+                .noted(waiters.isEmpty() ? "" : waiters.size() + ", in order");
     }
 
     private static <T> List<GridColumn<T>> columns(
             String role, String age, long now, Function<T, LockQueue.Place> place) {
         Function<T, LockOwner> owner = place.andThen(LockQueue.Place::owner);
         return List.of(
-                GridColumn.left(
-                        role, 1, row -> ShortText.orNone(owner.apply(row).command())),
+                GridColumn.<T>left(
+                                role,
+                                1,
+                                row -> ShortText.orNone(owner.apply(row).command()))
+                        .atLeast(14),
                 GridColumn.left(
                         "HOST", 0, row -> ShortText.orNone(owner.apply(row).host())),
                 GridColumn.right(

@@ -1,40 +1,64 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.cluster.ClusterSummary;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
-import io.raftctl.dashboard.canvas.Grid;
 import io.raftctl.dashboard.canvas.GridColumn;
+import io.raftctl.dashboard.canvas.Layout;
+import io.raftctl.dashboard.canvas.Panel;
+import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
-import io.raftctl.output.Text;
-import io.raftd.client.view.NodeView;
+import io.raftd.client.view.NodeView.Membership;
 import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.Quorum;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /**
- * The dashboard's Network view. It shows which nodes are connected to each other, and which leader
- * each node reports.
+ * The dashboard's Network view: the round-trip time between any two nodes, the lost connections,
+ * and which leader each node reports.
  */
 final class NetworkView implements View<NodeItem> {
-    private static final int FIRST_RANK = 10;
+    private static final int CELL_WIDTH = "x 0.00ms".length();
+    private static final int COMPACT_CELL_WIDTH = 3;
+    private static final int MIN_NAME_WIDTH = 8;
+    private static final int MIN_CHART_WIDTH = 36;
 
-    /** The usual width of a cell. Headers have this width, so that the columns do not jump. */
-    private static final int CELL_WIDTH = 7;
+    /** One node's report on its connection to another node. */
+    private record Link(Glyph glyph, String word, String brief, CellStyle style) {
+        static final Link UNKNOWN = new Link(Glyph.UNKNOWN, "", "", CellStyle.FAINT);
+        static final Link SELF = new Link(Glyph.HELD, "", "", CellStyle.FAINT);
+        static final Link LOST = new Link(Glyph.DOWN, "lost", "", CellStyle.BAD);
+        static final Link SILENT = new Link(Glyph.DOWN, "silent", "", CellStyle.BAD);
+        static final Link UNMEASURED = new Link(Glyph.UP, "-", "", CellStyle.GOOD);
 
-    /** One node's report on its connection to another node, as a glyph and a word. */
-    private record Cell(Glyph glyph, String word, CellStyle style) {
-        static final Cell UNKNOWN = new Cell(Glyph.UNKNOWN, "", CellStyle.FAINT);
-        static final Cell SELF = new Cell(Glyph.NONE, "", CellStyle.FAINT);
-        static final Cell LINKED = new Cell(Glyph.COMMITTED, "ok", CellStyle.GOOD);
-        static final Cell LOST = new Cell(Glyph.DOWN, "lost", CellStyle.BAD);
+        static Link measured(long us) {
+            String ms = us < 9950
+                    ? String.format(Locale.ROOT, "%.1f", Math.max(100, us) / 1e3)
+                    : ShortText.compact((us + 500) / 1000);
+            return new Link(
+                    Glyph.UP,
+                    ShortText.micros((double) us),
+                    ms,
+                    Series.Unit.MICROSECONDS.style((double) us));
+        }
+
+        Spans spans(Canvas canvas, boolean compact) {
+            if (compact) {
+                return Spans.of(brief.isEmpty() ? canvas.glyph(glyph) : brief, style);
+            }
+            return Spans.of(canvas.glyph(glyph), style)
+                    .add(" " + word, style == CellStyle.GOOD ? CellStyle.PLAIN : style);
+        }
     }
 
     @Override
@@ -43,49 +67,83 @@ final class NetworkView implements View<NodeItem> {
     }
 
     @Override
-    public void draw(Canvas canvas, ViewInput<NodeItem> input) {
+    public void arrange(Layout layout, ViewInput<NodeItem> input) {
         DashboardState state = input.state();
-        int used = new Grid<>(columns(canvas, state))
-                .draw(
-                        canvas.part(0, 0, canvas.columns(), Math.max(4, canvas.rows() - 9)),
-                        input.items(),
-                        input.selected());
-        Canvas rest = lostConnections(canvas, input.items()).draw(canvas.below(used + 1));
-        TextBlock leaders = new TextBlock("Reported leader");
-        claims(state).forEach(claim -> leaders.wrap(canvas, "", claim, CellStyle.PLAIN));
-        new TextBlock("Legend")
-                .wrap(
-                        canvas,
-                        "",
-                        "Each row shows the connections that its node reports.",
-                        CellStyle.FAINT)
-                .wrap(
-                        canvas,
-                        "",
-                        "The leader's row shows how long ago it heard from each node.",
-                        CellStyle.FAINT)
-                .drawIfFits(leaders.drawIfFits(rest));
+        Canvas inside = layout.inside();
+        layout.add(0, matrix(inside, input)).rows(1 + state.nodes().size());
+        TextBlock lost = lostConnections(inside, input.items());
+        if (lost.rows() > 0) {
+            layout.add(0, Panel.of("Lost connections", lost::draw).titled(CellStyle.WARNING))
+                    .rows(2, lost.rows());
+        }
+        TextBlock leaders = new TextBlock();
+        claims(state).forEach(claim -> leaders.wrap(inside, "", claim, CellStyle.PLAIN));
+        ClusterSummary.relays(Objects.requireNonNull(state.polled()))
+                .forEach(line -> leaders.wrap(inside, "", line, CellStyle.FAINT));
+        if (leaders.rows() > 0) {
+            layout.add(1, Panel.of("Reported leader", leaders::draw)).rows(leaders.rows());
+        }
+        NodeItem from = input.selection();
+        if (from != null) {
+            addCharts(layout, input, from);
+        }
     }
 
-    private static List<GridColumn<NodeItem>> columns(Canvas canvas, DashboardState state) {
-        List<GridColumn<NodeItem>> columns = new ArrayList<>();
-        columns.add(NodeItem.nameColumn(canvas));
-        columns.add(GridColumn.<NodeItem>left("ITS LEADER", 1, NetworkView::claim)
-                .styled(NodeItem::valueStyle));
-        columns.add(
-                GridColumn.<NodeItem>right("TERM", FIRST_RANK, item -> item.field(Status::getTerm))
-                        .styled(NodeItem::valueStyle));
-        for (NodeState other : state.nodes()) {
-            int share = canvas.columns() / (state.nodes().size() + 1) - 2;
-            int width = Math.max(Math.min(CELL_WIDTH, share), canvas.width(other.name()));
-            columns.add(GridColumn.<NodeItem>left(
-                            TextBlock.pad(canvas, other.name(), width), 0, item -> {
-                                Cell cell = cell(item, other);
-                                return canvas.glyph(cell.glyph) + " " + cell.word;
-                            })
-                    .styled(item -> cell(item, other).style));
+    /** Charts the selected node's round trips. If they fit in one band, a second has the others. */
+    private static void addCharts(Layout layout, ViewInput<NodeItem> input, NodeItem from) {
+        int across = Math.max(2, layout.inside().columns() / MIN_CHART_WIDTH);
+        List<NodeItem> nodes = NodeItem.all(input.state());
+        List<Series> own = new ArrayList<>();
+        for (NodeItem to : nodes) {
+            if (!to.key().equals(from.key())) {
+                Series series = Series.roundTrips(from, to.name());
+                own.add(
+                        nodes.size() - 1 > across
+                                ? series
+                                : series.named(from.name() + " to " + to.name()));
+            }
         }
-        return columns;
+        for (int i = 0; i < own.size(); i += across) {
+            input.charts().add(layout, 2, own.subList(i, Math.min(own.size(), i + across)));
+        }
+        if (own.size() <= across) {
+            input.charts().add(layout, 3, List.of(Series.READ_LATENCY));
+        }
+    }
+
+    /**
+     * If the names are too long for headers, the nodes get numbers and the cells lose their unit.
+     */
+    private static Panel matrix(Canvas canvas, ViewInput<NodeItem> input) {
+        List<NodeItem> nodes = NodeItem.all(input.state());
+        int longest =
+                nodes.stream().mapToInt(node -> canvas.width(node.name())).max().orElse(0);
+        int room = canvas.columns() - Math.max(MIN_NAME_WIDTH, longest + 4);
+        boolean compact = nodes.size() * (CELL_WIDTH + 2) > room;
+        int cell = compact ? COMPACT_CELL_WIDTH : CELL_WIDTH;
+        boolean numbered = nodes.size() * (Math.max(longest, cell) + 2) > room;
+        List<GridColumn<NodeItem>> columns = new ArrayList<>();
+        columns.add(NodeItem.nameColumn(
+                canvas,
+                "FROM",
+                Math.max(MIN_NAME_WIDTH, canvas.columns() - 2 - nodes.size() * (cell + 2)),
+                numbered));
+        for (NodeItem to : nodes) {
+            String header = numbered ? "#" + to.number() : compact ? to.name() : "TO " + to.name();
+            columns.add(new GridColumn<>(
+                    header,
+                    compact ? GridColumn.Align.RIGHT : GridColumn.Align.LEFT,
+                    0,
+                    cell,
+                    (from, width) -> link(from, to.nodeState()).spans(canvas, compact)));
+        }
+        columns.add(GridColumn.left("ITS LEADER", 1, NetworkView::claim));
+        columns.add(GridColumn.right("TERM", 2, item -> item.field(Status::getTerm)));
+        columns.add(GridColumn.right("LEADER HEARD IT", 3, NodeItem::heard));
+        columns.add(GridColumn.<NodeItem>left("ADDRESS", 4, item -> item.view().address())
+                .faint());
+        return input.table("Round trips", columns)
+                .noted(input.note(compact ? "in ms, from row to column" : ""));
     }
 
     /** Returns the leader that the node reports. */
@@ -93,39 +151,32 @@ final class NetworkView implements View<NodeItem> {
         return item.field(status -> status.getLeader().isEmpty() ? "none" : status.getLeader());
     }
 
-    private static Cell cell(NodeItem from, NodeState to) {
+    private static Link link(NodeItem from, NodeState to) {
         if (from.key().equals(to.key())) {
-            return Cell.SELF;
+            return Link.SELF;
         }
-        Status status = from.nodeState().status();
-        boolean member = to.view().membership() != NodeView.Membership.NONE;
-        if (status == null || !member || from.view().membership() == NodeView.Membership.NONE) {
-            return Cell.UNKNOWN;
+        boolean members = to.view().membership() != Membership.NONE
+                && from.view().membership() != Membership.NONE;
+        if (!from.nodeState().isLive() || !members) {
+            return Link.UNKNOWN;
         }
         if (from.problemWith(to.name()) != null) {
-            return Cell.LOST;
+            return Link.LOST;
         }
-        Progress progress = to.view().progress();
-        if (from.isLeader() && progress != null) {
-            return heard(progress);
+        Progress progress = from.isLeader() ? to.view().progress() : null;
+        if (progress != null && !progress.reachable()) {
+            return Link.SILENT;
         }
-        // A connection to a frozen or vanished host stays open, so no node reports a problem with
-        // it. The link therefore counts as working only if its target also answers the dashboard.
-        return to.isLive() ? Cell.LINKED : Cell.UNKNOWN;
+        Long us = from.roundTripUs(to.name());
+        if (us != null) {
+            return Link.measured(us);
+        }
+        // A connection to a frozen or vanished host stays open for a while, so the lack of a
+        // problem proves nothing unless somebody hears from the target.
+        return to.isLive() || progress != null ? Link.UNMEASURED : Link.UNKNOWN;
     }
 
-    private static Cell heard(Progress progress) {
-        Long ms = progress.lastContactMs();
-        String when = ms == null ? "never" : Text.duration(ms);
-        return progress.reachable()
-                ? new Cell(Glyph.COMMITTED, when, CellStyle.GOOD)
-                : new Cell(Glyph.DOWN, when, CellStyle.BAD);
-    }
-
-    /**
-     * Groups the nodes by the leader that they report, and returns one line per group. The line
-     * names the leader and the group's nodes, and says whether those nodes form a quorum.
-     */
+    /** Returns a line for each reported leader: who reports it, and whether they are a quorum. */
     private static List<String> claims(DashboardState state) {
         Map<String, List<NodeState>> claims = new LinkedHashMap<>();
         for (NodeState node : state.nodes()) {
@@ -139,7 +190,9 @@ final class NetworkView implements View<NodeItem> {
         }
         List<String> lines = new ArrayList<>();
         claims.forEach((claim, nodes) -> lines.add(claim + ", according to "
-                + Phrases.and(nodes.stream().map(NodeState::name).toList())
+                + (nodes.size() == state.nodes().size() && nodes.size() > 1
+                        ? "all nodes"
+                        : Phrases.and(nodes.stream().map(NodeState::name).toList()))
                 + quorum(state, nodes)));
         return lines;
     }
@@ -154,21 +207,27 @@ final class NetworkView implements View<NodeItem> {
                 + (voters >= all.needed() ? "a quorum)" : "no quorum)");
     }
 
+    /** Returns a line for each unreachable node and reason, with all who cannot reach it. */
     private static TextBlock lostConnections(Canvas canvas, List<NodeItem> nodes) {
-        TextBlock block = new TextBlock("Lost connections");
+        Map<String, List<String>> reporters = new TreeMap<>();
         for (NodeItem node : nodes) {
-            for (String problem : node.problems()) {
-                block.wrap(canvas, "", node.name() + " cannot reach " + problem, CellStyle.WARNING);
-            }
             if (!node.nodeState().isLive()) {
-                block.wrap(
-                        canvas,
-                        "",
-                        "This machine cannot reach " + node.name() + ": "
-                                + node.view().error(),
-                        CellStyle.WARNING);
+                reporters
+                        .computeIfAbsent(
+                                node.name() + ": " + node.view().error(), line -> new ArrayList<>())
+                        .add(0, "This machine");
             }
+            node.problems()
+                    .forEach(problem -> reporters
+                            .computeIfAbsent(problem, line -> new ArrayList<>())
+                            .add(node.name()));
         }
-        return block.rows() > 1 ? block : block.add("None reported", CellStyle.PLAIN);
+        TextBlock block = new TextBlock();
+        reporters.forEach((problem, who) -> block.wrap(
+                canvas,
+                Spans.of(canvas.glyph(Glyph.DOWN) + " ", CellStyle.BAD),
+                Phrases.and(who) + " cannot reach " + problem,
+                CellStyle.PLAIN));
+        return block;
     }
 }

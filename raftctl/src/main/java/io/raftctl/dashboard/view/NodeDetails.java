@@ -130,7 +130,7 @@ final class NodeDetails {
                         ? null
                         : new StateSize(s.getStateSize(), s.getStateLimit()));
         fields.put("Fsync p99", node.fsync());
-        put("Load", s -> node.ops() + " reads and writes a second");
+        put("Load", s -> node.requests() + " reads and writes a second");
         Long ms = node.view().clockOffsetMs();
         fields.put("Clock", ms == null ? null : clock(ms));
     }

@@ -4,7 +4,9 @@ import io.raftctl.cluster.NodeStateText;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
+import io.raftctl.dashboard.canvas.Grid;
 import io.raftctl.dashboard.canvas.GridColumn;
+import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.output.Text;
@@ -15,6 +17,7 @@ import io.raftd.text.Phrases;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,12 +33,25 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
 
     /** Returns the table column with each node's glyph and name. */
     static GridColumn<NodeItem> nameColumn(Canvas canvas) {
-        return GridColumn.<NodeItem>left("  NODE", 0, item -> item.label(canvas))
-                .styled(NodeItem::style);
+        return nameColumn(canvas, "NODE", canvas.columns(), false);
     }
 
-    String label(Canvas canvas) {
-        return canvas.glyph(glyph()) + " " + name();
+    /** With {@code numbered}, each name follows the number that stands for it in a header. */
+    static GridColumn<NodeItem> nameColumn(
+            Canvas canvas, String header, int maxWidth, boolean numbered) {
+        int width = Math.min(maxWidth, Grid.maxWidth(canvas));
+        return new GridColumn<>("  " + header, GridColumn.Align.LEFT, 0, 0, (item, unused) -> {
+            Spans prefix = Spans.of(canvas.glyph(item.glyph()) + " ", item.style())
+                    .add(numbered ? "#" + item.number() + " " : "", CellStyle.FAINT);
+            return prefix.add(
+                    ShortText.name(canvas, item.name(), width - canvas.width(prefix)),
+                    item.style() == CellStyle.GOOD ? CellStyle.PLAIN : item.style());
+        });
+    }
+
+    /** Returns the node's position among all nodes, from 1. */
+    int number() {
+        return dashboard.nodes().stream().map(NodeState::key).toList().indexOf(key()) + 1;
     }
 
     @Override
@@ -91,7 +107,7 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
         if (dashboard.isSilent()) {
             return silentMs == null ? "no answer" : "seen " + ShortText.age(silentMs) + " ago";
         }
-        return nodeState.isLive()
+        return nodeState.isLive() || view().witness() != null
                 ? NodeStateText.of(cluster(), view())
                 : NodeStateText.unreachable(silentMs);
     }
@@ -103,9 +119,9 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
 
     Glyph glyph() {
         if (!nodeState.isLive()) {
-            return dashboard.isSilent() ? Glyph.UNKNOWN : Glyph.DOWN;
+            return dashboard.isSilent() || view().witness() != null ? Glyph.UNKNOWN : Glyph.DOWN;
         }
-        return isLeader() ? Glyph.LEADER : Glyph.UP;
+        return isLeader() ? Glyph.LEADER : hasWarning() ? Glyph.WARNING : Glyph.UP;
     }
 
     /** Returns the style for the node's name. */
@@ -113,11 +129,18 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
         if (stateStyle() != CellStyle.PLAIN) {
             return stateStyle();
         }
-        return isLeader() ? CellStyle.STRONG : CellStyle.GOOD;
+        return isLeader() ? CellStyle.LEADER : CellStyle.GOOD;
     }
 
-    CellStyle valueStyle() {
-        return nodeState.isLive() ? CellStyle.PLAIN : CellStyle.FAINT;
+    boolean isCandidate() {
+        return "candidate".equals(NodeStateText.role(cluster(), view()));
+    }
+
+    CellStyle roleStyle() {
+        if (!nodeState.isLive()) {
+            return CellStyle.FAINT;
+        }
+        return isLeader() ? CellStyle.LEADER : isCandidate() ? CellStyle.WARNING : CellStyle.PLAIN;
     }
 
     CellStyle stateStyle() {
@@ -125,7 +148,8 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
     }
 
     String lag() {
-        return ShortText.orNone(NodeStateText.lag(view()));
+        Long lag = NodeStateText.lag(view());
+        return lag == null ? "-" : ShortText.compact(lag);
     }
 
     /** Returns the time since the leader heard from this follower, or null if that is unknown. */
@@ -139,11 +163,14 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
 
     String heard() {
         Long ms = heardAgoMs();
-        return ms == null ? "-" : Text.duration(ms);
+        return ms == null ? "-" : Text.duration(ms) + " ago";
     }
 
     String disk() {
-        return field(status -> Text.size(status.getDiskFreeBytes()));
+        return field(status -> {
+            Long bytes = NodeStateText.diskFree(status);
+            return bytes == null ? null : Text.size(bytes);
+        });
     }
 
     String fsync() {
@@ -151,8 +178,27 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
                 status.hasForceP99Us() ? ShortText.micros((double) status.getForceP99Us()) : null);
     }
 
-    String ops() {
-        return field(status -> ShortText.rate(status.getOpsPerSecond()));
+    String requests() {
+        return Series.Unit.PER_SECOND.value(Series.requests(this).now(dashboard));
+    }
+
+    /** Returns the round-trip time to a peer, or null if this node reports none. */
+    @Nullable
+    Long roundTripUs(String peer) {
+        Status status = nodeState.status();
+        return Stream.ofNullable(status)
+                .flatMap(known -> known.getRoundTripsList().stream())
+                .filter(trip -> trip.getNode().equals(peer))
+                .map(Status.RoundTrip::getUs)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the round-trip time between this node and the leader. */
+    String roundTrip() {
+        String leader = cluster().leader();
+        Long us = leader == null ? null : roundTripUs(leader);
+        return ShortText.micros(us == null ? null : (Double) us.doubleValue());
     }
 
     /** Returns the node's failed peer connections, such as {@code n3: connection refused}. */

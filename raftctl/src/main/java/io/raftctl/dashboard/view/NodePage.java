@@ -3,7 +3,12 @@ package io.raftctl.dashboard.view;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
+import io.raftctl.dashboard.canvas.Layout;
+import io.raftctl.dashboard.canvas.Panel;
+import io.raftctl.dashboard.canvas.Spans;
+import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.DashboardState;
+import java.util.List;
 
 /**
  * The dashboard's page with the details of one node. The operator opens the page by pressing Enter
@@ -45,29 +50,45 @@ public final class NodePage {
         top = (int) Math.max(0, Math.min(maxTop, top + rows));
     }
 
-    public void draw(Canvas canvas) {
+    public void draw(Canvas canvas, DashboardOptions options) {
+        Layout layout = new Layout(canvas);
         Details details = node.details();
-        TextBlock block = new TextBlock(details.title());
-        if (canvas.width(details.title()) > canvas.columns()) {
+        TextBlock block = block(layout.inside(), details);
+        Panel panel = Panel.of(details.title(), inside -> {
+            maxTop = Math.max(0, block.rows() - Math.max(1, inside.rows()));
+            top = Math.min(top, maxTop);
+            block.drawFrom(inside, top);
+        });
+        layout.add(0, panel.noted(block.rows() + 2 > canvas.rows() ? "j k scroll" : ""))
+                .rows(block.rows());
+        new Charts(node.dashboard(), options.refreshMs())
+                .add(layout, 1, List.of(Series.fsyncs(node), Series.requests(node)));
+        layout.draw();
+    }
+
+    private TextBlock block(Canvas canvas, Details details) {
+        TextBlock block = new TextBlock();
+        if (canvas.width(details.title()) > canvas.columns() / 2) {
             block.wrap(
-                    canvas, TextBlock.pad(canvas, "Id", NAME_WIDTH), node.name(), CellStyle.PLAIN);
+                    canvas,
+                    Spans.faint(TextBlock.pad(canvas, "Id", NAME_WIDTH)),
+                    node.name(),
+                    CellStyle.PLAIN);
         }
         String glyph = canvas.glyph(node.hasWarning() ? Glyph.WARNING : node.glyph());
         for (Details.Field field : details.fields()) {
-            String name = TextBlock.pad(canvas, field.name(), NAME_WIDTH);
+            Spans name = Spans.faint(TextBlock.pad(canvas, field.name(), NAME_WIDTH));
             switch (field.name()) {
-                case "" -> block.add("", CellStyle.PLAIN);
+                case "" -> block.add(Spans.EMPTY);
                 case "State" ->
-                    block.wrap(canvas, name + glyph + " ", field.value(), node.stateStyle());
+                    block.wrap(
+                            canvas,
+                            name.add(glyph + " ", node.style()),
+                            field.value(),
+                            node.stateStyle());
                 default -> block.wrap(canvas, name, field.value(), CellStyle.PLAIN);
             }
         }
-        maxTop = Math.max(0, block.rows() - Math.max(1, canvas.rows()));
-        top = Math.min(top, maxTop);
-        block.skip(top);
-        block.draw(canvas);
-        if (maxTop > 0) {
-            canvas.putRight(canvas.width(details.title()) + 2, 0, "j k scroll", CellStyle.FAINT);
-        }
+        return block;
     }
 }

@@ -2,137 +2,120 @@ package io.raftctl.dashboard.view;
 
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
-import io.raftctl.dashboard.canvas.Glyph;
-import io.raftctl.dashboard.canvas.Grid;
 import io.raftctl.dashboard.canvas.GridColumn;
+import io.raftctl.dashboard.canvas.Panel;
+import io.raftctl.dashboard.canvas.Spans;
+import io.raftctl.dashboard.canvas.Sparkline;
+import io.raftctl.dashboard.model.DashboardState;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.StateSize;
 import io.raftd.protocol.wire.Status;
-
+import io.raftd.text.Phrases;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
 
-/**
- * The table of nodes in the dashboard's Overview. The column widths depend on the window's width
- * and on the length of the node ids. They do not depend on the state of the nodes, so the columns
- * do not move when a node fails.
- */
+/** The table of nodes in the dashboard's Overview. Its columns do not move when a node fails. */
 final class NodeTable {
-    private static final int CURSOR_WIDTH = 2;
-    private static final int MIN_ADDRESS_WIDTH = 15;
+    private static final int ROLE_WIDTH = "candidate".length();
+    private static final int STATE_WIDTH = "unreachable 4m12s".length();
+    private static final int PERCENT_WIDTH = " 100%".length();
+    private static final int MIN_METER = 5;
+    private static final int MAX_METER = 20;
+    private static final int WARNING_PERCENT = 80;
 
-    /** A column, with a width that includes the gap next to it. */
-    private record Slot(int width, GridColumn<NodeItem> column) {}
+    private NodeTable() {}
 
-    private final Canvas canvas;
-    private final ViewInput<NodeItem> input;
-    private final List<Slot> slots = new ArrayList<>();
+    static Panel panel(Canvas canvas, ViewInput<NodeItem> input) {
+        List<GridColumn<NodeItem>> columns = List.of(
+                NodeItem.nameColumn(canvas),
+                GridColumn.left("ROLE", 1, NodeItem::role)
+                        .atLeast(ROLE_WIDTH)
+                        .styled(NodeItem::roleStyle),
+                GridColumn.<NodeItem>left("STATE", 0, node -> state(node))
+                        .atLeast(STATE_WIDTH)
+                        .styled(NodeItem::stateStyle),
+                GridColumn.right("LAG", 2, NodeItem::lag).atLeast(4),
+                GridColumn.right(
+                                canvas.columns() < Canvas.WIDE ? "FSYNC" : "FSYNC P99",
+                                4,
+                                NodeItem::fsync)
+                        .atLeast(6),
+                GridColumn.right("ROUND TRIP", 6, NodeItem::roundTrip),
+                GridColumn.right("DISK FREE", 3, NodeItem::disk),
+                new GridColumn<>(
+                        "MEMORY",
+                        GridColumn.Align.REST,
+                        5,
+                        MIN_METER + PERCENT_WIDTH,
+                        (node, width) -> memory(canvas, node, width)),
+                GridColumn.<NodeItem>left("VERSION", 8, node -> node.field(Status::getVersion))
+                        .atLeast(versionWidth(input))
+                        .faint(),
+                GridColumn.<NodeItem>left("ADDRESS", 7, node -> node.view().address())
+                        .faint());
+        return input.table("Nodes", columns).noted(input.note(summary(canvas, input.state())));
+    }
 
-    NodeTable(Canvas canvas, ViewInput<NodeItem> input) {
-        this.canvas = canvas;
-        this.input = input;
-        boolean normal = canvas.columns() >= Canvas.NORMAL;
-        slots.add(new Slot(normal ? 11 : 10, GridColumn.left("ROLE", 0, NodeItem::role)));
-        slots.add(new Slot(
-                normal ? 20 : 18,
-                GridColumn.left("STATE", 0, this::state).styled(NodeItem::stateStyle)));
-        if (canvas.columns() >= Canvas.NARROW) {
-            addNumber("LAG", normal ? 8 : 7, NodeItem::lag);
-            if (normal) {
-                addNumber("FSYNC P99", 11, NodeItem::fsync);
-            }
-            addNumber("DISK FREE", 11, NodeItem::disk);
+    /** The width of the last known versions, so that the column stays if no node answers. */
+    private static int versionWidth(ViewInput<NodeItem> input) {
+        ClusterView known = input.state().answered();
+        return known == null
+                ? 0
+                : statuses(known)
+                        .mapToInt(status -> status.getVersion().length())
+                        .max()
+                        .orElse(0);
+    }
+
+    /** Leaves out the seconds of a long silence if they would widen the column. */
+    private static String state(NodeItem node) {
+        String state = node.state();
+        return state.length() > STATE_WIDTH
+                ? state.replaceFirst("(\\d+[mhd])\\d+[smh]", "$1")
+                : state;
+    }
+
+    /** Shows how much of its limit the replicated state uses. */
+    private static Spans memory(Canvas canvas, NodeItem node, int width) {
+        Status status = node.nodeState().status();
+        if (status == null || status.getStateLimit() == 0) {
+            return Spans.faint("-");
         }
-        if (canvas.columns() >= Canvas.WIDE) {
-            addNumber("HEARD", 8, NodeItem::heard);
-            addNumber("OPS/S", 8, NodeItem::ops);
-            addNumber("COMMIT", 10, node -> node.field(Status::getCommitIndex));
-            slots.add(new Slot(
-                    2 + MIN_ADDRESS_WIDTH,
-                    GridColumn.rest("  ADDRESS", node -> "  " + node.view().address())));
+        long percent = new StateSize(status.getStateSize(), status.getStateLimit()).percent();
+        CellStyle style = percent < WARNING_PERCENT ? CellStyle.GOOD : CellStyle.WARNING;
+        return Sparkline.meter(
+                        canvas, percent / 100.0, Math.min(MAX_METER, width - PERCENT_WIDTH), style)
+                .add(String.format(Locale.ROOT, "%4d%%", percent), CellStyle.PLAIN);
+    }
+
+    /** Returns text such as "48,210 keys, 812 MiB of 2.2 GiB; last backup 8h ago". */
+    private static String summary(Canvas canvas, DashboardState state) {
+        ClusterView cluster = Objects.requireNonNull(state.polled());
+        List<String> parts = new ArrayList<>();
+        statuses(cluster)
+                .filter(Status::hasCoordination)
+                .max(Comparator.comparingLong(Status::getAppliedIndex))
+                .map(status -> status.getCoordination().getKeys())
+                .ifPresent(keys ->
+                        parts.add(ShortText.grouped(keys) + (keys == 1 ? " key" : " keys")));
+        StateSize size = StateSize.of(cluster);
+        if (size != null) {
+            parts.add(Phrases.size(size.bytes()) + " of " + Phrases.size(size.limit()));
         }
-        addNames(normal ? 13 : 11);
+        String backup = statuses(cluster)
+                .filter(status -> status.getBackupTimeMs() > 0 && canvas.columns() > Canvas.NARROW)
+                .map(status -> status.getWallTimeMs() - status.getBackupTimeMs())
+                .min(Long::compare)
+                .map(ms -> "; last backup " + ShortText.age(ms) + " ago")
+                .orElse("");
+        return String.join(", ", parts) + backup;
     }
 
-    private String state(NodeItem node) {
-        return (node.hasWarning() ? canvas.glyph(Glyph.WARNING) + " " : "") + node.state();
-    }
-
-    /** Adds a column of numbers. The column is widened if a number would not fit. */
-    private void addNumber(String header, int width, Function<NodeItem, String> text) {
-        slots.add(new Slot(
-                Math.max(width, widest(text) + 1),
-                GridColumn.right(header, 0, text).styled(NodeItem::valueStyle)));
-    }
-
-    /**
-     * Adds the first column, which shows the node ids. If an id is long, the column grows into the
-     * space that the other columns leave free.
-     */
-    private void addNames(int minWidth) {
-        int free = canvas.columns()
-                - CURSOR_WIDTH
-                - slots.stream().mapToInt(Slot::width).sum();
-        int width = Math.max(minWidth, Math.min(free, widest(node -> node.label(canvas)) + 2));
-        slots.add(
-                0,
-                new Slot(
-                        width,
-                        GridColumn.<NodeItem>left(
-                                        "  NODE",
-                                        0,
-                                        node -> canvas.fit(node.label(canvas), width - 1))
-                                .styled(NodeItem::style)));
-    }
-
-    private int widest(Function<NodeItem, String> text) {
-        return input.items().stream().map(text).mapToInt(canvas::width).max().orElse(0);
-    }
-
-    /**
-     * Draws the table and returns the area below it. The table scrolls if it has more than
-     * {@code maxNodes} nodes.
-     */
-    Canvas draw(int maxNodes) {
-        List<NodeItem> nodes = input.items();
-        // If only one node would be hidden, show that node in place of the line "and 1 more".
-        int count = nodes.size() <= Math.min(maxNodes + 1, canvas.rows() - 1)
-                ? nodes.size()
-                : Math.min(nodes.size(), maxNodes);
-        int first = Grid.first(nodes.size(), input.selected(), count);
-        drawRow(0, GridColumn::header, column -> CellStyle.FAINT);
-        for (int i = 0; i < count; i++) {
-            NodeItem node = nodes.get(first + i);
-            boolean selected = first + i == input.selected();
-            if (selected) {
-                canvas.blank(1 + i, CellStyle.SELECTED);
-                canvas.put(0, 1 + i, canvas.glyph(Glyph.SELECTED), CellStyle.SELECTED);
-            }
-            drawRow(
-                    1 + i,
-                    column -> column.text().apply(node),
-                    column -> selected ? CellStyle.SELECTED : column.style().apply(node));
-        }
-        if (count < nodes.size()) {
-            canvas.put(4, 1 + count, "and " + (nodes.size() - count) + " more", CellStyle.FAINT);
-        }
-        return canvas.below(Math.min(count, maxNodes) + 2);
-    }
-
-    private void drawRow(
-            int row,
-            Function<GridColumn<NodeItem>, String> text,
-            Function<GridColumn<NodeItem>, CellStyle> style) {
-        int left = CURSOR_WIDTH;
-        for (Slot slot : slots) {
-            GridColumn.Align align = slot.column.align();
-            Canvas cell = canvas.part(
-                    left, row, align == GridColumn.Align.REST ? canvas.columns() : slot.width, 1);
-            if (align == GridColumn.Align.RIGHT) {
-                cell.putRight(1, 0, text.apply(slot.column), style.apply(slot.column));
-            } else {
-                cell.put(0, 0, text.apply(slot.column), style.apply(slot.column));
-            }
-            left += slot.width;
-        }
+    private static Stream<Status> statuses(ClusterView cluster) {
+        return cluster.members().stream().flatMap(node -> Stream.ofNullable(node.status()));
     }
 }

@@ -2,20 +2,21 @@ package io.raftctl.dashboard.view;
 
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
+import io.raftctl.dashboard.canvas.Layout;
+import io.raftctl.dashboard.canvas.Panel;
+import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.model.DashboardState;
-
+import io.raftd.client.view.NodeView;
 import java.util.List;
 
 /**
- * The Overview, which is the dashboard's first tab. Its sections show the nodes, the problems, the
- * work in progress, the last change of leader and the recent events. If the window has too few
- * rows, sections are left out, starting with the bottom section.
+ * The Overview, which is the dashboard's first tab: the nodes, the problems, the work in progress,
+ * who led, the writes and the recent events.
  */
 final class Overview implements View<NodeItem> {
     private static final int MIN_NODES = 3;
-
-    /** The rows reserved for the header of the node table, a blank line and the worst problem. */
-    private static final int RESERVED_ROWS = 7;
+    private static final int MIN_PROBLEM_ROWS = 4;
+    private static final int EVENT_ROWS = 7;
 
     @Override
     public List<NodeItem> items(DashboardState state) {
@@ -23,41 +24,51 @@ final class Overview implements View<NodeItem> {
     }
 
     @Override
-    public void draw(Canvas canvas, ViewInput<NodeItem> input) {
+    public void arrange(Layout layout, ViewInput<NodeItem> input) {
         DashboardState state = input.state();
+        Canvas inside = layout.inside();
+        layout.add(0, NodeTable.panel(inside, input))
+                .rows(1 + MIN_NODES, 1 + state.nodes().size());
         ProblemList problems = new ProblemList(state, input.options().mayChange());
-        int reserved = Math.min(RESERVED_ROWS, problems.block(canvas).rows() + 2);
-        int minNodes = Math.max(1, Math.min(MIN_NODES, canvas.rows() - 1));
-        Canvas rest =
-                new NodeTable(canvas, input).draw(Math.max(minNodes, canvas.rows() - reserved));
-        if (rest.rows() < 2) {
-            return;
+        if (!problems.isEmpty()) {
+            layout.add(0, problems.panel())
+                    .rows(
+                            MIN_PROBLEM_ROWS,
+                            problems.block(inside, Integer.MAX_VALUE).rows());
         }
-        rest = problems.block(rest).draw(rest);
-        if (!state.isSilent()) {
-            rest = inProgress(rest, state).drawIfFits(rest);
-            rest = RecentHistory.leaderChanges(rest, state).drawIfFits(rest);
-            if (canvas.columns() >= Canvas.WIDE) {
-                rest = SpeedSeries.block(
-                                rest,
-                                "Speed, last minute",
-                                SpeedSeries.latencies(state, input.items()))
-                        .drawIfFits(rest);
-            }
+        TextBlock work = inProgress(inside, state);
+        if (work.rows() > 0) {
+            layout.add(1, Panel.of("In progress", work::draw)).rows(work.rows());
         }
-        RecentHistory.events(rest, state).drawIfFits(rest);
+        // When something is wrong, how it came about matters more than the speed.
+        Lanes.add(layout, problems.isEmpty() ? 4 : 3, input);
+        input.charts()
+                .add(
+                        layout,
+                        problems.isEmpty() ? 2 : 4,
+                        List.of(Series.WRITES, Series.WRITE_LATENCY));
+        layout.add(
+                        problems.isEmpty() ? 3 : 2,
+                        Panel.of("Events", canvas -> RecentEvents.draw(canvas, state)))
+                .rows(2, EVENT_ROWS);
     }
 
     private static TextBlock inProgress(Canvas canvas, DashboardState state) {
-        TextBlock block = new TextBlock("In progress");
+        TextBlock block = new TextBlock();
         for (NodeItem node : NodeItem.all(state)) {
-            if (node.transfer() != null) {
+            NodeView.Transfer transfer = node.view().transfer();
+            if (transfer != null && node.transfer() != null) {
                 String vote = node.view().isVoter() ? "" : ". It has no vote yet.";
                 block.wrap(
                         canvas,
                         "",
                         node.name() + " receives a snapshot: " + node.transfer() + vote,
                         CellStyle.PLAIN);
+                block.add(Sparkline.meter(
+                        canvas,
+                        (double) transfer.doneBytes() / transfer.totalBytes(),
+                        canvas.columns(),
+                        CellStyle.GOOD));
             }
         }
         if (state.polled() != null && state.polled().joint()) {

@@ -1,6 +1,7 @@
 package io.raftctl.dashboard.view;
 
 import io.raftctl.dashboard.canvas.Canvas;
+import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftd.text.Phrases;
@@ -114,8 +115,12 @@ public final class Pane<T extends ViewItem> {
         return followsEnd;
     }
 
-    public boolean listsLocks() {
-        return view instanceof LocksView;
+    public boolean listsNodes() {
+        return !followsEnd && !(view instanceof LocksView);
+    }
+
+    public boolean listsElections() {
+        return view instanceof ElectionsView;
     }
 
     /**
@@ -128,23 +133,16 @@ public final class Pane<T extends ViewItem> {
         }
     }
 
-    /**
-     * Returns the heading above the view. For a list of nodes, the heading is empty unless a filter
-     * is set.
-     */
-    public String heading(DashboardState state) {
-        int size = filtered(state).size();
-        String filtered = filter.isEmpty() ? "" : "; filter: " + filter;
-        if (!followsEnd && !listsLocks()) {
-            return filter.isEmpty() ? "" : count.apply(size) + filtered;
-        }
-        boolean follows = followsEnd && selectedKey == null && size > 0 && view.saysFollowing();
-        return view.heading(state, count.apply(size)) + (follows ? ", following" : "") + filtered;
-    }
-
-    public void draw(Canvas canvas, DashboardState state, DashboardOptions options) {
+    public void draw(Canvas canvas, DashboardState state, Zoom zoom, DashboardOptions options) {
         List<T> items = filtered(state);
-        view.draw(canvas, new ViewInput<>(state, items, index(items), options));
+        boolean follows = followsEnd && selectedKey == null && !items.isEmpty();
+        String words = count.apply(items.size())
+                + (follows ? ", following" : "")
+                + (filter.isEmpty() ? "" : "; filter: " + filter);
+        Layout layout = new Layout(canvas);
+        view.arrange(
+                layout, new ViewInput<>(state, items, index(items), filter, words, zoom, options));
+        layout.draw();
     }
 
     /**

@@ -5,6 +5,8 @@ import io.raftctl.cluster.ClusterProblems;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
+import io.raftctl.dashboard.canvas.Panel;
+import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -13,8 +15,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The "Problems" section of the dashboard's Overview. It lists the worst problem first, and shows
- * the operator's next step below each problem.
+ * The panel "Problems" of the dashboard's Overview. It lists the worst problem first, and shows the
+ * operator's next step below each problem.
  */
 final class ProblemList {
     private final DashboardState state;
@@ -38,23 +40,37 @@ final class ProblemList {
                 .orElse(null);
     }
 
-    /**
-     * Lists the problems that fit on the canvas. A last line says how many more problems there are.
-     */
-    TextBlock block(Canvas canvas) {
-        TextBlock block = new TextBlock("Problems");
+    boolean isEmpty() {
+        return problems.isEmpty();
+    }
+
+    Panel panel() {
+        return Panel.of("Problems", canvas -> block(canvas, canvas.rows()).draw(canvas))
+                .titled(problems.get(0).critical() ? CellStyle.BAD : CellStyle.WARNING)
+                .noted(String.valueOf(problems.size()));
+    }
+
+    /** Lists the problems that fit in {@code rows}. A last line says how many more there are. */
+    TextBlock block(Canvas canvas, int rows) {
+        TextBlock block = new TextBlock();
         for (int i = 0; i < problems.size(); i++) {
             int before = block.rows();
-            int rows = canvas.rows() - (i + 1 < problems.size() ? 1 : 0);
-            boolean complete = add(canvas, block, problems.get(i), rows);
-            // The worst problem is always shown, even if its advice does not fit.
-            if (!complete && i > 0) {
+            // The worst problem is always shown, and its next step matters more than the count.
+            boolean complete = add(
+                    canvas,
+                    block,
+                    problems.get(i),
+                    rows - (i > 0 && i + 1 < problems.size() ? 1 : 0));
+            if (!complete && i == 0) {
+                return block;
+            }
+            if (!complete) {
                 block.truncate(before);
-                return block.add("and " + (problems.size() - i) + " more", CellStyle.WARNING);
+                return block.add(Spans.faint("and " + (problems.size() - i) + " more"));
             }
         }
-        notes.forEach(note -> addIfFits(canvas, block, "", note, canvas.rows()));
-        return problems.isEmpty() ? block.add("None", CellStyle.PLAIN) : block;
+        notes.forEach(note -> addIfFits(canvas, block, "", note, rows));
+        return block;
     }
 
     /**
@@ -81,8 +97,8 @@ final class ProblemList {
             }
             block.truncate(start);
         }
-        block.add(prefix + problem.brief(), style);
-        next.forEach(line -> addIfFits(canvas, block, "  ", line, rows));
+        block.add(Spans.of(prefix + problem.brief(), style));
+        next.forEach(line -> block.wrap(canvas, "  ", line, CellStyle.PLAIN));
         return false;
     }
 

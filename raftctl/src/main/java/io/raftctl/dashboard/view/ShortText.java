@@ -1,5 +1,7 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.dashboard.canvas.Canvas;
+import io.raftctl.dashboard.canvas.Glyph;
 import io.raftctl.output.Text;
 import io.raftd.text.Phrases;
 import java.util.Locale;
@@ -36,10 +38,7 @@ public final class ShortText {
         return ms < 1000 ? "0s" : Text.duration(ms - ms % 1000);
     }
 
-    /**
-     * Formats a UTC time in whole seconds, without the suffix Z. Use this method only under a
-     * heading that already says "UTC".
-     */
+    /** Formats a UTC time in whole seconds. Only the clock in the first line has the suffix Z. */
     static String utc(long epochMs, long nowMs) {
         return Text.clock(epochMs, nowMs).replace("Z", "");
     }
@@ -49,13 +48,30 @@ public final class ShortText {
         return us == null ? NONE : Phrases.cell(Phrases.latency(Math.round(us)));
     }
 
-    /** Formats a rate without its unit. Rates below 10 get one decimal. */
-    static String rate(@Nullable Double perSecond) {
-        if (perSecond == null) {
-            return NONE;
+    /** Formats a number such as {@code 48,210}. */
+    static String grouped(long number) {
+        return String.format(Locale.ROOT, "%,d", number);
+    }
+
+    /** Formats a number in at most four characters, such as {@code 9999} or {@code 48k}. */
+    static String compact(long number) {
+        if (number < 10_000) {
+            return Long.toString(number);
         }
-        return perSecond > 0 && perSecond < 10
-                ? String.format(Locale.ROOT, "%.1f", perSecond)
-                : Long.toString(Math.round(perSecond));
+        return number < 1_000_000 ? number / 1000 + "k" : number / 1_000_000 + "M";
+    }
+
+    /** Shortens a node's name in the middle, because similar names tend to differ at the end. */
+    public static String name(Canvas canvas, String name, int width) {
+        String dots = canvas.glyph(Glyph.DOTS);
+        int kept = width - dots.length();
+        if (name.length() <= width || kept < 2) {
+            return canvas.fit(name, width);
+        }
+        return canvas.fit(
+                name.substring(0, kept / 3)
+                        + dots
+                        + name.substring(name.length() - kept + kept / 3),
+                width);
     }
 }

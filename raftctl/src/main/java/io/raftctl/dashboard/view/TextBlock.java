@@ -2,21 +2,13 @@ package io.raftctl.dashboard.view;
 
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
-
+import io.raftctl.dashboard.canvas.Spans;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lines of text under a heading, such as the "Problems" section of the dashboard's Overview. */
+/** Lines of wrapped text, such as the content of the panel "Problems". */
 final class TextBlock {
-    private static final int INDENT = 2;
-
-    private record Line(String text, CellStyle style) {}
-
-    private final List<Line> lines = new ArrayList<>();
-
-    TextBlock(String heading) {
-        lines.add(new Line(heading, CellStyle.STRONG));
-    }
+    private final List<Spans> lines = new ArrayList<>();
 
     /** Returns the text, truncated or padded with spaces to exactly the given width. */
     static String pad(Canvas canvas, String text, int width) {
@@ -25,9 +17,13 @@ final class TextBlock {
     }
 
     /** Adds one line, which is truncated if it is too long. */
-    TextBlock add(String text, CellStyle style) {
-        lines.add(new Line(" ".repeat(INDENT) + text, style));
+    TextBlock add(Spans line) {
+        lines.add(line);
         return this;
+    }
+
+    TextBlock wrap(Canvas canvas, String prefix, String text, CellStyle style) {
+        return wrap(canvas, Spans.of(prefix, style), text, style);
     }
 
     /**
@@ -35,8 +31,8 @@ final class TextBlock {
      * prefix. If the text needs wrapping and ends with a raftctl command, the command starts a new
      * line. The operator can then copy the command in one piece.
      */
-    TextBlock wrap(Canvas canvas, String prefix, String text, CellStyle style) {
-        int width = canvas.columns() - INDENT - canvas.width(prefix);
+    TextBlock wrap(Canvas canvas, Spans prefix, String text, CellStyle style) {
+        int width = canvas.columns() - canvas.width(prefix);
         String indent = " ".repeat(canvas.width(prefix));
         int command = text.lastIndexOf(": raftctl ");
         if (command >= 0 && canvas.width(text) > width) {
@@ -45,12 +41,11 @@ final class TextBlock {
         }
         List<String> parts = canvas.wrap(text, width);
         for (int i = 0; i < parts.size(); i++) {
-            add((i == 0 ? prefix : indent) + parts.get(i), style);
+            add((i == 0 ? prefix : Spans.plain(indent)).add(parts.get(i), style));
         }
         return this;
     }
 
-    /** Returns the number of lines, including the heading. */
     int rows() {
         return lines.size();
     }
@@ -60,21 +55,14 @@ final class TextBlock {
         lines.subList(Math.min(rows, lines.size()), lines.size()).clear();
     }
 
-    /** Removes the first {@code rows} lines after the heading. */
-    void skip(int rows) {
-        lines.subList(1, 1 + rows).clear();
+    void draw(Canvas canvas) {
+        drawFrom(canvas, 0);
     }
 
-    /** Draws the lines that fit. Returns the remaining area, which starts after one blank line. */
-    Canvas draw(Canvas canvas) {
-        for (int row = 0; row < lines.size(); row++) {
-            canvas.put(0, row, lines.get(row).text, lines.get(row).style);
+    /** Draws the lines that fit, starting with line {@code first}. */
+    void drawFrom(Canvas canvas, int first) {
+        for (int i = first; i < lines.size(); i++) {
+            canvas.put(0, i - first, lines.get(i));
         }
-        return canvas.below(lines.size() + 1);
-    }
-
-    /** Like {@link #draw}, but draws nothing if the block is empty or does not fit as a whole. */
-    Canvas drawIfFits(Canvas canvas) {
-        return rows() > 1 && rows() <= canvas.rows() ? draw(canvas) : canvas;
     }
 }

@@ -93,6 +93,15 @@ public final class EventText {
                 e.says("reason", "handed_over")
                         ? stepDownReason(e)
                         : "stepped down: it " + stepDownReason(e);
+            case EventTypes.TIMEOUT -> "timed out: " + of(e);
+            case EventTypes.PREVOTE_REQUESTED ->
+                "asked for pre-votes for term " + e.term() + times(e);
+            case EventTypes.VOTE_REQUESTED -> "asked for votes for term " + e.term();
+            case EventTypes.PREVOTE, EventTypes.VOTE -> voteSentence(e) + times(e);
+            case EventTypes.ROLE_CHANGED -> "became " + of(e);
+            case EventTypes.LEADER_CHANGED ->
+                e.text("leader") == null ? "has no leader" : "knows that " + of(e);
+            case EventTypes.LEARNED -> "learned that " + of(e);
             case "quorum_lost" -> "lost its quorum: " + of(e);
             case "quorum_regained" -> "has a leader again " + of(e);
             case EventTypes.TRANSFER_STARTED -> "started to hand leadership " + of(e);
@@ -111,7 +120,6 @@ public final class EventText {
             case "storage_fault" -> "reported a disk problem: " + of(e);
             case "storage_recovered" -> "has disk space again";
             case "restored" -> "restored " + of(e);
-            case EventTypes.SLOW_WRITE -> SlowWriteText.sentence(e);
             default -> e.type().replace('_', ' ') + (of(e).isEmpty() ? "" : ": " + of(e));
         };
     }
@@ -187,6 +195,17 @@ public final class EventText {
         }
         return (received ? field(e, "voter") + " refused" : "not for " + field(e, "candidate"))
                 + ": " + refusal(field(e, "reason"));
+    }
+
+    private static String voteSentence(NodeEvent e) {
+        String vote = e.is(EventTypes.PREVOTE) ? "pre-vote" : "vote";
+        String reason = ": " + refusal(field(e, "reason"));
+        if (e.says("candidate", e.node())) {
+            String whose = "the " + vote + " of " + field(e, "voter");
+            return e.flag("granted") ? "got " + whose : "was refused " + whose + reason;
+        }
+        String gift = field(e, "candidate") + " its " + vote;
+        return e.flag("granted") ? "gave " + gift : "refused " + gift + reason;
     }
 
     private static String elected(NodeEvent e) {

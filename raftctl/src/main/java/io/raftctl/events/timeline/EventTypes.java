@@ -4,20 +4,20 @@ import java.util.List;
 
 /** The names of the journal event types that this version of raftd writes. */
 public final class EventTypes {
-    static final String TIMEOUT = "election_timeout";
+    public static final String TIMEOUT = "election_timeout";
     static final String PREVOTE_REQUESTED = "prevote_requested";
     static final String PREVOTE = "prevote";
     static final String VOTE_REQUESTED = "vote_requested";
     static final String VOTE = "vote";
-    static final String ROLE_CHANGED = "role_changed";
-    static final String ELECTED = "leader_elected";
-    static final String LEARNED = "election_learned";
+    public static final String ROLE_CHANGED = "role_changed";
+    public static final String ELECTED = "leader_elected";
+    public static final String LEARNED = "election_learned";
     static final String LEADER_CHANGED = "leader_changed";
     static final String STEPPED_DOWN = "stepped_down";
     static final String TRANSFER_STARTED = "transfer_started";
     static final String TRANSFER_FAILED = "transfer_failed";
-    static final String STARTED = "started";
-    static final String STOPPING = "stopping";
+    public static final String STARTED = "started";
+    public static final String STOPPING = "stopping";
     static final String SNAPSHOT_SENT = "snapshot_sent";
     static final String SNAPSHOT_INSTALLED = "snapshot_installed";
     public static final String SLOW_WRITE = "slow_write";
@@ -62,4 +62,9 @@ public final class EventTypes {
             "access_dropped");
 
     private EventTypes() {}
+
+    /** Returns whether the event helps to explain who led and why. */
+    public static boolean explainsElections(NodeEvent e) {
+        return ELECTIONS.contains(e.type()) || e.is(LEARNED) || e.is("config_changed");
+    }
 }

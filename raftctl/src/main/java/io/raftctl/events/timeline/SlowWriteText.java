@@ -10,6 +10,15 @@ import java.util.Objects;
 public final class SlowWriteText {
     private SlowWriteText() {}
 
+    /** Names a step and its node in a few words, such as "fsync on n3". */
+    public static String cause(String step, String node) {
+        return switch (step) {
+            case "network", "send_queue", "round_trip" -> step.replace('_', ' ') + " to " + node;
+            case "queue", "commit", "reply" -> "event loop of " + node;
+            default -> step.replace('_', ' ') + " on " + node;
+        };
+    }
+
     /** Describes one step, such as "n3's disk takes 180 ms for an fsync". */
     public static String step(String step, String node, long us) {
         String time = Phrases.latency(us);
@@ -37,10 +46,6 @@ public final class SlowWriteText {
         }
         return (count(e) > 1 ? count(e) + " writes, up to " : "") + Phrases.latency(total) + ": "
                 + step(EventText.field(e, "step"), EventText.field(e, "stepNode"), us);
-    }
-
-    static String sentence(NodeEvent e) {
-        return (count(e) > 1 ? "was slow on " : "wrote in ") + of(e);
     }
 
     /** Returns the number of writes that a {@code slow_write} event stands for. */

@@ -56,13 +56,9 @@ class TextWidthTest {
 
     @Test
     void sparklineScalesToGivenMaximum() {
-        String ramp = "▁▂▃▄▅▆▇█";
-        assertThat(Sparkline.of(Arrays.asList(0.0, 1.0, 50.0, 100.0, null), 100, ramp))
-                .isEqualTo("▁▂▅█ ");
-        assertThat(Sparkline.of(List.of(2.0, 4.0), 4, " .:-=+*#")).isEqualTo("=#");
-        assertThat(Sparkline.of(List.of(Double.NaN, Double.POSITIVE_INFINITY, 3.0), 3, ramp))
-                .isEqualTo("▁██");
-        assertThat(Sparkline.of(List.of(), 3, ramp)).isEmpty();
+        Canvas canvas = Canvas.of(new BasicTextImage(1, 1).newTextGraphics(), false, false);
+        double[] values = {0, 1, 50, 100, Double.NaN, Double.POSITIVE_INFINITY};
+        assertThat(Sparkline.of(canvas, values, 100)).isEqualTo("▁▁▄▇ ▇");
     }
 
     @Test

@@ -46,7 +46,15 @@ class DashboardStateTest {
     private static Poll poll(long timeMs, List<NodeEvent> events, Sighting... sightings) {
         ClusterView view = ClusterView.of(List.of(sightings), 10);
         return new Poll(
-                timeMs, List.of(sightings), view, events, Map.of(), 5L, null, LockSurvey.NONE);
+                timeMs,
+                List.of(sightings),
+                view,
+                events,
+                Map.of(),
+                null,
+                5L,
+                null,
+                LockSurvey.NONE);
     }
 
     @Test
@@ -134,7 +142,7 @@ class DashboardStateTest {
         LogTail tail = new LogTail(3, List.of());
         Map<String, LogTail> logs = Map.of("n1", tail, "n2", tail, "n9", tail);
         DashboardState state = DashboardState.EMPTY.with(
-                new Poll(1, List.of(), all, List.of(), logs, null, null, LockSurvey.NONE));
+                new Poll(1, List.of(), all, List.of(), logs, null, null, null, LockSurvey.NONE));
         assertThat(state.logs()).containsOnlyKeys("n1", "n2");
         state = state.with(poll(2, answered(1), silent(2))).with(poll(3, silent(1)));
         assertThat(state.logs()).containsOnlyKeys("n1", "n2");

@@ -67,8 +67,8 @@ class DashboardTerminalTest {
     }
 
     private void run() {
-        Dashboard dashboard =
-                new Dashboard(new DashboardOptions(true, false, true, false, 100), new NoActions());
+        Dashboard dashboard = new Dashboard(
+                new DashboardOptions(true, false, true, null, 100, null), new NoActions());
         end.completeAsync(() -> {
             try {
                 return terminal.run(dashboard, System::currentTimeMillis, 50);

@@ -31,7 +31,7 @@ class DashboardTest {
     /** Returns the row that has the selection marker. */
     private String selected() {
         return screen.lines().stream()
-                .filter(line -> line.startsWith("▸"))
+                .filter(line -> line.startsWith("│ ▸"))
                 .reduce((a, b) -> a + "\n" + b)
                 .orElse("");
     }
@@ -117,16 +117,16 @@ class DashboardTest {
     @Test
     void selectionFollowsNewEventsUntilMoved() {
         screen.type("5");
-        assertThat(row(2)).contains("15 events, newest last, following");
+        assertThat(screen.text()).contains("15 events, following");
         screen.on(cluster.event("n2", "stopping", 3).poll());
-        assertThat(selected()).contains("stopping");
+        assertThat(selected()).contains("stopped on request");
         screen.type("k");
-        assertThat(row(2)).endsWith("16 events, newest last");
+        assertThat(screen.text()).contains("16 events ─");
         String kept = selected();
         screen.on(cluster.event("n2", "started", 3).poll());
         assertThat(selected()).isEqualTo(kept);
         screen.type("G");
-        assertThat(row(2)).contains("17 events, newest last, following");
+        assertThat(screen.text()).contains("17 events, following");
     }
 
     @Test
@@ -134,20 +134,20 @@ class DashboardTest {
         screen.type("5k");
         String kept = selected();
         for (int i = 0; i < 1990; i++) {
-            cluster.event("n2", "snapshot_taken", 3);
+            cluster.event("n2", "started", 3);
         }
         screen.on(cluster.poll());
         assertThat(selected()).isEqualTo(kept);
-        assertThat(row(2)).contains("2000 events");
+        assertThat(screen.text()).contains("2001 events");
     }
 
     @Test
     void filterAppliesWhileTypingAndEnterKeepsIt() {
         screen.type("/N2");
-        assertThat(row(2)).contains("1 node; filter: N2");
+        assertThat(screen.text()).contains("1 node; filter: N2");
         assertThat(row(23)).startsWith("/N2_");
         screen.press(KeyType.Backspace).type("3");
-        assertThat(row(2)).contains("1 node; filter: N3");
+        assertThat(screen.text()).contains("1 node; filter: N3");
         screen.press(KeyType.Enter);
         assertThat(row(23)).startsWith("? help");
         assertThat(selected()).contains("n3");
@@ -158,7 +158,7 @@ class DashboardTest {
     @Test
     void escapeClearsFilter() {
         screen.type("/nothing has this");
-        assertThat(row(2)).contains("0 nodes");
+        assertThat(screen.text()).contains("0 nodes");
         screen.press(KeyType.Escape);
         assertThat(screen.text()).contains("★ n1", "● n2", "● n3").doesNotContain("filter");
         screen.type("/n3").press(KeyType.Enter, KeyType.Escape);
@@ -168,9 +168,9 @@ class DashboardTest {
     @Test
     void eachViewHasItsOwnFilter() {
         screen.type("/n3").press(KeyType.Enter).type("5");
-        assertThat(row(2)).contains("15 events");
+        assertThat(screen.text()).contains("15 events");
         screen.type("1");
-        assertThat(row(2)).contains("1 node; filter: n3");
+        assertThat(screen.text()).contains("1 node; filter: n3");
     }
 
     @Test
@@ -305,23 +305,29 @@ class DashboardTest {
 
     @Test
     void usesOnlyBasicColours() {
-        DashboardOptions colored = new DashboardOptions(false, false, true, false, 500);
+        DashboardOptions colored = new DashboardOptions(false, false, true, null, 500, null);
         cluster.silence("n3", "connection refused");
         TestScreen other = new TestScreen(colored, actions, 120, 40).on(cluster.poll());
         assertThat(other.characters())
                 .extracting(character -> character.getForegroundColor())
                 .contains(ANSI.GREEN, ANSI.RED)
-                .isSubsetOf(ANSI.DEFAULT, ANSI.GREEN, ANSI.YELLOW, ANSI.RED, ANSI.BLACK_BRIGHT);
+                .isSubsetOf(
+                        ANSI.DEFAULT,
+                        ANSI.GREEN,
+                        ANSI.YELLOW,
+                        ANSI.RED,
+                        ANSI.CYAN,
+                        ANSI.BLACK_BRIGHT);
     }
 
     @Test
     void asciiModeDrawsOnlyAscii() {
-        DashboardOptions ascii = new DashboardOptions(false, true, false, false, 500);
+        DashboardOptions ascii = new DashboardOptions(false, true, false, null, 500, null);
         for (int[] size : new int[][] {{80, 24}, {120, 40}, {200, 50}}) {
             TestScreen other = new TestScreen(ascii, actions, size[0], size[1]);
             cluster.event("日本", "started", 3, "version", "ü").silence("n3", "réfusé");
             other.on(cluster.poll());
-            for (String keys : List.of("1", "2", "3", "4", "5", "6", "?", "?A")) {
+            for (String keys : List.of("1", "2", "3", "4", "5", "6", "7", "?", "?A")) {
                 assertThat(other.type(keys).text())
                         .matches(text ->
                                 text.chars().allMatch(c -> c == '\n' || c >= ' ' && c < 0x7f));
@@ -336,6 +342,49 @@ class DashboardTest {
                         "n1",
                         s -> s.setStateSize(1 << 20).setStateLimit(4 << 20).setStateTwice(4 << 20));
         TestScreen smallest = new TestScreen(TestScreen.plain(), new FakeActionRunner(), 60, 15);
-        assertThat(smallest.on(nodes.poll()).text()).contains("state 1 of 4 MiB (25%)");
+        assertThat(smallest.on(nodes.poll()).text()).contains("1 MiB of 4 MiB");
+    }
+
+    @Test
+    void cursorKeepsTheColourOfItsRow() {
+        TestScreen colored = new TestScreen(
+                new DashboardOptions(false, false, true, null, 500, null), actions, 80, 24);
+        colored.on(cluster.silence("n3", "connection refused").poll()).type("G");
+        assertThat(colored.lines().get(6)).startsWith("│ ▸ ✖ n3");
+        assertThat(colored.characters().get(6 * 80 + 6).getForegroundColor()).isEqualTo(ANSI.RED);
+    }
+
+    @Test
+    void headerNamesTheContextInRedIfItIsProduction() {
+        for (boolean production : List.of(true, false)) {
+            for (int columns : List.of(60, 80, 120)) {
+                DashboardOptions options = new DashboardOptions(
+                        false,
+                        false,
+                        true,
+                        null,
+                        500,
+                        new DashboardOptions.Context("prod", production));
+                TestScreen named = new TestScreen(options, actions, columns, 24).on(cluster.poll());
+                int row = columns < 80 ? 1 : 0;
+                int column = named.lines().get(row).indexOf("prod");
+                assertThat(named.lines().get(0)).contains("leader n1", "can lose 1");
+                assertThat(column).isPositive();
+                assertThat(named.characters().get(row * columns + column).getForegroundColor())
+                        .isEqualTo(production ? ANSI.RED : ANSI.DEFAULT);
+            }
+        }
+    }
+
+    @Test
+    void replayKeysControlThePlayback() {
+        assertThat(screen.type(".").text()).contains("This key works only in a replay");
+        FakePlayback playback = new FakePlayback();
+        TestScreen replay = new TestScreen(
+                new DashboardOptions(true, false, false, playback, 500, null), actions, 80, 24);
+        assertThat(replay.on(cluster.poll()).type(">>><").text()).contains("replay 4x", ". step");
+        assertThat(replay.type("p.").on(cluster.lead("n2", 4).poll()).text())
+                .contains("replay paused", "leader n2");
+        assertThat(playback.steps).isEqualTo(1);
     }
 }

@@ -54,12 +54,11 @@ class DialogTest {
     }
 
     @Test
-    void enterCancelsWhilePlanIsPending() {
+    void enterDoesNothingWhilePlanIsPending() {
         screen.type("jjR").type("n3").press(KeyType.Enter, KeyType.Enter);
-        assertThat(screen.text()).doesNotContain("Cancel");
         screen.on(planned(REMOVE, 0, "free"));
         assertThat(actions.performed).isEmpty();
-        assertThat(screen.text()).doesNotContain("free");
+        assertThat(screen.text()).contains("free", "confirm:▸[n3_");
     }
 
     @Test
@@ -157,7 +156,7 @@ class DialogTest {
         assertThat(screen.text()).contains("Type n3 first.", "Type n3 to confirm:▸[");
         screen.type("n2").press(KeyType.Tab, KeyType.Tab, KeyType.Enter);
         assertThat(actions.performed).isEmpty();
-        screen.press(KeyType.Backspace).type("3").press(KeyType.Enter, KeyType.Enter);
+        screen.press(KeyType.Backspace).type("3").press(KeyType.Tab, KeyType.Enter);
         assertThat(actions.performed).isEmpty();
         assertThat(screen.text()).doesNotContain("Cancel");
         screen.type("R").on(planned(REMOVE, 0)).type("n3");
@@ -217,7 +216,7 @@ class DialogTest {
         screen.type("An4").press(KeyType.Tab).type("h:7");
         screen.press(KeyType.Tab, KeyType.Tab, KeyType.Tab, KeyType.Enter);
         screen.on(planned(new Action.Add("n4", "h:7", false), 0, "4 members"));
-        screen.type("5");
+        screen.press(KeyType.Tab, KeyType.Tab).type("5");
         assertThat(screen.text()).contains("▸[n45_ ", "[ Check ]").doesNotContain("4 members");
         screen.press(KeyType.ReverseTab, KeyType.Enter);
         assertThat(actions.performed).isEmpty();
@@ -228,8 +227,8 @@ class DialogTest {
         Action transfer = new Action.TransferLeadership("n3");
         assertThat(screen.type("T").text()).contains("(x) n2");
         screen.press(KeyType.ArrowDown).on(planned(transfer, 0));
-        assertThat(screen.lines().get(9)).contains("┌─ Transfer leadership");
-        assertThat(screen.lines().get(22)).contains("└─ Tab next   Enter choose   Esc cancel ─");
+        assertThat(screen.lines().get(9)).contains("╭─ Transfer leadership");
+        assertThat(screen.lines().get(22)).contains("╰─ Tab next   Enter choose   Esc cancel ─");
         screen.press(KeyType.Tab, KeyType.Enter).on(done(transfer, 0));
         cluster.elect().lead("n3", 4).change("n1", status -> status.setDiskFreeBytes(64 << 20));
         cluster.event(
@@ -241,7 +240,7 @@ class DialogTest {
                         "│   No leader for 14 ms.",
                         "│ ▲ n1 has 64 MiB of disk left",
                         "│   next: free space");
-        assertThat(screen.lines().get(22)).contains("└─ Enter close ─");
+        assertThat(screen.lines().get(22)).contains("╰─ Enter close ─");
     }
 
     @Test
@@ -306,12 +305,13 @@ class DialogTest {
     @Test
     void doctorListsFindingsEvenIfReadonly() {
         Action doctor = new Action.Doctor();
-        TestScreen readonly = open(new DashboardOptions(true, false, false, false, 500));
+        TestScreen readonly = open(new DashboardOptions(true, false, false, null, 500, null));
         assertThat(readonly.type("dd").text()).contains("Checking all nodes");
         readonly.on(planned(doctor, 5, "WARNING NO_SPARE: a risk", "  next: a step"));
         assertThat(readonly.text()).contains("▲ WARNING NO_SPARE: a risk", "  next: a step");
         assertThat(readonly.type("d").press(KeyType.Escape).text()).doesNotContain("Doctor");
-        open(new DashboardOptions(false, false, false, true, 500)).type("d");
+        open(new DashboardOptions(false, false, false, new FakePlayback(), 500, null))
+                .type("d");
         assertThat(actions.planned).containsExactly(doctor, doctor);
         assertThat(actions.performed).isEmpty();
     }
@@ -337,8 +337,8 @@ class DialogTest {
     @Test
     void readonlyAndReplayModesRunNoActions() {
         for (DashboardOptions options : List.of(
-                new DashboardOptions(true, false, false, false, 500),
-                new DashboardOptions(false, false, false, true, 500))) {
+                new DashboardOptions(true, false, false, null, 500, null),
+                new DashboardOptions(false, false, false, new FakePlayback(), 500, null))) {
             TestScreen other = open(options);
             for (String key : List.of("T", "S", "A", "R")) {
                 other.type(key);
@@ -375,6 +375,26 @@ class DialogTest {
                 .press(KeyType.Tab, KeyType.Tab, KeyType.Enter);
         assertThat(actions.performed).isEmpty();
         screen.type("/n3").press(KeyType.Tab, KeyType.Tab, KeyType.Enter);
+        assertThat(actions.performed).containsExactly(REMOVE);
+    }
+
+    @Test
+    void enterGoesOnAndChangesNoChoice() {
+        screen.type("An4").press(KeyType.Enter).type("h:7").press(KeyType.Enter, KeyType.Enter);
+        assertThat(screen.text()).contains("(x) voter", "▸[ Check ]");
+        screen.press(KeyType.Enter);
+        assertThat(actions.planned).containsExactly(new Action.Add("n4", "h:7", false));
+    }
+
+    @Test
+    void strayYIsNotTypedIntoAField() {
+        screen.type("An4").press(KeyType.Enter).type("h:7");
+        screen.press(KeyType.Enter, KeyType.Enter, KeyType.Enter);
+        screen.on(planned(new Action.Add("n4", "h:7", false), 0, "4 members")).type("y");
+        assertThat(screen.text()).contains("[n4_", "4 members", "Choose a button with Tab");
+        screen.press(KeyType.Escape).type("jjR").on(planned(REMOVE, 0)).type("y");
+        assertThat(screen.text()).contains("confirm: [_ ");
+        screen.type("n3").press(KeyType.Enter, KeyType.Enter);
         assertThat(actions.performed).containsExactly(REMOVE);
     }
 }

@@ -26,12 +26,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * Feeds malformed and extreme data to the dashboard, and draws every view at many sizes. Drawing
  * must never throw an exception, and must never put a control character on the screen.
  */
+@Tag("slow")
 class GarbageTest {
     private static final String NASTY = "\u001b[2J\u0007日本語\u0301\u202e\t\n\ud800\u0000😀\\";
     private static final int[] WIDTHS = {1, 2, 7, 59, 60, 79, 80, 120, 200};
@@ -55,11 +57,12 @@ class GarbageTest {
     private static void check(UiEvent poll) {
         for (boolean ascii : new boolean[] {false, true}) {
             Dashboard dashboard = new Dashboard(
-                    new DashboardOptions(false, ascii, true, false, 500), new FakeActionRunner());
+                    new DashboardOptions(false, ascii, true, null, 500, null),
+                    new FakeActionRunner());
             dashboard.on(new UiEvent.Resized(200, 50));
             dashboard.on(poll);
             dashboard.on(new UiEvent.Ticked(Long.MAX_VALUE));
-            for (char view = '1'; view <= '6'; view++) {
+            for (char view = '1'; view <= '7'; view++) {
                 press(dashboard, view);
                 sizes(dashboard);
                 popups(dashboard);
@@ -130,8 +133,8 @@ class GarbageTest {
             logs.put(node.name(), new LogTail(Long.MAX_VALUE, List.of(line)));
         }
         logs.put("gone", new LogTail(-1, List.of()));
-        return new UiEvent.Polled(
-                new Poll(0, List.of(), view, events, logs, Long.MAX_VALUE, null, LockSurvey.NONE));
+        return new UiEvent.Polled(new Poll(
+                0, List.of(), view, events, logs, NASTY, Long.MAX_VALUE, null, LockSurvey.NONE));
     }
 
     private static ClusterView view(List<NodeView> nodes, @Nullable String leader) {

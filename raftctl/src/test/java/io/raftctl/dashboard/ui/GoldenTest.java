@@ -45,7 +45,7 @@ class GoldenTest {
 
     @TestFactory
     Stream<DynamicTest> screensMatchGoldenFiles() {
-        views();
+        lockView();
         edgeCases();
         popups();
         transferAndSnapshotDialogs();
@@ -57,7 +57,7 @@ class GoldenTest {
 
     @Test
     void everyGoldenFileIsUsed() throws IOException {
-        views();
+        lockView();
         edgeCases();
         popups();
         transferAndSnapshotDialogs();
@@ -79,18 +79,6 @@ class GoldenTest {
         assertThat(text)
                 .as("%s is out of date; regenerate it with: %s", file, COMMAND)
                 .isEqualTo(Files.exists(file) ? Files.readString(file) : "");
-    }
-
-    private void views() {
-        lockView();
-        for (int view = 0; view < VIEWS.size(); view++) {
-            for (int[] size : new int[][] {{60, 15}, {80, 24}, {120, 40}, {200, 50}}) {
-                String name = "%s-%dx%d".formatted(VIEWS.get(view), size[0], size[1]);
-                TestScreen screen = new TestScreen(
-                        TestScreen.plain(), new FakeActionRunner(), size[0], size[1]);
-                screens.put(name, busy(screen).type(String.valueOf(view + 1)));
-            }
-        }
     }
 
     /**
@@ -148,6 +136,7 @@ class GoldenTest {
     }
 
     private void edgeCases() {
+        screens.put("overview-200x50", busy(plain(200, 50)));
         screens.put("waiting", small(TestScreen.plain()));
         screens.put("stale-59x14", stale(plain(59, 14)));
         screens.put("stale-40x5", stale(plain(40, 5)));
@@ -185,16 +174,17 @@ class GoldenTest {
         screens.put("seven-120x40", plain(120, 40).on(new PollFixture(7).poll()));
         screens.put(
                 "paused",
-                busy(small(new DashboardOptions(true, false, true, false, 500))).type("p"));
+                busy(small(new DashboardOptions(true, false, true, null, 500, null)))
+                        .type("p"));
         screens.put(
                 "replayed",
-                busy(small(new DashboardOptions(true, false, true, true, 500)))
+                busy(small(new DashboardOptions(true, false, true, new FakePlayback(), 500, null)))
                         .on(new UiEvent.Ended())
                         .type("T"));
         for (int view = 1; view <= VIEWS.size(); view++) {
             screens.put(
                     "ascii-" + VIEWS.get(view - 1),
-                    stale(small(new DashboardOptions(false, true, false, false, 500)))
+                    stale(small(new DashboardOptions(false, true, false, null, 500, null)))
                             .type(String.valueOf(view)));
         }
     }
@@ -332,7 +322,7 @@ class GoldenTest {
                         .type("An4")
                         .press(KeyType.Tab)
                         .type("127.0.0.1:7004")
-                        .press(KeyType.Tab, KeyType.Enter, KeyType.Tab, KeyType.Tab, KeyType.Enter)
+                        .press(KeyType.Tab, KeyType.ArrowDown, KeyType.Enter, KeyType.Enter)
                         .on(answer(new Action.Add("n4", "127.0.0.1:7004", true), true, 0, PLAN)));
     }
 

@@ -2,6 +2,11 @@ package io.raftctl.dashboard.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.googlecode.lanterna.input.KeyType;
+import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.dashboard.model.Poll;
+import io.raftctl.dashboard.model.UiEvent;
+import io.raftctl.lock.LockSurvey;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -20,18 +25,51 @@ class HistoryViewsTest {
         TestScreen screen = screen(80, 24).type("2");
         assertThat(screen.text())
                 .containsSubsequence(
-                        "  TIME UTC        TERM  LEADER  WHY" + " ".repeat(32) + "NO LEADER FOR",
                         "3  n1      n2 stopped answering",
-                        "1.4 s\n",
+                        "1.4 s │",
                         "Term 3, step by step",
                         "n1  times out: n2 silent for 1.4 s",
                         "n1  asks for votes; its log ends at index 119, term 2",
                         "n1  wins with the votes of n1 and n3",
-                        "n3  follows n1",
-                        "Refused votes\n  n2: its log was newer")
+                        "Enter shows all")
                 .containsOnlyOnce("votes for n1");
-        assertThat(screen.type("k").text())
-                .contains("Term 2, step by step", "Refused votes\n  None");
+        assertThat(screen.press(KeyType.Enter).text())
+                .contains("n3  follows n1", "n2 refused: its log was newer");
+        assertThat(screen.press(KeyType.Escape).type("k").text()).contains("Term 2, step by step");
+    }
+
+    @Test
+    void slowWritesCannotPushOutAnElection() {
+        for (int i = 0; i < 2 * DashboardState.EVENTS; i++) {
+            cluster.event(
+                    "n1",
+                    "slow_write",
+                    3,
+                    "step",
+                    "fsync",
+                    "stepNode",
+                    "n" + i % 3,
+                    "totalUs",
+                    180_000);
+        }
+        TestScreen screen = screen(80, 24);
+        assertThat(screen.text())
+                .contains("won term 3: n2 stopped answering")
+                .containsOnlyOnce("slow writes");
+        assertThat(screen.type("5").text()).contains("won term 3", "667 slow writes");
+    }
+
+    @Test
+    void viewThatTheCertificateMayNotSeeSaysSo() {
+        Poll denied = new PollFixture(3)
+                .poll()
+                .poll()
+                .withLogDenial("log read needs admin")
+                .with(LockSurvey.failed("a txn needs reader"));
+        TestScreen screen = screen(60, 15).on(new UiEvent.Polled(denied));
+        assertThat(screen.type("4").text())
+                .contains("You may not read the log: log read needs admin", "next: ");
+        assertThat(screen.type("7").text()).contains("Cannot list the locks: a txn needs reader");
     }
 
     @Test
@@ -54,36 +92,31 @@ class HistoryViewsTest {
     @Test
     void smallPaneKeepsEssentialColumns() {
         TestScreen screen = screen(60, 15);
-        assertThat(screen.type("2").text()).contains("n2 stopped answering", "step by step");
-        assertThat(screen.type("4").text()).contains("put key-122", "not there yet", "? not read");
-        assertThat(screen.type("5").text()).contains("leader_changed", "n1 leads");
+        assertThat(screen.type("2").text()).contains("n2 stopped answering", "Who led");
+        assertThat(screen.type("4").text()).contains("put key-122", "- missing", "? not read");
+        assertThat(screen.type("5").text()).contains("knows that n1 leads");
     }
 
     @Test
     void eventsShowVoteFromBothSides() {
-        assertThat(screen(80, 24).type("5").text())
-                .contains(
-                        "  TIME UTC        NODE  TYPE                DETAIL",
-                        "n3    vote                for n1",
-                        "n1    vote                from n3");
+        assertThat(screen(120, 40).type("5").text())
+                .containsPattern("n3 +3  vote +for n1")
+                .containsPattern("n1 +3  vote +from n3");
     }
 
     @Test
     void logShowsNoOldValuesOfUnreachableNode() {
         TestScreen screen = screen(80, 24).type("4");
-        assertThat(screen.text())
-                .contains(
-                        "Committed up to index 120; newest last, following",
-                        "    INDEX  TERM  TYPE       SIZE   n1  n2  n3   WHAT",
-                        "✓   ·   ·    put key-120");
+        assertThat(screen.text()).containsPattern("✓   ·   · .* put key-120");
         screen.on(cluster.silence("n3", "connection refused").pass(1000).poll());
-        assertThat(screen.text()).contains("✓   ·   ?    put key-120");
+        assertThat(screen.text()).containsPattern("✓   ·   \\? .* put key-120");
     }
 
     @Test
     void logNamesDifferencesInWords() {
         cluster.fork("n2", 119, 2);
         assertThat(screen(80, 24).type("4").text())
-                .contains("≠   ·    DIVERGED: put key-119", "conflict: put key-120");
+                .containsPattern("≠   · .* DIVERGED: put key-119")
+                .contains("conflict: put key-120");
     }
 }

@@ -25,7 +25,7 @@ class OverviewTest {
                 .silence("n1", "connection refused")
                 .pass(3000)
                 .poll());
-        assertThat(screen.lines().get(4)).matches("▸ ✖ n1 +- +unreachable 3s +- +- +-");
+        assertThat(screen.lines().get(4)).matches("│ ▸ ✖ n1 +- +unreachable 3s +- +- +- +- +│");
         assertThat(screen.text()).containsOnlyOnce("★").contains("n1  stopped answering");
         assertThat(screen.press(KeyType.Enter).text())
                 .contains("connection refused")
@@ -65,16 +65,17 @@ class OverviewTest {
 
     @Test
     void longIdIsTruncatedInTableButCompleteInNodeDetails() {
-        rename("n3", "a-node-with-a-very-long-name");
-        assertThat(screen.on(cluster.poll()).lines().get(4)).contains("a-node-with-a…");
+        rename("n3", "a-node-with-a-very-very-long-name");
+        assertThat(screen.on(cluster.poll()).lines().get(4))
+                .contains("a-node-wi…ery-very-long-name");
         assertThat(screen.type("g").press(KeyType.Enter).text())
-                .contains("Node a-node-with-a-very-long-name");
+                .contains("Node a-node-with-a-very-very-long-name");
     }
 
     @Test
     void readonlyDashboardDoesNotAdviseDisabledKeys() {
         cluster.change("n1", status -> status.setDiskFreeBytes(100 << 20));
-        DashboardOptions readonly = new DashboardOptions(true, false, false, false, 500);
+        DashboardOptions readonly = new DashboardOptions(true, false, false, null, 500, null);
         assertThat(new TestScreen(readonly, new FakeActionRunner(), 80, 24)
                         .on(cluster.poll())
                         .text())

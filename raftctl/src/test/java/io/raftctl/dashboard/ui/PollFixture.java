@@ -11,6 +11,7 @@ import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Status;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,7 @@ final class PollFixture {
     private final Map<String, LogTail> logs = new LinkedHashMap<>();
     private final Map<String, Long> seqs = new LinkedHashMap<>();
     private @Nullable Long readUs = 840L;
+    private final Map<String, Long> skews = new HashMap<>();
     private long now = NOON;
 
     PollFixture(int size) {
@@ -137,6 +139,12 @@ final class PollFixture {
     PollFixture silenceAll() {
         statuses.keySet().forEach(node -> silent.put(node, "connection refused"));
         readUs = null;
+        return this;
+    }
+
+    /** Makes the dashboard find the node's clock ahead by {@code ms}. */
+    PollFixture skew(String node, long ms) {
+        skews.put(node, ms);
         return this;
     }
 
@@ -273,7 +281,10 @@ final class PollFixture {
             String error = silent.get(node);
             sightings.add(
                     error == null
-                            ? Sighting.answered(status.getAddress(), status.build(), 3)
+                            ? Sighting.answered(
+                                    status.getAddress(),
+                                    status.build(),
+                                    skews.getOrDefault(node, 3L))
                             : Sighting.failed(status.getAddress(), error));
         });
         return sightings;

@@ -4,11 +4,9 @@ import com.googlecode.lanterna.TextCharacter;
 import com.googlecode.lanterna.graphics.BasicTextImage;
 import com.googlecode.lanterna.input.KeyStroke;
 import com.googlecode.lanterna.input.KeyType;
-
 import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.UiEvent;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,7 +24,7 @@ final class TestScreen {
     }
 
     static DashboardOptions plain() {
-        return new DashboardOptions(false, false, false, false, 500);
+        return new DashboardOptions(false, false, false, null, 500, null);
     }
 
     TestScreen on(UiEvent event) {

@@ -1,0 +1,135 @@
+package io.raftctl.dashboard.view;
+
+import io.raftctl.dashboard.canvas.Canvas;
+import io.raftctl.dashboard.canvas.CellStyle;
+import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.events.timeline.EventText;
+import io.raftctl.events.timeline.EventTypes;
+import io.raftctl.events.timeline.FoldedEvent;
+import io.raftctl.events.timeline.LeaderChange;
+import io.raftctl.events.timeline.LeaderChangeText;
+import io.raftctl.events.timeline.NodeEvent;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The latest events in the dashboard's Overview, oldest first. The last election always stays. */
+final class RecentEvents {
+    /** The intermediate steps, such as the votes of an election. The Events view shows them. */
+    private static final Set<String> STEPS = Set.of(
+            "election_timeout",
+            "prevote_requested",
+            "prevote",
+            "vote_requested",
+            "vote",
+            "role_changed",
+            "leader_changed",
+            "leader_elected",
+            "election_learned",
+            "transfer_started",
+            "stepped_down",
+            "quorum_regained",
+            "config_changed",
+            "snapshot_sent");
+
+    private record Row(long timeMs, String node, String text, CellStyle style) {}
+
+    private RecentEvents() {}
+
+    static void draw(Canvas canvas, DashboardState state) {
+        List<Row> elections = state.changes().stream()
+                .filter(LeaderChange::hasLeader)
+                .map(RecentEvents::row)
+                .toList();
+        List<Row> all = new ArrayList<>(configurationChanges(state));
+        state.outages()
+                .silences()
+                .forEach(silence -> all.add(new Row(
+                        silence.timeMs(), silence.node(), "stopped answering", CellStyle.BAD)));
+        all.addAll(elections);
+        all.addAll(others(state));
+        all.sort(Comparator.comparingLong(Row::timeMs));
+        List<Row> rows =
+                new ArrayList<>(all.subList(Math.max(0, all.size() - canvas.rows()), all.size()));
+        if (rows.size() > 1
+                && !elections.isEmpty()
+                && !rows.contains(elections.get(elections.size() - 1))) {
+            rows.set(0, elections.get(elections.size() - 1));
+        }
+        int times = rows.stream()
+                .mapToInt(row -> ShortText.utc(row.timeMs, state.nowMs()).length())
+                .max()
+                .orElse(0);
+        int names = Math.min(
+                canvas.columns() / 4,
+                rows.stream().mapToInt(row -> canvas.width(row.node)).max().orElse(0));
+        for (int i = 0; i < rows.size(); i++) {
+            Row row = rows.get(i);
+            canvas.put(0, i, ShortText.utc(row.timeMs, state.nowMs()), CellStyle.FAINT);
+            canvas.put(times + 2, i, ShortText.name(canvas, row.node, names), CellStyle.PLAIN);
+            canvas.put(times + names + 4, i, row.text, row.style);
+        }
+    }
+
+    private static Row row(LeaderChange change) {
+        String gap = change.leaderlessMs() == null
+                ? ""
+                : "; no leader for " + LeaderChangeText.leaderless(change);
+        return new Row(
+                change.timeMs(),
+                change.leader(),
+                "won term " + change.term() + ": " + change.why() + gap,
+                CellStyle.LEADER);
+    }
+
+    /** Of the slow writes of one term, only those with the latest cause get a row. */
+    private static List<Row> others(DashboardState state) {
+        List<NodeEvent> events = state.events().stream()
+                .filter(event -> !STEPS.contains(event.type()))
+                // The nodes audit the dashboard's own reads of their logs.
+                .filter(event -> !event.says("action", "log read"))
+                .toList();
+        Map<String, Row> rows = new LinkedHashMap<>();
+        for (FoldedEvent folded : FoldedEvent.of(events)) {
+            NodeEvent last = folded.last();
+            rows.put(
+                    last.is(EventTypes.SLOW_WRITE)
+                            ? "slow writes of term " + last.term()
+                            : folded.id(),
+                    new Row(
+                            last.timeMs(),
+                            last.node(),
+                            folded.sentence(),
+                            new EventLine(folded).style()));
+        }
+        return List.copyOf(rows.values());
+    }
+
+    /** Every node records each change of the configuration, so duplicates are removed. */
+    private static List<Row> configurationChanges(DashboardState state) {
+        Map<Long, NodeEvent> byIndex = new TreeMap<>();
+        for (NodeEvent event : state.events()) {
+            Long index = event.number("index");
+            if (event.is("config_changed") && !event.flag("joint") && index != null) {
+                byIndex.merge(index, event, (a, b) -> a.timeMs() <= b.timeMs() ? a : b);
+            }
+        }
+        List<Row> rows = new ArrayList<>();
+        NodeEvent before = null;
+        for (NodeEvent event : byIndex.values()) {
+            if (before == null || !EventText.of(before).equals(EventText.of(event))) {
+                rows.add(new Row(
+                        event.timeMs(),
+                        event.node(),
+                        EventText.configurationChange(before, event),
+                        CellStyle.PLAIN));
+            }
+            before = event;
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,157 @@
+package io.raftctl.events.timeline;
+
+import io.raftd.text.Phrases;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An election in progress, as one candidate experiences it. The dashboard and {@code raftctl
+ * elections watch} both describe it with the sentences of this class.
+ *
+ * @param term the term that the candidate wants to lead
+ * @param preVote whether it still asks for pre-votes, which leave all terms unchanged
+ * @param attempt the latest attempt that the candidate's journal has recorded, or 0 if none
+ * @param answers one for each voter, the candidate's own first
+ */
+public record Campaign(
+        String candidate, long term, boolean preVote, long attempt, List<Ballot> answers) {
+    /** A journal records every attempt up to this one, and later only the powers of two. */
+    static final int LAST_COUNTED_ATTEMPT = 4;
+
+    /**
+     * A voter's answer.
+     *
+     * @param refusal the reason code if the voter refused
+     */
+    public record Ballot(
+            String voter, boolean granted, @Nullable String refusal) {
+        public boolean isMissing() {
+            return !granted && refusal == null;
+        }
+    }
+
+    public Campaign {
+        answers = List.copyOf(answers);
+    }
+
+    /**
+     * Reads a campaign from the candidate's journal.
+     *
+     * <p>A journal leaves out most repeated answers, but has one from every voter that kept
+     * answering between two recorded attempts. An answer from before the last two recorded attempts
+     * is therefore out of date.
+     */
+    public static Campaign of(
+            String candidate,
+            long term,
+            boolean preVote,
+            Collection<String> voters,
+            List<NodeEvent> events) {
+        String asked = preVote ? EventTypes.PREVOTE_REQUESTED : EventTypes.VOTE_REQUESTED;
+        String answered = preVote ? EventTypes.PREVOTE : EventTypes.VOTE;
+        Map<String, Ballot> earlier = new HashMap<>();
+        Map<String, Ballot> latest = new HashMap<>();
+        long attempt = 0;
+        for (NodeEvent e : events) {
+            if (!e.node().equals(candidate) || e.term() != term) {
+                continue;
+            }
+            String voter = e.text("voter");
+            if (e.is(asked)) {
+                attempt = Objects.requireNonNullElse(e.number("times"), 1L);
+                earlier = attempt == 1 ? new HashMap<>() : latest;
+                latest = new HashMap<>();
+            } else if (e.is(answered) && e.says("candidate", candidate) && voter != null) {
+                latest.put(voter, new Ballot(voter, e.flag("granted"), e.text("reason")));
+            }
+        }
+        earlier.putAll(latest);
+        List<Ballot> answers = new ArrayList<>();
+        for (String voter : new TreeSet<>(voters)) {
+            if (voter.equals(candidate)) {
+                answers.add(0, new Ballot(voter, true, null));
+            } else {
+                answers.add(earlier.getOrDefault(voter, new Ballot(voter, false, null)));
+            }
+        }
+        return new Campaign(candidate, term, preVote, attempt, answers);
+    }
+
+    /** Returns a copy without the answers of the voters that the candidate can no longer reach. */
+    public Campaign without(Predicate<String> unreachable) {
+        List<Ballot> current = answers.stream()
+                .map(each ->
+                        unreachable.test(each.voter) ? new Ballot(each.voter, false, null) : each)
+                .toList();
+        return new Campaign(candidate, term, preVote, attempt, current);
+    }
+
+    /** Returns text such as "n3 asks for pre-votes for term 6". */
+    public String request() {
+        return candidate + " asks for " + (preVote ? "pre-votes" : "votes") + " for term " + term;
+    }
+
+    /** Returns the {@link #request} with the attempt, for a reader who sees it being recorded. */
+    public String headline() {
+        return request() + (attempt == 0 ? "" : ": attempt " + attempt);
+    }
+
+    /** Returns the {@link #headline} for a reader who looks at the journal some time later. */
+    public String headlineSoFar() {
+        return headline() + (attempt >= LAST_COUNTED_ATTEMPT ? " or later" : "");
+    }
+
+    /** Returns "yes", "yes (itself)", "no answer", or "no" with the reason. */
+    public String words(Ballot answer) {
+        if (answer.granted) {
+            return answer.voter.equals(candidate) ? "yes (itself)" : "yes";
+        }
+        return answer.refusal == null ? "no answer" : "no: " + EventText.refusal(answer.refusal);
+    }
+
+    /**
+     * Says how many votes are missing, and what the operator can do.
+     *
+     * @param running whether a voter's process is known to run
+     */
+    public String missing(Predicate<String> running) {
+        int needed = answers.size() / 2 + 1;
+        long granted = answers.stream().filter(Ballot::granted).count();
+        if (granted >= needed) {
+            return "It has the " + Phrases.count(needed, "vote") + " that it needs.";
+        }
+        String count = "It has " + granted + " of the " + needed + " votes that it needs. ";
+        List<String> silent =
+                answers.stream().filter(Ballot::isMissing).map(Ballot::voter).toList();
+        int absent = needed - (answers.size() - silent.size());
+        if (absent <= 0) {
+            boolean led = answers.stream().anyMatch(each -> "leader_alive".equals(each.refusal));
+            boolean behind = answers.stream().anyMatch(each -> "log_behind".equals(each.refusal));
+            return count
+                    + (led
+                            ? "Check its link to the leader."
+                            : behind ? "A node with a newer log can win." : "It will try again.");
+        }
+        List<String> stopped = silent.stream().filter(running.negate()).toList();
+        int toStart = absent - (silent.size() - stopped.size());
+        return count
+                + (toStart > 0
+                        ? "Start " + some(toStart, stopped) + "."
+                        : "Check its links to "
+                                + Phrases.and(silent.stream().filter(running).toList()) + ".");
+    }
+
+    private static String some(int count, List<String> nodes) {
+        if (count == nodes.size()) {
+            return Phrases.and(nodes);
+        }
+        return count == 1 ? Phrases.or(nodes) : count + " of " + Phrases.and(nodes);
+    }
+}

@@ -1,0 +1,124 @@
+package io.raftctl.events.timeline;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells elections as they happen, in a few lines each. An election that succeeds at once takes two
+ * lines. For one that fails, the narrator adds each voter's answer, and repeats the answers only
+ * when they change.
+ */
+public final class ElectionNarrator {
+    /** How many events to keep for explaining the next election. */
+    private static final int KEPT = 2000;
+
+    private final Deque<NodeEvent> recent = new ArrayDeque<>();
+    /** The answers that were last told, by candidate. */
+    private final Map<String, List<String>> told = new HashMap<>();
+
+    private List<String> voters = List.of();
+    private long configurationIndex = -1;
+    private long wonTerm;
+
+    /** A sentence, and the lines that go below it. */
+    public record Passage(long timeMs, String sentence, List<String> details) {}
+
+    /**
+     * Takes the next events in timeline order, and returns what they add to the story.
+     *
+     * @param running whether a node's process is known to run
+     */
+    public List<Passage> next(List<NodeEvent> ordered, Predicate<String> running) {
+        List<Passage> passages = new ArrayList<>();
+        for (NodeEvent e : ordered) {
+            remember(e);
+            Passage passage = tell(e, running);
+            if (passage != null) {
+                passages.add(passage);
+            }
+        }
+        return passages;
+    }
+
+    private void remember(NodeEvent e) {
+        Long index = e.number("index");
+        if (e.is("config_changed") && index != null && index > configurationIndex) {
+            configurationIndex = index;
+            voters = e.texts("voters");
+        }
+        if (EventTypes.explainsElections(e)) {
+            recent.add(e);
+        }
+        if (recent.size() > KEPT) {
+            recent.remove();
+        }
+    }
+
+    private @Nullable Passage tell(NodeEvent e, Predicate<String> running) {
+        return switch (e.type()) {
+            case EventTypes.PREVOTE_REQUESTED -> attempt(e, running);
+            case EventTypes.ELECTED, EventTypes.LEARNED -> victory(e);
+            case EventTypes.TIMEOUT -> hindrance(e);
+            case "quorum_lost", EventTypes.TRANSFER_STARTED, EventTypes.TRANSFER_FAILED ->
+                new Passage(e.timeMs(), e.node() + " " + EventText.sentence(e), List.of());
+            default -> null;
+        };
+    }
+
+    private static @Nullable Passage hindrance(NodeEvent timeout) {
+        String why = timeout.text("hindrance");
+        boolean first = Objects.requireNonNullElse(timeout.number("times"), 1L) == 1;
+        return why == null || !first
+                ? null
+                : new Passage(
+                        timeout.timeMs(), timeout.node() + " cannot campaign: " + why, List.of());
+    }
+
+    /** The answers to an attempt are complete only when the next attempt begins. */
+    private @Nullable Passage attempt(NodeEvent request, Predicate<String> running) {
+        Campaign campaign =
+                Campaign.of(request.node(), request.term(), true, voters, List.copyOf(recent));
+        if (campaign.attempt() <= 1 || voters.isEmpty()) {
+            told.remove(request.node());
+            return new Passage(request.timeMs(), campaign.headline(), List.of());
+        }
+        List<String> details = new ArrayList<>();
+        campaign.answers().forEach(each -> details.add(each.voter() + "  " + campaign.words(each)));
+        details.add(campaign.missing(running));
+        if (!details.equals(told.put(request.node(), details))) {
+            return new Passage(request.timeMs(), campaign.headline(), details);
+        }
+        return campaign.attempt() > Campaign.LAST_COUNTED_ATTEMPT
+                ? new Passage(request.timeMs(), campaign.headline(), List.of())
+                : null;
+    }
+
+    private @Nullable Passage victory(NodeEvent e) {
+        if (e.term() <= wonTerm) {
+            return null;
+        }
+        told.clear();
+        // The cause lies in the terms just before. Leaving out the rest keeps a long replay quick.
+        List<NodeEvent> context =
+                recent.stream().filter(each -> each.term() >= wonTerm).toList();
+        wonTerm = e.term();
+        return ElectionHistory.of(context).stream()
+                .filter(change -> change.term() == e.term())
+                .map(change -> new Passage(
+                        change.timeMs(),
+                        change.sentence(),
+                        change.leaderlessMs() == null
+                                ? List.of()
+                                : List.of("No leader for " + LeaderChangeText.leaderless(change)
+                                        + ".")))
+                .findFirst()
+                .orElse(null);
+    }
+}

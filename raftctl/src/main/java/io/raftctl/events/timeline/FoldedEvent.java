@@ -1,0 +1,113 @@
+package io.raftctl.events.timeline;
+
+import io.raftd.text.Phrases;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * An event together with its repetitions on the same node in the same term, such as all the slow
+ * writes with one cause. Shown as one line, repetitions cannot push other events off the screen.
+ *
+ * @param events oldest first, and never empty
+ */
+public record FoldedEvent(List<NodeEvent> events) {
+    /** The types that repeat, each with the fields in which its repetitions agree. */
+    private static final Map<String, List<String>> REPEATING = Map.of(
+            EventTypes.SLOW_WRITE,
+            List.of("step", "stepNode"),
+            EventTypes.TIMEOUT,
+            List.of("leader", "hindrance"),
+            EventTypes.PREVOTE_REQUESTED,
+            List.of(),
+            EventTypes.PREVOTE,
+            List.of("candidate", "voter", "reason"),
+            EventTypes.ROLE_CHANGED,
+            List.of("from", "to", "reason"),
+            EventTypes.TRANSFER_FAILED,
+            List.of("target"),
+            "snapshot_taken",
+            List.of(),
+            "storage_fault",
+            List.of("kind"),
+            "access",
+            List.of("who", "action", "result"));
+
+    public FoldedEvent {
+        events = List.copyOf(events);
+    }
+
+    /** Folds the events, and sorts the result by the time of the last repetition. */
+    public static List<FoldedEvent> of(List<NodeEvent> events) {
+        Map<Object, List<NodeEvent>> groups = new LinkedHashMap<>();
+        events.stream().sorted(Comparator.comparingLong(NodeEvent::timeMs)).forEach(e -> {
+            Object key = key(e);
+            List<NodeEvent> group =
+                    Objects.requireNonNullElseGet(groups.remove(key), ArrayList::new);
+            group.add(e);
+            groups.put(key, group);
+        });
+        return groups.values().stream().map(FoldedEvent::new).toList();
+    }
+
+    private static Object key(NodeEvent e) {
+        List<String> fields = REPEATING.get(e.type());
+        return fields == null
+                ? List.of(e.node(), e.seq(), e.timeMs())
+                : List.of(
+                        e.node(),
+                        e.type(),
+                        e.term(),
+                        fields.stream().map(name -> EventText.field(e, name)).toList());
+    }
+
+    /** Returns an id that stays the same while repetitions come and go. */
+    public String id() {
+        return key(last()).toString();
+    }
+
+    public NodeEvent last() {
+        return events.get(events.size() - 1);
+    }
+
+    /** Returns the details of the last event, and how often it happened. */
+    public String detail() {
+        return text(EventText.of(last()));
+    }
+
+    /** Returns what the node did, and how often. */
+    public String sentence() {
+        return text(EventText.sentence(last()));
+    }
+
+    private String text(String single) {
+        if (last().is(EventTypes.SLOW_WRITE)) {
+            return slowWrites();
+        }
+        // A node counts timeouts and pre-votes itself, because it records only some of them.
+        boolean counted = Objects.requireNonNullElse(last().number("times"), 1L) > 1;
+        return events.size() == 1 || counted
+                ? single
+                : single + " (" + events.size() + " times" + span() + ")";
+    }
+
+    private String slowWrites() {
+        long writes = events.stream().mapToLong(SlowWriteText::count).sum();
+        long worstUs = events.stream()
+                .mapToLong(e -> Objects.requireNonNullElse(e.number("totalUs"), 0L))
+                .max()
+                .orElseThrow();
+        return (writes == 1 ? "a slow write, " : writes + " slow writes" + span() + ", at most ")
+                + Phrases.latency(worstUs) + ": "
+                + SlowWriteText.cause(
+                        EventText.field(last(), "step"), EventText.field(last(), "stepNode"));
+    }
+
+    private String span() {
+        long ms = last().timeMs() - events.get(0).timeMs();
+        return ms < 1000 ? "" : " in " + Phrases.duration(ms - ms % 1000);
+    }
+}

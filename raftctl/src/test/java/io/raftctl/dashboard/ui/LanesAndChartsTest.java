@@ -1,0 +1,110 @@
+package io.raftctl.dashboard.ui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests what the dashboard draws over time: who led, and the charts. */
+class LanesAndChartsTest {
+    private final PollFixture cluster = new PollFixture(3);
+    private final TestScreen screen =
+            new TestScreen(TestScreen.plain(), new FakeActionRunner(), 120, 40);
+
+    private String lane(String node) {
+        return screen.lines().stream()
+                .filter(line -> line.startsWith("│ " + node + "  "))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void writes(int seconds, int perSecond) {
+        for (int i = 0; i < seconds; i++) {
+            cluster.change(
+                    "n1",
+                    s -> s.setCommitIndex(s.getCommitIndex() + perSecond).setWriteP99Us(4100));
+            screen.on(cluster.pass(1000).poll());
+        }
+    }
+
+    @Test
+    void lanesAreFullAtTheFirstPollAndZoomOutToAWeek() {
+        cluster.elect().event("n2", "started", 2).pass(Duration.ofDays(3).toMillis());
+        screen.on(cluster.poll()).type("2");
+        assertThat(lane("n1")).matches("│ n1  ▇+ │");
+        assertThat(lane("n3")).matches("│ n3  ─+ │");
+        assertThat(screen.type("-").text()).contains("-5m");
+        assertThat(screen.type("-------").text()).contains("-7d", "-1d");
+        assertThat(lane("n1")).matches("│ n1   {60,66}▇+ │");
+        assertThat(lane("n2")).matches("│ n2  +▇✖─+ │");
+        assertThat(screen.type("++++++++").text()).contains("-60s").doesNotContain("-7d");
+    }
+
+    @Test
+    void deathShowsAtTheNextPoll() {
+        screen.on(cluster.poll()).on(cluster.pass(5000).poll());
+        screen.on(cluster.silence("n3", "connection refused").pass(100).poll());
+        assertThat(lane("n3")).endsWith("─✖ │");
+    }
+
+    @Test
+    void nothingIsKnownWhileNoNodeAnswers() {
+        screen.on(cluster.poll()).on(cluster.pass(5000).poll());
+        screen.on(cluster.silenceAll().pass(1000).poll()).on(cluster.pass(5000).poll());
+        assertThat(lane("n1")).matches("│ n1 +▇+ {9,}│");
+    }
+
+    @Test
+    void skewedClockDoesNotMoveALane() {
+        cluster.skew("n3", 3_600_000)
+                .pass(3_600_000)
+                .event("n3", "started", 3)
+                .pass(30_000 - 3_600_000);
+        screen.on(cluster.poll());
+        assertThat(lane("n3")).matches("│ n3  {55,59}─{55,59} │");
+    }
+
+    @Test
+    void chartHasAScaleAGapAndAMarkAtEachElection() {
+        writes(20, 1480);
+        cluster.event("n1", "leader_elected", 3, "leader", "n1").pass(20_000);
+        writes(10, 1480);
+        assertThat(screen.text())
+                .containsPattern("Writes per second ─+ 1,480 ─")
+                .containsPattern("Write latency, p99 ─+ 4.1 ms ─")
+                .contains(" 2,000┤", " 1,000┤", "6ms┤", "3ms┤")
+                .containsPattern("0└┈+─+▲┈+─+ ││");
+    }
+
+    @Test
+    void chartsSideBySideShareTheScaleOfTheirUnit() {
+        cluster.read(35_000L);
+        writes(3, 10);
+        assertThat(screen.type("6").lines())
+                .anyMatch(line -> line.matches("│ +40ms┤.*││ +40ms┤.*"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 1000})
+    void ownPollsAreNoLoad(int refreshMs) {
+        for (int ms = 0; ms < 15_000; ms += refreshMs) {
+            long uptimeMs = 3_600_000L + ms;
+            double served = 7 + Math.min(10, ms / 1000) * (1000.0 / refreshMs) / 10;
+            cluster.change("n1", s -> s.setUptimeMs(uptimeMs).setOpsPerSecond(served));
+            screen.on(cluster.poll());
+            cluster.pass(refreshMs);
+        }
+        assertThat(screen.type("6").text())
+                .containsPattern("Requests per second ─+ 7 ─")
+                .containsPattern("Writes per second ─+ 0 ─");
+    }
+
+    @Test
+    void networkShowsRoundTripsAndNotTheAgeOfTheLastMessage() {
+        cluster.change("n1", s -> s.addRoundTripsBuilder().setNode("n2").setUs(420));
+        assertThat(screen.on(cluster.poll()).type("3").text())
+                .containsPattern("n1 +· +● 0.42ms +● - ");
+    }
+}
