@@ -13,6 +13,7 @@ import io.raftd.etcd.EtcdApi;
 import io.raftd.etcd.http.LazyRpcServer;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.host.OpenFiles;
+import io.raftd.kv.HistoryPolicy;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.logging.DaemonThreads;
 import io.raftd.metrics.DurationBuckets;
@@ -205,7 +206,8 @@ final class Daemon {
                 tracer.timed(storage),
                 new PacedSnapshots(opened.storage().snapshots(), snapshots::pause, disk::busy),
                 links,
-                opened.restore(new KeyValueStore()),
+                ((KeyValueStore) opened.restore(new KeyValueStore()))
+.keeping(new HistoryPolicy(config.limits().history())),
                 disk,
                 snapshots,
                 this::complete,

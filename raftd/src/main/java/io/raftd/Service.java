@@ -12,6 +12,7 @@ import io.raftd.host.DataPathProblem;
 import io.raftd.host.MarkerFile;
 import io.raftd.host.NativeLibraries;
 import io.raftd.host.PortProbe;
+import io.raftd.kv.KeyValueStore;
 import io.raftd.logging.DaemonThreads;
 import io.raftd.logging.LogWriter;
 import io.raftd.metrics.DurationBuckets;
@@ -219,7 +220,8 @@ final class Service {
                 new DataDirectory.Options(
                         config.limits().segmentSize(),
                         new Retention(config.keepLog().time(), config.keepLog().maxBytes())),
-                UUID::randomUUID);
+                UUID::randomUUID,
+ new KeyValueStore());
         String missingSeeds = opened.recovered().cluster() == null ? config.missingSeeds() : null;
         if (missingSeeds != null) {
             opened.storage().close();

@@ -33,7 +33,10 @@ record HistoryStatus(@Nullable CoordinationStatus store) {
         if (store != null) {
             page.line("revision " + store.getRevision() + "; history from revision " + oldest(store)
                     + " (" + Phrases.sizeOf(store.getHistoryBytes(), store.getHistoryLimitBytes())
-                    + ")");
+                    + ")"
+                    + (store.hasHistoryReachMs()
+                            ? ", " + Phrases.duration(store.getHistoryReachMs()) + " back"
+                            : ""));
         }
     }
 
@@ -60,6 +63,11 @@ record HistoryStatus(@Nullable CoordinationStatus store) {
                     "history",
                     () -> json.put("revision", kept.getRevision())
                             .put("oldestRevision", oldest(kept))
+                            .put(
+                                    "reachMs",
+                                    kept.hasHistoryReachMs()
+                                            ? (Long) kept.getHistoryReachMs()
+                                            : null)
                             .put("sizeBytes", kept.getHistoryBytes())
                             .put("maxBytes", kept.getHistoryLimitBytes()));
         }

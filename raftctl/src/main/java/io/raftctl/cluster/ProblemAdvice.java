@@ -62,6 +62,10 @@ record ProblemAdvice(
                         "next: find the cause: systemctl status raftd-backup.timer raftd-backup",
                         "to make a backup now: raftctl snapshot save backups/");
             case STATE_SIZE -> stateSize(reason, node);
+            case HISTORY_SHORT ->
+                List.of(
+                        "next: give all nodes more heap or a larger --max-state",
+                        "a history above 64 MiB also needs: raftctl feature-level raise");
             case OTHER_CLUSTER -> next("stop that node, or remove its address from your endpoints");
             case LOW_DISK -> node == null ? List.of() : lowDisk(node);
         };

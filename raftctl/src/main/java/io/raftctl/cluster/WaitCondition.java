@@ -79,6 +79,7 @@ public record WaitCondition(
     private static boolean isHealthy(ClusterView view) {
         return view.reasons().stream()
                 .allMatch(r -> r.code() == Reason.Code.STATE_SIZE
+                        || r.code() == Reason.Code.HISTORY_SHORT
                         || r.code() == Reason.Code.LOW_DISK
                         || r.code() == Reason.Code.BACKUP_OVERDUE
                         || r.code().isTlsWarning());

@@ -71,6 +71,7 @@ enum FindingCode {
     STATE_SIZE(WARNING),
     /** Clients use most of a node's connections, or of its memory for requests or watches. */
     POOL_NEARLY_FULL(WARNING),
+    HISTORY_SHORT(WARNING),
     SLOW_DISK(WARNING),
     STORAGE_FAULT(WARNING),
     /** A lagging member makes no progress. */

@@ -71,7 +71,7 @@ final class HealthCheck implements DoctorCheck {
                 .findFirst()
                 .orElse("wait caught-up=" + reason.node());
         return switch (reason.code()) {
-            case NOT_FORMED, STATE_SIZE -> "status -o wide";
+            case NOT_FORMED, STATE_SIZE, HISTORY_SHORT -> "status -o wide";
             case WRITES_REFUSED -> "log stats";
             case LOW_DISK -> "log stats --node " + reason.node();
             default -> advised.startsWith("wait ") ? advised + " --timeout 10m" : advised;

@@ -84,6 +84,10 @@ class HealthAlertsTest {
             case LOW_DISK -> one("RaftdDiskFillsUp", n -> n.follower.setLogBytes(1L << 60));
             case CERTIFICATE_EXPIRES, CERTIFICATE_UNUSABLE ->
                 alarm("RaftdCertificateOrBackup", reason.name());
+            case HISTORY_SHORT ->
+                one(
+                        "RaftdDegraded",
+                        n -> n.follower.getCoordinationBuilder().setHistoryShort(true));
             case ACCEPTS_PLAIN, CERTIFICATE_CONSTRAINT, RELOAD_FAILED, RULE_MATCHES_NOTHING ->
                 alarm("RaftdDegraded", reason.name());
             case BACKUP_OVERDUE ->

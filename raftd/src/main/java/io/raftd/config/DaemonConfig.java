@@ -90,9 +90,14 @@ public record DaemonConfig(
      *
      * @param segmentSize the size of a log file, in bytes
      * @param maxRequest the maximum size of a key plus its value, in bytes
+     * @param history for how long changes are kept, if memory allows
      */
     public record Limits(
-            long segmentSize, SnapshotPolicy snapshots, int maxRequest, StateBudget state) {}
+            long segmentSize,
+            SnapshotPolicy snapshots,
+            int maxRequest,
+            StateBudget state,
+            Duration history) {}
 
     /** How far back the node's archive should reach, and its size limit. */
     public record KeepLog(Duration time, long maxBytes) {}
@@ -144,7 +149,8 @@ public record DaemonConfig(
                                 options.has(Setting.MAX_STATE)
                                         ? size(options, Setting.MAX_STATE)
                                         : 0,
-                                Runtime.getRuntime().maxMemory())),
+                                Runtime.getRuntime().maxMemory()),
+ options.get(Setting.HISTORY, text -> Setting.HISTORY.within(text, Quantities::duration))),
                 new KeepLog(
                         options.get(
                                 Setting.KEEP_LOG,

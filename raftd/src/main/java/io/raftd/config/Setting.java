@@ -152,6 +152,14 @@ public enum Setting {
                     + " 24MiB) * 3/8. The default leaves room in the heap for a second copy"
                     + " of the data, which a node may need while it takes or restores a"
                     + " snapshot. A higher limit is lowered to that."),
+    HISTORY(
+            "DURATION",
+            "10m",
+            "0",
+            "720h",
+            "How long to keep changes for watches and for reads at an old revision, as far as"
+                    + " memory allows. The history may use an eighth of --max-state, plus half of"
+                    + " what the data leaves unused. The leader's value applies."),
     ETCD(null, "true", "Serve etcd's v3 API on the node's port. The value false turns it off."),
     METRICS_LISTEN(
             "HOST:PORT",

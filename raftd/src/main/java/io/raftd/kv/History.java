@@ -64,6 +64,9 @@ final class History {
     /** The time of the newest change that the limit has pushed out, if it is known. */
     private long trimmedMs = Long.MIN_VALUE;
 
+    /** The revision of the last {@link #compact}. Snapshots do not record it. */
+    private long compacted;
+
     /**
      * Creates an empty history.
      *
@@ -91,6 +94,7 @@ final class History {
         addedDigest = original.addedDigest;
         firstTimed = original.firstTimed;
         trimmedMs = original.trimmedMs;
+        compacted = original.compacted;
     }
 
     /** Returns an independent copy in O(1), which another thread may use. */
@@ -314,7 +318,7 @@ final class History {
         if (bytes() > limit) {
             long last = search(first, p -> addedBytes - bytesBefore(p) <= limit) - 1;
             trimmedMs = last < firstTimed ? trimmedMs : get(last, Field.TIME_MS);
-            compact(revision(last) + 1);
+            dropBefore(revision(last) + 1);
         }
         long needed = Math.min(oldest, retainedFrom);
         if (readable < end) {
@@ -326,8 +330,17 @@ final class History {
         }
     }
 
-    /** Drops the changes before a revision from the replicated history. */
+    /** Drops the changes before a revision from the replicated history, as a client has asked. */
     void compact(long revision) {
+        dropBefore(revision);
+        compacted = revision;
+    }
+
+    long compacted() {
+        return compacted;
+    }
+
+    private void dropBefore(long revision) {
         first = search(first, p -> revision(p) >= revision);
         oldest = revision;
     }

@@ -37,6 +37,7 @@ public final class KeyValueStore implements StateMachine {
     private final Restores restores;
     private final Sessions sessions;
     private final CommandRunner runner;
+    private HistoryPolicy policy = HistoryPolicy.DEFAULT;
 
     /** The entry that has paused, or null between two entries. */
     private @Nullable Task<CommandResult> applying;
@@ -73,6 +74,15 @@ public final class KeyValueStore implements StateMachine {
      */
     public KeyValueStore listen(Consumer<Change> listener) {
         keys.listen(listener);
+        return this;
+    }
+
+    /**
+     * Sets how much history to ask for as the leader, and returns this store. A store that
+     * {@link #read} returns has the same policy.
+     */
+    public KeyValueStore keeping(HistoryPolicy history) {
+        policy = history;
         return this;
     }
 
@@ -205,27 +215,29 @@ public final class KeyValueStore implements StateMachine {
     }
 
     /**
-     * Returns a maintenance command for the leader to propose, or null if none is needed. One such
-     * command sets the size limit of the history to an eighth of {@code maxStateBytes}, but to at
-     * most {@link History#INITIAL_LIMIT}. The other command advances the leases' clock and removes
-     * the expired leases.
+     * Returns the command that adapts the history's limit to the {@link HistoryPolicy}, or the one
+     * that advances the leases' clock and removes expired leases. Returns null if neither is due.
      */
     @Override
-    public byte @Nullable [] upkeep(long nowMs, long maxStateBytes) {
+    public @Nullable Chore upkeep(long nowMs, long maxStateBytes, int usableLevel) {
         if (!keys.keepsHistory()) {
             return null;
         }
-        long limit = Math.max(1, Math.min(maxStateBytes / 8, History.INITIAL_LIMIT));
+        long limit = policy.limit(keys.history(), nowMs, heapBytes(), maxStateBytes, usableLevel);
         if (limit != keys.history().limit()) {
-            return encode(new CoordinationCommand.LimitHistory(limit));
+            return chore(
+                    new CoordinationCommand.LimitHistory(limit),
+                    limit > History.INITIAL_LIMIT
+                            ? HistoryPolicy.LARGE_LEVEL
+                            : CoordinationCommand.LEVEL);
         }
         return nowMs - clusterTimeMs() >= keys.leases().tickMs()
-                ? encode(new CoordinationCommand.Expire())
+                ? chore(new CoordinationCommand.Expire(), CoordinationCommand.LEVEL)
                 : null;
     }
 
-    private static byte[] encode(Command command) {
-        return CommandCodec.encode(new Proposal(SessionStamp.NONE, command));
+    private static Chore chore(Command command, int level) {
+        return new Chore(CommandCodec.encode(new Proposal(SessionStamp.NONE, command)), level);
     }
 
     private static Proposal decode(Entry entry) {
@@ -255,7 +267,7 @@ public final class KeyValueStore implements StateMachine {
     }
 
     public QueryResult query(io.raftd.kv.command.Query query) {
-        return new Queries(keys.visible()).answer(query);
+        return new Queries(keys.visible(), policy).answer(query);
     }
 
     public StoreReader reader() {
@@ -310,7 +322,7 @@ public final class KeyValueStore implements StateMachine {
 
     @Override
     public StateMachine read(InputStream in) throws IOException {
-        KeyValueStore loaded = StateCodec.read(in);
+        KeyValueStore loaded = StateCodec.read(in).keeping(policy);
         loaded.keys.listen(keys.listener());
         return loaded;
     }

@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Answers the queries that are small enough for one turn. Larger reads use {@link StoreReader}. */
-record Queries(KeySpace keys) {
+record Queries(KeySpace keys, HistoryPolicy policy) {
     /** About how many changes one page examines, so that it is quick even if few of them match. */
     private static final int EXAMINED_PER_PAGE = 8192;
 
@@ -34,6 +34,10 @@ record Queries(KeySpace keys) {
         }
         if (query instanceof Query.Leases leases) {
             return leases(leases);
+        }
+        if (query instanceof Query.Cost cost) {
+            return new QueryResult.Cost(
+                    TransactionCost.isExcessive(cost.transaction(), keys), keys.revision());
         }
         if (query instanceof Query.Totals) {
             return totals();
@@ -134,6 +138,11 @@ record Queries(KeySpace keys) {
                 keys.history().bytes(),
                 keys.history().limit(),
                 keys.leases().byId().size(),
-                keys.leases().expired());
+                keys.leases().expired(),
+                keys.table().locks(),
+                keys.table().lockWaiters(),
+                keys.history().oldestMs(keys.nowMs()),
+                policy.shortUntilMs(keys.history()),
+                keys.history().compacted());
     }
 }

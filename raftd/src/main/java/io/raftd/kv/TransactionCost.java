@@ -12,12 +12,27 @@ import java.util.List;
  * expensive one counts. Work on a long value counts as several keys, as in a {@link Quota}.
  */
 final class TransactionCost {
+    /** The keys that any transaction may visit, which takes about a second. */
+    private static final long ALLOWANCE = 2_000_000;
+
+    /** Beyond that, how often a transaction may visit each key of the store. */
+    private static final int PASSES = 4;
+
     private final KeySpace keys;
     private final long limit;
 
     private TransactionCost(KeySpace keys, long limit) {
         this.keys = keys;
         this.limit = limit;
+    }
+
+    /**
+     * Returns whether a transaction must not be proposed. Every replica would pay for it, again at
+     * each restart, and all later writes would wait. An entry that is in the log is always applied.
+     */
+    static boolean isExcessive(Transaction transaction, KeySpace keys) {
+        long stored = keys.table().size() + keys.history().tombstones().size();
+        return exceeds(transaction, keys, ALLOWANCE + PASSES * stored);
     }
 
     /** Returns whether the estimate is above a limit. It stops adding as soon as it is. */
@@ -66,7 +81,11 @@ final class TransactionCost {
         if (range.revision() != 0) {
             return count(range.keys()) + keys.history().tombstones().count(range.keys());
         }
-        long returned = range.detail() == TransactionOp.Detail.NONE ? 0 : count(range.keys());
+        // All reads together stop at the size limit of a result, so each counts only up to the size
+        // at which the transaction is applied in slices.
+        long returned = range.detail() == TransactionOp.Detail.NONE
+                ? 0
+                : Math.min(count(range.keys()), KeySpace.SMALL_REVISION);
         return range.limit() == 0 ? returned : Math.min(returned, range.limit());
     }
 

@@ -145,7 +145,7 @@ public final class Node {
                     raft.self(), options.capabilities(), raft.configuration());
             limit = new StateLimit(raft, machine, options.state(), capabilities::maxStateBytes);
             levelRaiser = new FeatureLevelRaiser(raft, capabilities, ClusterIds.automaticLevel(id));
-            upkeep = new Upkeep(raft, machine, limit);
+            upkeep = new Upkeep(raft, machine, limit, levelRaiser);
             requests = new PendingRequests(raft, machine, options.inboxBytes(), limit, levelRaiser);
             snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
         }

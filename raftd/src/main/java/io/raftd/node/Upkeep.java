@@ -3,6 +3,7 @@ package io.raftd.node;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
+import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.Raft;
 
@@ -14,12 +15,14 @@ final class Upkeep implements Reply<Result> {
     private final Raft raft;
     private final AppliedState machine;
     private final StateLimit limit;
+    private final FeatureLevelRaiser levels;
     private boolean pending;
 
-    Upkeep(Raft raft, AppliedState machine, StateLimit limit) {
+    Upkeep(Raft raft, AppliedState machine, StateLimit limit, FeatureLevelRaiser levels) {
         this.raft = raft;
         this.machine = machine;
         this.limit = limit;
+        this.levels = levels;
     }
 
     /** Adds the command that is due, if there is one. */
@@ -27,10 +30,11 @@ final class Upkeep implements Reply<Result> {
         if (pending || !raft.canPropose() || limit.isNewLeader()) {
             return;
         }
-        byte[] command = machine.state().upkeep(raft.clusterTimeMs(), limit.maxBytes());
-        if (command != null) {
+        StateMachine.Chore chore = machine.state()
+                .upkeep(raft.clusterTimeMs(), limit.maxBytes(), levels.usableLevel());
+        if (chore != null) {
             pending = true;
-            requests.add(new Input.Propose(command, this));
+            requests.add(new Input.Propose(chore.command(), chore.featureLevel(), this));
         }
     }
 

@@ -49,9 +49,19 @@ record CoordinationRequests(
             Txn wire = request.getTxn();
             dispatcher.readPage(
                     arrival, wire.getStale(), context -> TxnPage.of(context, wire, transaction));
+        } else if (isExcessive(transaction)) {
+            reject(
+                    arrival,
+                    Rejection.Cause.TOO_MANY_OPERATIONS,
+                    "the transaction would visit the keys of the store more than four times over;"
+                            + " next: use fewer or narrower ranges, or split the transaction");
         } else {
             dispatcher.propose(arrival, request, transaction);
         }
+    }
+
+    private boolean isExcessive(Transaction transaction) {
+        return ((QueryResult.Cost) services.store().query(new Query.Cost(transaction))).excessive();
     }
 
     private static void reject(Arrival arrival, Rejection.Cause cause, String message) {
@@ -118,13 +128,21 @@ record CoordinationRequests(
             case CANCEL ->
                 arrival.answer(
                         arrival.connection().watches().cancel(op.getCancel().getRequest()));
-            case COMPACT ->
-                dispatcher.propose(
-                        arrival,
-                        request,
-                        new CoordinationCommand.Compact(op.getCompact().getRevision()));
+            case COMPACT -> compact(arrival, request, op.getCompact().getRevision());
             case KIND_NOT_SET -> throw TxnDecoder.unsupported("request");
         }
+    }
+
+    /** A compaction fails only if a client, and not the store itself, has dropped the revision. */
+    private void compact(Arrival arrival, Request request, long revision) {
+        dispatcher.propose(arrival, request, new CoordinationCommand.Compact(revision), result -> {
+            QueryResult.Totals totals = services.store().totals();
+            return result instanceof Declined declined
+                            && declined.cause() == Declined.Cause.COMPACTED
+                            && revision > totals.compacted()
+                    ? new CommandResult.Written(totals.revision(), false, 0)
+                    : result;
+        });
     }
 
     private void enable(Arrival arrival, Request request) {

@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -257,6 +258,15 @@ public final class RequestDispatcher {
     }
 
     void propose(Arrival arrival, Request request, Command write) {
+        propose(arrival, request, write, result -> result);
+    }
+
+    /** Proposes a write, and answers with what {@code amend} makes of its result. */
+    void propose(
+            Arrival arrival,
+            Request request,
+            Command write,
+            UnaryOperator<StateMachine.Result> amend) {
         Command command = request.hasFence()
                 ? new CoordinationCommand.Fenced(
                         request.getFence().getKey().toByteArray(),
@@ -280,7 +290,7 @@ public final class RequestDispatcher {
         ClientRequest<StateMachine.Result> pending =
                 new ClientRequest<>(arrival, Kind.WRITE, result -> {
                     served.run();
-                    ClientResponse written = ClientResponse.written(result);
+                    ClientResponse written = ClientResponse.written(amend.apply(result));
                     onRestored.accept(written);
                     return traced ? TraceRequests.locate(written, report.node()) : written;
                 });

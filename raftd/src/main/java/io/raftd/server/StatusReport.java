@@ -22,6 +22,7 @@ import io.raftd.server.housekeeping.Housekeeping;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,7 @@ public final class StatusReport {
     private final Housekeeping housekeeping;
     private final @Nullable FaultInjection faults;
     private final String version;
-    private final Supplier<CoordinationStatus> store;
+    private final LongFunction<CoordinationStatus> store;
     private final Pools pools;
     private final List<Status.Warning> memoryWarnings;
     private final long startedAt = System.nanoTime();
@@ -47,7 +48,7 @@ public final class StatusReport {
             Housekeeping housekeeping,
             @Nullable FaultInjection faults,
             String version,
-            Supplier<CoordinationStatus> store,
+            LongFunction<CoordinationStatus> store,
             Pools pools,
             List<Status.Warning> memoryWarnings) {
         this.memoryWarnings = memoryWarnings;
@@ -110,7 +111,7 @@ public final class StatusReport {
         addMembers(status, members.configuration());
         addLevel(status, now);
         status.addAllPools(pools.usage()).addAllMemoryWarnings(memoryWarnings);
-        status.setCoordination(store.get());
+        status.setCoordination(store.apply(now.machine().clusterTimeMs()));
         for (NodeStatus.Peer p : members.peers()) {
             status.addPeers(peer(p, members.capabilities().get(p.replica())));
         }

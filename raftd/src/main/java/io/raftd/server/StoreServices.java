@@ -1,17 +1,10 @@
 package io.raftd.server;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.raftd.keys.KeyRange;
-import io.raftd.keys.LockKeys;
 import io.raftd.kv.LocalStore;
 import io.raftd.kv.StoreReader;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
-import io.raftd.kv.command.Transaction;
-import io.raftd.kv.command.TransactionOp;
-import io.raftd.kv.command.TransactionResult;
 import io.raftd.node.port.Inbox;
 import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.read.Readers;
@@ -28,13 +21,6 @@ import java.util.function.LongSupplier;
  * watches, and the batching of lease renewals.
  */
 public final class StoreServices {
-    private static final Query LOCKS = new Query.ReadOnly(Transaction.of(new TransactionOp.Range(
-            KeyRange.prefix(LockKeys.PREFIX.getBytes(UTF_8)),
-            0,
-            0,
-            TransactionOp.Detail.KEYS,
-            false)));
-
     /** The time between two reviews of what reads and watches keep alive, in ns. */
     private static final long REVIEW_NS = 100_000_000;
 
@@ -122,15 +108,9 @@ public final class StoreServices {
         return renewals;
     }
 
-    public CoordinationStatus status() {
+    /** Describes the store at the given cluster time. */
+    public CoordinationStatus status(long nowMs) {
         QueryResult.Totals totals = store.totals();
-        Set<String> locks = new HashSet<>();
-        long waiters = 0;
-        for (Item item :
-                ((TransactionResult) store.query(LOCKS)).results().get(0).items()) {
-            String name = LockKeys.name(new String(item.key(), UTF_8));
-            waiters += name == null || locks.add(name) ? 0 : 1;
-        }
         return CoordinationStatus.newBuilder()
                 .setRevision(totals.revision())
                 .setKeys(totals.keys())
@@ -139,8 +119,10 @@ public final class StoreServices {
                 .setHistoryLimitBytes(totals.historyLimit())
                 .setLeases(totals.leases())
                 .setExpiredLeases(totals.expiredLeases())
-                .setLocks(locks.size())
-                .setLockWaiters(waiters)
+                .setHistoryReachMs(Math.max(0, nowMs - totals.historySinceMs()))
+                .setHistoryShort(nowMs < totals.historyShortUntilMs())
+                .setLocks(totals.locks())
+                .setLockWaiters(totals.lockWaiters())
                 .setWatches(watches.size())
                 .setCancelledWatches(watches.cancelled())
                 .build();

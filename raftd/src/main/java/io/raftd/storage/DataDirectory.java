@@ -92,15 +92,23 @@ public final class DataDirectory implements Storage {
      * The result of opening a directory.
      *
      * @param notes messages for the operator about the repairs made while opening
+     * @param state the state of the newest snapshot, if it was loaded while opening
      */
-    public record Opened(DataDirectory storage, RecoveredState recovered, List<String> notes) {
+    public record Opened(
+            DataDirectory storage,
+            RecoveredState recovered,
+            List<String> notes,
+            @Nullable StateMachine state) {
         /**
-         * Loads the state of the newest snapshot, or returns {@code empty} if there is no snapshot.
-         * Call this before any other use of the storage.
+         * Returns the state of the newest snapshot, or {@code empty} if there is no snapshot. Call
+         * this before any other use of the storage.
          *
          * @throws StorageFailure if the snapshot cannot be read
          */
         public StateMachine restore(StateMachine empty) {
+            if (state != null) {
+                return state;
+            }
             Snapshot snapshot = recovered.snapshot();
             return snapshot == null
                     ? empty
@@ -145,6 +153,19 @@ public final class DataDirectory implements Storage {
      *     removed replica
      */
     public static Opened open(DataFiles files, String node, Options options, Supplier<UUID> uuids) {
+        return open(files, node, options, uuids, null);
+    }
+
+    /**
+     * Opens a node's directory. If there is a {@code reader}, it loads the newest snapshot while
+     * that is verified, so that the file is read only once.
+     */
+    public static Opened open(
+            DataFiles files,
+            String node,
+            Options options,
+            Supplier<UUID> uuids,
+            @Nullable StateMachine reader) {
         FailStopFiles disk = new FailStopFiles(files);
         List<String> notes = new ArrayList<>();
         Identity identity = identify(disk, node, uuids);
@@ -154,10 +175,16 @@ public final class DataDirectory implements Storage {
                 new DataDirectory(files, disk, snapshots, options, uuids, identityFile);
         UUID cluster = identity.cluster();
         directory.removeUnfinishedSnapshots(notes);
-        @Nullable
-        Snapshot snapshot = identity.rebuilding() && cluster != null
-                ? LogReplacement.newestIntact(disk, cluster, notes)
-                : new SnapshotScan(disk, cluster).newest();
+        Snapshot snapshot;
+        StateMachine state = null;
+        if (identity.rebuilding() && cluster != null) {
+            snapshot = LogReplacement.newestIntact(disk, cluster, notes);
+        } else {
+            SnapshotScan.Loaded newest =
+                    new SnapshotScan(disk, cluster).newest(cluster == null ? null : reader);
+            snapshot = newest == null ? null : newest.snapshot();
+            state = newest == null ? null : newest.state();
+        }
         LogSummary summary;
         if (cluster == null) {
             directory.clear(snapshot, notes);
@@ -176,7 +203,7 @@ public final class DataDirectory implements Storage {
                 snapshot,
                 summary,
                 directory.identity.get().rebuilding());
-        return new Opened(directory, recovered, List.copyOf(notes));
+        return new Opened(directory, recovered, List.copyOf(notes), state);
     }
 
     /** Returns whether the directory holds no node data, so that a new node can use it. */

@@ -13,6 +13,7 @@ import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CommandResult.Executed;
+import io.raftd.kv.command.CoordinationCommand;
 import io.raftd.kv.command.CoordinationCommand.Expire;
 import io.raftd.kv.command.CoordinationCommand.Grant;
 import io.raftd.kv.command.CoordinationCommand.LimitHistory;
@@ -25,6 +26,7 @@ import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.kv.command.TransactionResult;
+import io.raftd.raft.model.Configuration;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -60,14 +62,16 @@ class CoordinationLimitsTest {
     }
 
     private @Nullable Command upkeep(long nowMs, long maxState) {
-        byte[] due = store.upkeep(nowMs, maxState);
-        return due == null ? null : CommandCodec.decode(due, 0, due.length).command();
+        KeyValueStore.Chore due = store.upkeep(nowMs, maxState, CoordinationCommand.LEVEL);
+        return due == null
+                ? null
+                : CommandCodec.decode(due.command(), 0, due.command().length).command();
     }
 
     @Test
     void levelOneHasNoUpkeepAndStopsAtANewCommand() {
         KeyValueStore old = new KeyValueStore();
-        assertThat(old.upkeep(1_000_000, 8000)).isNull();
+        assertThat(old.upkeep(1_000_000, 8000, Configuration.NEWEST_LEVEL)).isNull();
         assertThatIllegalStateException()
                 .isThrownBy(() -> old.apply(new TestLog().command(SessionStamp.NONE, new Expire())))
                 .withMessageContaining("feature level 2");

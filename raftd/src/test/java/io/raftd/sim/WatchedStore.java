@@ -105,8 +105,9 @@ final class WatchedStore implements StateMachine {
     }
 
     @Override
-    public byte @Nullable [] upkeep(long nowMs, long maxStateBytes) {
-        return store.upkeep(nowMs, Math.min(maxStateBytes, 8 * coordination.historyBytes()));
+    public @Nullable Chore upkeep(long nowMs, long maxStateBytes, int usableLevel) {
+        return store.upkeep(
+                nowMs, Math.min(maxStateBytes, 8 * coordination.historyBytes()), usableLevel);
     }
 
     @Override

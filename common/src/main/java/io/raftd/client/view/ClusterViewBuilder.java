@@ -429,6 +429,7 @@ final class ClusterViewBuilder {
         reasons.addAll(StateSize.reasons(own));
         checkDigests();
         reasons.addAll(BackupAge.reasons(own));
+        reasons.addAll(HistoryReach.reasons(own));
     }
 
     /** Checks for full disks. A write needs space on the leader and on a quorum of voters. */
@@ -469,6 +470,7 @@ final class ClusterViewBuilder {
         checkLowDisk(status);
         own.forEach(this::checkAlarms);
         reasons.addAll(BackupAge.reasons(own));
+        reasons.addAll(HistoryReach.reasons(own));
     }
 
     private void checkAlarms(Status node) {

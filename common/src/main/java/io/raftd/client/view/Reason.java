@@ -43,7 +43,9 @@ public record Reason(Code code, @Nullable String node, String message) {
         /** A node could not reload its configuration, so its old access rules stay in force. */
         RELOAD_FAILED,
         /** A rule in {@code deny} or {@code [roles]} can match no certificate. */
-        RULE_MATCHES_NOTHING;
+        RULE_MATCHES_NOTHING,
+        /** Changes come so fast that the history's memory holds less than a minute of them. */
+        HISTORY_SHORT;
 
         /**
          * Returns whether this is a warning about TLS. Such a problem does not affect requests yet.

@@ -71,6 +71,9 @@ public sealed interface Query extends StateMachine.Query {
      */
     record Leases(long id, @Nullable KeyRange keys, long clusterTimeMs) implements Query {}
 
+    /** Estimates the work of a transaction. The result is a {@link QueryResult.Cost}. */
+    record Cost(Transaction transaction) implements Query {}
+
     /** Reads the store's counters. The result is a {@link QueryResult.Totals}. */
     record Totals() implements Query {}
 }

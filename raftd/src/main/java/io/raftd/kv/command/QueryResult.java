@@ -13,6 +13,7 @@ public sealed interface QueryResult extends StateMachine.Answer
                 QueryResult.Page,
                 QueryResult.Changes,
                 QueryResult.Leases,
+                QueryResult.Cost,
                 QueryResult.Totals,
                 TransactionResult,
                 Declined {
@@ -59,10 +60,20 @@ public sealed interface QueryResult extends StateMachine.Answer
     record LeaseInfo(long id, long ttlMs, long remainingMs, List<byte[]> keys) {}
 
     /**
+     * The result of a {@link Query.Cost}.
+     *
+     * @param excessive whether the transaction would hold up other writes for too long
+     */
+    record Cost(boolean excessive, long revision) implements QueryResult {}
+
+    /**
      * The result of a {@link Query.Totals}: the store's counters.
      *
      * @param oldest the oldest revision in the store's history of changes
      * @param expiredLeases the number of leases that have expired since the store was loaded
+     * @param historySinceMs a cluster time that the history reaches back to
+     * @param historyShortUntilMs until which cluster time memory keeps the history too short
+     * @param compacted the revision of the last compaction by a client since the store was loaded
      */
     record Totals(
             long revision,
@@ -71,7 +82,12 @@ public sealed interface QueryResult extends StateMachine.Answer
             long historyBytes,
             long historyLimit,
             long leases,
-            long expiredLeases)
+            long expiredLeases,
+            long locks,
+            long lockWaiters,
+            long historySinceMs,
+            long historyShortUntilMs,
+            long compacted)
             implements QueryResult {
         /**
          * Returns whether the store keeps a history of changes. It keeps a history once the cluster

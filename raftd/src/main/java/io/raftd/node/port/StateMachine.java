@@ -87,10 +87,14 @@ public interface StateMachine {
      *
      * @param nowMs the current cluster time
      * @param maxStateBytes the lowest size limit of any member
+     * @param usableLevel the highest feature level that the command may need
      */
-    default byte @Nullable [] upkeep(long nowMs, long maxStateBytes) {
+    default @Nullable Chore upkeep(long nowMs, long maxStateBytes, int usableLevel) {
         return null;
     }
+
+    /** A maintenance command, and the feature level that it needs. */
+    record Chore(byte[] command, int featureLevel) {}
 
     /**
      * Captures the current state in O(1). Another thread may serialize the view while this machine

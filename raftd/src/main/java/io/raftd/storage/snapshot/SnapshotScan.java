@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -49,18 +50,23 @@ public final class SnapshotScan {
                 .toList();
     }
 
+    /** A verified snapshot, and its state if that was asked for. */
+    public record Loaded(Snapshot snapshot, @Nullable StateMachine state) {}
+
     /** Verifies and returns the newest snapshot, or returns null if there is none. */
     @Nullable
     public Snapshot newest() {
+        Loaded newest = newest(null);
+        return newest == null ? null : newest.snapshot;
+    }
+
+    /**
+     * Like {@link #newest()}. If there is a {@code reader}, it loads the state in the same pass.
+     */
+    @Nullable
+    public Loaded newest(@Nullable StateMachine reader) {
         List<String> files = files(disk.list(DirectoryLayout.SNAPSHOTS));
-        if (files.isEmpty()) {
-            return null;
-        }
-        StoredSnapshot newest = read(files.get(files.size() - 1));
-        if (newest.defect() != null) {
-            throw newest.defect().failure();
-        }
-        return newest.snapshot();
+        return files.isEmpty() ? null : load(files.get(files.size() - 1), reader);
     }
 
     /**
@@ -115,14 +121,23 @@ public final class SnapshotScan {
     /** Loads a previously verified snapshot into a new state machine. */
     public StateMachine load(Snapshot snapshot, StateMachine reader) {
         String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
+        Loaded loaded = load(file, reader);
+        if (!loaded.snapshot.equals(snapshot)) {
+            throw Defect.damage(file, 0, "has changed since it was verified").failure();
+        }
+        return Objects.requireNonNull(loaded.state);
+    }
+
+    private Loaded load(String file, @Nullable StateMachine reader) {
         try {
             SnapshotReader in = new SnapshotReader(input(file));
-            StateMachine machine = in.load(reader);
-            if (!in.end().equals(snapshot)) {
-                throw Defect.damage(file, 0, "has changed since it was verified")
-                        .failure();
+            Defect defect = misplaced(in.header(), file);
+            StateMachine state = defect != null || reader == null ? null : in.load(reader);
+            Snapshot snapshot = in.end();
+            if (defect != null) {
+                throw defect.failure();
             }
-            return machine;
+            return new Loaded(snapshot, state);
         } catch (DamagedSnapshotException e) {
             throw damage(file, e).failure();
         } catch (IOException e) {

@@ -1,0 +1,129 @@
+package io.raftd.kv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.kv.command.CoordinationCommand.Compact;
+import io.raftd.kv.command.Query;
+import io.raftd.kv.command.QueryResult;
+import io.raftd.kv.command.SessionStamp;
+import io.raftd.kv.command.Transaction;
+import io.raftd.kv.command.TransactionOp;
+import io.raftd.kv.command.TransactionOp.Expiry;
+import io.raftd.node.port.StateMachine;
+import io.raftd.raft.model.EntryType;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** Runs a store the way a leader does: after each write, it applies the upkeep that is due. */
+class HistoryPolicyTest {
+    private static final long MIB = 1 << 20;
+    private static final long MINUTE = 60_000;
+
+    private final TestLog log = new TestLog();
+    private final KeyValueStore store = new KeyValueStore();
+    private long maxState = 8 * MIB;
+    private int level = 3;
+    private int chores;
+    private int neededLevel;
+
+    HistoryPolicyTest() {
+        store.apply(log.raise());
+    }
+
+    /** Overwrites a key once a second. Each change costs about twice the size of the value. */
+    private void write(long forMs, int valueBytes) {
+        for (long end = log.timeMs + forMs; log.timeMs < end; log.timeMs += 1000) {
+            put("k", valueBytes);
+        }
+    }
+
+    private void put(String key, int valueBytes) {
+        Transaction put = Transaction.of(new TransactionOp.Put(
+                TestLog.bytes(key), new byte[valueBytes], Expiry.NEVER, 0, false));
+        store.apply(log.command(SessionStamp.NONE, put));
+        upkeep();
+    }
+
+    private void upkeep() {
+        StateMachine.Chore due = store.upkeep(log.timeMs, maxState, level);
+        if (due != null) {
+            chores++;
+            neededLevel = Math.max(neededLevel, due.featureLevel());
+            store.apply(log.entry(EntryType.COMMAND, due.command()));
+            assertThat(store.upkeep(log.timeMs, maxState, level)).isNull();
+        }
+    }
+
+    private QueryResult.Totals totals() {
+        return (QueryResult.Totals) store.query(new Query.Totals());
+    }
+
+    private long reachMs() {
+        return log.timeMs - totals().historySinceMs();
+    }
+
+    private boolean isShort() {
+        return log.timeMs < totals().historyShortUntilMs();
+    }
+
+    @Test
+    void slowWritesStayWhateverTheirAge() {
+        write(30 * MINUTE, 10);
+        assertThat(reachMs()).isEqualTo(30 * MINUTE);
+        assertThat(totals().historyLimit()).isEqualTo(MIB);
+        assertThat(chores).isOne();
+    }
+
+    @Test
+    void limitFollowsTheLastTenMinutes() {
+        write(30 * MINUTE, 2500);
+        assertThat(reachMs()).isBetween(10 * MINUTE, 13 * MINUTE);
+        assertThat(chores).isLessThan(20);
+        assertThat(isShort()).isFalse();
+        log.timeMs += 10 * MINUTE;
+        upkeep();
+        assertThat(totals().historyLimit()).isEqualTo(MIB);
+    }
+
+    @Test
+    void windowOfZeroKeepsOnlyTheLeastSize() {
+        store.keeping(new HistoryPolicy(Duration.ZERO));
+        write(MINUTE, 100_000);
+        assertThat(totals().historyLimit()).isEqualTo(MIB);
+        assertThat(isShort()).isFalse();
+    }
+
+    @Test
+    void historyYieldsToTheStateAndSaysThatItIsShort() {
+        write(2 * MINUTE, 50_000);
+        assertThat(totals().historyBytes()).isBetween(4 * MIB, 5 * MIB);
+        assertThat(isShort()).isTrue();
+        for (int i = 0; store.heapBytes() < maxState; i++) {
+            put("filler" + i, 50_000);
+        }
+        assertThat(totals().historyBytes()).isLessThanOrEqualTo(MIB + MIB / 4);
+        log.timeMs += MINUTE;
+        assertThat(isShort()).isFalse();
+    }
+
+    @Test
+    void compactionIsNoReasonToWarn() {
+        write(2 * MINUTE, 10);
+        store.apply(log.command(SessionStamp.NONE, new Compact(totals().revision())));
+        assertThat(reachMs()).isEqualTo(1000);
+        assertThat(isShort()).isFalse();
+    }
+
+    @Test
+    void limitAbove64MibNeedsLevelThree() {
+        maxState = 1024 * MIB;
+        level = 2;
+        write(40_000, 1_000_000);
+        assertThat(totals().historyLimit()).isEqualTo(64 * MIB);
+        assertThat(chores).isZero();
+        level = 3;
+        upkeep();
+        assertThat(totals().historyLimit()).isGreaterThan(64 * MIB);
+        assertThat(neededLevel).isEqualTo(3);
+    }
+}

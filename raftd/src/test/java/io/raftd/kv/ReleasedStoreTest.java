@@ -1,0 +1,206 @@
+package io.raftd.kv;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.kv.command.CommandResult;
+import io.raftd.raft.model.Entry;
+import io.raftd.work.Quota;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * A released node and a new one must agree on every result, digest and snapshot of a log. Here the
+ * new store applies its entries in small slices, and now and then continues from its snapshot.
+ */
+class ReleasedStoreTest {
+    private static final int ENTRIES = 2500;
+    private static final int SNAPSHOT_EVERY = 250;
+
+    /** The fields of the results of the release. Later releases may add others. */
+    private static final Set<String> FIELDS = Set.of(("revision existed value createRevision"
+                    + " modRevision version failed deleted leases id ttlMs remainingMs keys summary"
+                    + " results items count more nested key lease cause")
+            .split(" "));
+
+    private interface Store {
+        Object apply(Entry entry) throws Exception;
+
+        long digest() throws Exception;
+
+        long revision() throws Exception;
+
+        byte[] snapshot() throws Exception;
+    }
+
+    /** The fingerprints are those of the released store, as the test below checks. */
+    @ParameterizedTest
+    @CsvSource({"1, e24de9c72708c623", "2, 7746b7f00cb40a90", "3, 758752ebb7592fee"})
+    void agreesWithRecordedFingerprints(long seed, String fingerprint) throws Exception {
+        assertThat(fingerprint(transcript(seed, new NewStore()))).isEqualTo(fingerprint);
+    }
+
+    @Tag("upgrade")
+    @Test
+    void agreesWithReleasedClasses() throws Exception {
+        Path built = Path.of(System.getProperty("upgrade.from", ""));
+        URL[] classes = {
+            built.resolve("raftd/target/classes").toUri().toURL(),
+            built.resolve("common/target/classes").toUri().toURL()
+        };
+        try (URLClassLoader released =
+                new URLClassLoader(classes, ClassLoader.getPlatformClassLoader())) {
+            for (long seed : LongStream.rangeClosed(1, 12).toArray()) {
+                List<String> expected = transcript(seed, new OldStore(released));
+                List<String> actual = transcript(seed, new NewStore());
+                for (int i = 0; i < expected.size(); i++) {
+                    assertThat(actual.get(i)).as("seed %d", seed).isEqualTo(expected.get(i));
+                }
+            }
+        }
+    }
+
+    private static List<String> transcript(long seed, Store store) throws Exception {
+        RandomLog log = new RandomLog(seed);
+        List<String> lines = new ArrayList<>();
+        for (int index = 1; index <= ENTRIES; index++) {
+            Object result = store.apply(log.next(store.revision()));
+            lines.add(index + ": " + describe(result) + ", digest " + store.digest());
+            if (index % SNAPSHOT_EVERY == 0) {
+                lines.add(index + ": snapshot " + sha256(store.snapshot()));
+            }
+        }
+        return lines;
+    }
+
+    private static String describe(@Nullable Object value) throws ReflectiveOperationException {
+        if (value instanceof byte[] bytes) {
+            return new String(bytes, ISO_8859_1);
+        }
+        List<String> parts = new ArrayList<>();
+        if (value instanceof List<?> list) {
+            for (Object element : list) {
+                parts.add(describe(element));
+            }
+            return parts.toString();
+        }
+        if (!(value instanceof Record)) {
+            return String.valueOf(value);
+        }
+        for (RecordComponent field : value.getClass().getRecordComponents()) {
+            if (FIELDS.contains(field.getName())) {
+                parts.add(describe(field.getAccessor().invoke(value)));
+            }
+        }
+        return value.getClass().getSimpleName() + parts;
+    }
+
+    private static String fingerprint(List<String> lines) throws Exception {
+        return sha256(String.join("\n", lines).getBytes(ISO_8859_1)).substring(0, 16);
+    }
+
+    private static String sha256(byte[] bytes) throws Exception {
+        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+    }
+
+    private static final class NewStore implements Store {
+        private final Random random = new Random(1);
+        private KeyValueStore store = new KeyValueStore();
+
+        @Override
+        public Object apply(Entry entry) {
+            CommandResult result = null;
+            while (result == null) {
+                result = store.apply(entry, new Quota(1 + random.nextInt(20 * Quota.KEY)));
+            }
+            return result;
+        }
+
+        @Override
+        public long digest() {
+            return store.digest();
+        }
+
+        @Override
+        public long revision() {
+            return store.reader().revision();
+        }
+
+        @Override
+        public byte[] snapshot() throws IOException {
+            byte[] bytes = TestLog.snapshot(store.view());
+            if (random.nextBoolean()) {
+                store = StateCodec.read(new ByteArrayInputStream(bytes));
+            }
+            return bytes;
+        }
+    }
+
+    private static final class OldStore implements Store {
+        private final Object store;
+        private final Object totals;
+        private final Method parse;
+        private final Method apply;
+        private final Method query;
+        private final Method write;
+
+        OldStore(ClassLoader released) throws ReflectiveOperationException {
+            Class<?> type = released.loadClass("io.raftd.kv.KeyValueStore");
+            Class<?> entry = released.loadClass("io.raftd.raft.Entry");
+            store = type.getConstructor().newInstance();
+            totals = released.loadClass("io.raftd.kv.Query$Totals")
+                    .getConstructor()
+                    .newInstance();
+            parse = entry.getMethod("view", byte[].class, int.class);
+            apply = type.getMethod("apply", entry);
+            query = type.getMethod("query", released.loadClass("io.raftd.node.StateMachine$Query"));
+            write = released.loadClass("io.raftd.node.StateMachine$View")
+                    .getMethod("writeTo", OutputStream.class);
+        }
+
+        private static Object call(Object target, String name) throws ReflectiveOperationException {
+            return target.getClass().getMethod(name).invoke(target);
+        }
+
+        @Override
+        public Object apply(Entry entry) throws ReflectiveOperationException {
+            return apply.invoke(store, parse.invoke(null, entry.buffer(), entry.offset()));
+        }
+
+        @Override
+        public long digest() throws ReflectiveOperationException {
+            return (Long) call(store, "digest");
+        }
+
+        @Override
+        public long revision() throws ReflectiveOperationException {
+            return (Long) call(query.invoke(store, totals), "revision");
+        }
+
+        @Override
+        public byte[] snapshot() throws ReflectiveOperationException {
+            ByteArrayOutputStream out = new ByteArrayOutputStream();
+            write.invoke(call(store, "view"), out);
+            return out.toByteArray();
+        }
+    }
+}

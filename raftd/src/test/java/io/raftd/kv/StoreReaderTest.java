@@ -1,0 +1,288 @@
+package io.raftd.kv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.keys.KeyRange;
+import io.raftd.keys.LockKeys;
+import io.raftd.kv.command.Change;
+import io.raftd.kv.command.Command;
+import io.raftd.kv.command.CommandResult;
+import io.raftd.kv.command.Comparison;
+import io.raftd.kv.command.CoordinationCommand.Compact;
+import io.raftd.kv.command.CoordinationCommand.Expire;
+import io.raftd.kv.command.CoordinationCommand.Grant;
+import io.raftd.kv.command.CoordinationCommand.LimitHistory;
+import io.raftd.kv.command.CoordinationCommand.Revoke;
+import io.raftd.kv.command.Item;
+import io.raftd.kv.command.Query;
+import io.raftd.kv.command.QueryResult;
+import io.raftd.kv.command.RestoreStep.Commit;
+import io.raftd.kv.command.SessionStamp;
+import io.raftd.kv.command.Transaction;
+import io.raftd.kv.command.TransactionOp;
+import io.raftd.kv.command.TransactionOp.Detail;
+import io.raftd.kv.command.TransactionOp.Expiry;
+import io.raftd.kv.command.TransactionOp.Range;
+import io.raftd.raft.model.Entry;
+import io.raftd.work.Quota;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What readers see while the store goes on, and while it applies a large entry in slices. */
+class StoreReaderTest {
+    private static final KeyRange ALL = KeyRange.prefix(new byte[0]);
+    private static final int SLICE = 100 * Quota.KEY;
+    private static final int KEYS = 5000;
+
+    private final TestLog log = new TestLog();
+    private final KeyValueStore store = new KeyValueStore();
+
+    /** Sums up the keys of a view, and checks that counting them gives the same number. */
+    private static long contents(KeyView view) {
+        StateHash hash = new StateHash(0);
+        long keys = 0;
+        for (KeyCursor cursor = view.cursor(ALL); cursor.advance(); ) {
+            if (cursor.exists()) {
+                keys++;
+                add(hash, cursor.item());
+            }
+        }
+        KeyCount count = view.count(ALL);
+        while (count.advance()) {}
+        assertThat(count.value()).isEqualTo(keys);
+        return hash.end();
+    }
+
+    private static long contents(HistoryView view) {
+        StateHash hash = new StateHash(0);
+        for (ChangeCursor cursor = view.cursor(0, 0); cursor.advance(); ) {
+            Change change = cursor.change();
+            add(hash.add(change.revision()).add(cursor.index()), change.item());
+            add(hash, change.previous());
+        }
+        return hash.end();
+    }
+
+    private static void add(StateHash hash, @Nullable Item item) {
+        if (item != null) {
+            hash.add(item.key()).add(item.value()).add(item.modRevision()).add(item.lease());
+        }
+    }
+
+    private long contents(long revision) {
+        try (KeyView view = store.reader().keys(revision)) {
+            return contents(view);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void eachRevisionLooksTheSameWheneverItIsRead(long seed) {
+        RandomLog entries = new RandomLog(seed);
+        SplittableRandom random = new SplittableRandom(seed);
+        Map<Long, Long> seen = new TreeMap<>();
+        ArrayDeque<Runnable> later = new ArrayDeque<>();
+        for (int i = 0; i < 1500; i++) {
+            Entry entry = entries.next(store.reader().revision());
+            boolean done = false;
+            while (!done) {
+                done = store.apply(entry, new Quota(random.nextInt(1, 4 * SLICE))) != null;
+                StoreReader reader = store.reader();
+                long revision = random.nextBoolean()
+                        ? reader.revision()
+                        : random.nextLong(
+                                Math.max(0, reader.oldestRetained() - 1), reader.revision() + 1);
+                KeyView keys = reader.keys(revision);
+                long expected = seen.computeIfAbsent(keys.revision(), unused -> contents(keys));
+                HistoryView history = random.nextInt(20) == 0 ? reader.history() : null;
+                long changes = history == null ? 0 : contents(history);
+                later.add(() -> {
+                    assertThat(contents(keys))
+                            .as("revision %d", keys.revision())
+                            .isEqualTo(expected);
+                    keys.close();
+                    if (history != null) {
+                        assertThat(contents(history)).isEqualTo(changes);
+                        history.close();
+                    }
+                });
+                while (later.size() > (i / 100 % 2 == 0 ? 0 : 30)) {
+                    later.remove().run();
+                }
+            }
+        }
+    }
+
+    private CommandResult apply(Command command) {
+        return store.apply(log.command(SessionStamp.NONE, command));
+    }
+
+    private static TransactionOp put(String key, long lease) {
+        return new TransactionOp.Put(
+                TestLog.bytes(key),
+                new byte[10],
+                lease == 0 ? Expiry.NEVER : Expiry.LEASE,
+                lease,
+                false);
+    }
+
+    private void fill() {
+        store.apply(log.raise());
+        apply(new Grant(1, 1000));
+        for (int i = 0; i < KEYS; i++) {
+            apply(Transaction.of(put("key" + i, 1)));
+        }
+    }
+
+    /** Applies a command, and checks after each slice that readers see all of it or nothing. */
+    private void applyInSlices(Command command, long keysAfter) {
+        Entry entry = log.command(new SessionStamp(TestLog.session(1), 1, 1, 0), command);
+        long revision = store.reader().revision();
+        long before = contents(0);
+        int unseen = 0;
+        while (store.apply(entry, new Quota(SLICE)) == null) {
+            if (store.reader().revision() == revision) {
+                unseen++;
+                assertThat(contents(0)).isEqualTo(before);
+                assertThat(store.reader().leases().get(1, 0)).isNotNull();
+            } else {
+                assertThat(totals().keys()).isEqualTo(keysAfter);
+            }
+        }
+        assertThat(unseen).isGreaterThanOrEqualTo(KEYS * Quota.KEY / SLICE - 1);
+        assertThat(totals().revision()).isEqualTo(revision + 1);
+        assertThat(totals().keys()).isEqualTo(keysAfter);
+    }
+
+    private QueryResult.Totals totals() {
+        return (QueryResult.Totals) store.query(new Query.Totals());
+    }
+
+    @Test
+    void rangeDeleteIsAppliedInSlices() {
+        fill();
+        applyInSlices(Transaction.of(new TransactionOp.Delete(ALL, false), put("new", 0)), 1);
+    }
+
+    @Test
+    void revocationIsAppliedInSlices() {
+        fill();
+        applyInSlices(new Revoke(1, TestLog.bytes("key")), 0);
+    }
+
+    @Test
+    void expiryIsAppliedInSlices() {
+        fill();
+        log.timeMs = 2000;
+        applyInSlices(new Expire(), 0);
+    }
+
+    @Test
+    void commitOfARestoreIsAppliedInSlices() {
+        fill();
+        UUID id = new UUID(1, 1);
+        store.apply(log.command(
+                new SessionStamp(TestLog.session(2), 1, 1, 0), new RestoreTotals().begin(id)));
+        applyInSlices(new Commit(id), KEYS);
+    }
+
+    @Test
+    void newestRevisionOutlivesTheLimit() {
+        fill();
+        long before = contents(0);
+        apply(new LimitHistory(1000));
+        apply(Transaction.of(new TransactionOp.Delete(ALL, false)));
+        long revision = totals().revision();
+        assertThat(totals().historyBytes()).isZero();
+        assertThat(store.reader().oldestRevision()).isEqualTo(revision);
+        assertThat(contents(revision - 1)).isEqualTo(before);
+        try (HistoryView history = store.reader().history()) {
+            apply(Transaction.of(put("new", 0)));
+            assertThat(store.reader().overflowBytes()).isZero();
+            assertThat(store.keys().history().tombstones().size()).isZero();
+            ChangeCursor last = history.cursor(revision, KEYS - 1);
+            assertThat(last.advance() && last.endsRevision()).isTrue();
+            assertThat(last.key()).isEqualTo(TestLog.bytes("key999"));
+        }
+    }
+
+    @Test
+    void retainedChangesOutliveACompaction() {
+        fill();
+        store.reader().retainFrom(100);
+        apply(new Compact(200));
+        assertThat(store.reader().oldestRevision()).isEqualTo(200);
+        assertThat(store.reader().oldestRetained()).isEqualTo(100);
+        store.reader().retainFrom(Long.MAX_VALUE);
+        store.apply(log.noop());
+        assertThat(store.reader().oldestRetained()).isEqualTo(200);
+    }
+
+    @Test
+    void countAtAnOldRevisionVisitsOnlyThePagesWithNewKeys() {
+        fill();
+        long revision = totals().revision();
+        for (int i = 0; i < KEYS; i++) {
+            apply(Transaction.of(put("key" + i, 0)));
+        }
+        apply(Transaction.of(put("key2new", 0)));
+        try (KeyView view = store.reader().keys(revision)) {
+            KeyCount count = view.count(ALL);
+            int steps = 0;
+            while (count.advance()) {
+                steps++;
+            }
+            assertThat(count.value()).isEqualTo(KEYS);
+            assertThat(steps).isLessThan(KEYS / 20);
+        }
+    }
+
+    @Test
+    void countsLocksAndTheirWaiters() throws IOException {
+        store.apply(log.raise());
+        for (String key : List.of("a/1", "a/2", "a/3", "b/1", "a/1", "no-queue")) {
+            apply(Transaction.of(put(LockKeys.PREFIX + key, 0)));
+        }
+        assertThat(List.of(totals().locks(), totals().lockWaiters())).containsExactly(2L, 2L);
+        apply(Transaction.of(new TransactionOp.Delete(
+                KeyRange.prefix(TestLog.bytes(LockKeys.queue("a"))), false)));
+        KeyTable loaded = StateCodec.read(new ByteArrayInputStream(TestLog.snapshot(store.view())))
+                .keys()
+                .table();
+        assertThat(List.of(totals().locks(), totals().lockWaiters())).containsExactly(1L, 0L);
+        assertThat(List.of(loaded.locks(), loaded.lockWaiters())).containsExactly(1L, 0L);
+    }
+
+    @Test
+    void onlyRepeatedPassesOverTheKeysAreTooCostly() {
+        fill();
+        Comparison all = new Comparison(
+                ALL, Comparison.Target.VERSION, Comparison.Relation.GREATER, 0, new byte[0]);
+        Transaction comparing = new Transaction(
+                Stream.generate(() -> all).limit(64).toList(), List.of(put("a", 0)), List.of());
+        Transaction counting =
+                Transaction.of(Stream.generate(() -> new Range(ALL, 0, 0, Detail.NONE, true))
+                        .limit(64)
+                        .toArray(TransactionOp[]::new));
+        assertThat(isExcessive(comparing, 1)).isFalse();
+        assertThat(isExcessive(comparing, 64)).isTrue();
+        assertThat(isExcessive(counting, 64)).isFalse();
+    }
+
+    private boolean isExcessive(Transaction nested, int times) {
+        Transaction outer = Transaction.of(
+                Stream.generate(() -> nested).limit(times).toArray(TransactionOp[]::new));
+        return ((QueryResult.Cost) store.query(new Query.Cost(outer))).excessive();
+    }
+}
