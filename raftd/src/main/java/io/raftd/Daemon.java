@@ -207,7 +207,7 @@ final class Daemon {
                 new PacedSnapshots(opened.storage().snapshots(), snapshots::pause, disk::busy),
                 links,
                 ((KeyValueStore) opened.restore(new KeyValueStore()))
-.keeping(new HistoryPolicy(config.limits().history())),
+                        .keeping(new HistoryPolicy(config.limits().history().toMillis())),
                 disk,
                 snapshots,
                 this::complete,

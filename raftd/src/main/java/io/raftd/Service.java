@@ -221,7 +221,7 @@ final class Service {
                         config.limits().segmentSize(),
                         new Retention(config.keepLog().time(), config.keepLog().maxBytes())),
                 UUID::randomUUID,
- new KeyValueStore());
+                new KeyValueStore());
         String missingSeeds = opened.recovered().cluster() == null ? config.missingSeeds() : null;
         if (missingSeeds != null) {
             opened.storage().close();

@@ -150,7 +150,9 @@ public record DaemonConfig(
                                         ? size(options, Setting.MAX_STATE)
                                         : 0,
                                 Runtime.getRuntime().maxMemory()),
- options.get(Setting.HISTORY, text -> Setting.HISTORY.within(text, Quantities::duration))),
+                        options.get(
+                                Setting.HISTORY,
+                                text -> Setting.HISTORY.within(text, Quantities::duration))),
                 new KeepLog(
                         options.get(
                                 Setting.KEEP_LOG,

@@ -1,7 +1,5 @@
 package io.raftd.kv;
 
-import java.time.Duration;
-
 /**
  * Turns "keep the changes of the last ten minutes" into the history's limit in bytes. The leader
  * asks for that limit and writes it to the log, so all replicas drop the same changes.
@@ -10,10 +8,10 @@ import java.time.Duration;
  * the size of the recent changes up to that eighth plus half of the memory that the state leaves
  * unused. State and history together thus stay within 9/8 of the state limit.
  *
- * @param window for how long changes are kept, if memory allows
+ * @param windowMs for how long changes are kept, if memory allows
  */
-public record HistoryPolicy(Duration window) {
-    public static final HistoryPolicy DEFAULT = new HistoryPolicy(Duration.ofMinutes(10));
+public record HistoryPolicy(long windowMs) {
+    public static final HistoryPolicy DEFAULT = new HistoryPolicy(600_000);
 
     /** The feature level that a limit above {@link History#INITIAL_LIMIT} needs. */
     static final int LARGE_LEVEL = 3;
@@ -27,7 +25,7 @@ public record HistoryPolicy(Duration window) {
         long most = maxStateBytes / 8 + Math.max(0, maxStateBytes - stateBytes) / 2;
         long highest = level < LARGE_LEVEL ? History.INITIAL_LIMIT : Long.MAX_VALUE;
         // The headroom takes the writes that arrive before a higher limit is applied.
-        long wanted = history.bytesSince(nowMs - window.toMillis()) + least * 2 / 3;
+        long wanted = history.bytesSince(nowMs - windowMs) + least * 2 / 3;
         // The limit moves in steps, and falls one step later than it rises, so it does not flap.
         long step = Math.max(1, least / 4);
         long low = roundDown(Math.min(wanted, most), least, step);
@@ -42,6 +40,6 @@ public record HistoryPolicy(Duration window) {
 
     /** Returns until which cluster time the history is too short for want of memory, or 0. */
     long shortUntilMs(History history) {
-        return Math.max(0, history.trimmedMs() + Math.min(SHORT_MS, window.toMillis()));
+        return Math.max(0, history.trimmedMs() + Math.min(SHORT_MS, windowMs));
     }
 }

@@ -1,9 +1,6 @@
 package io.raftd.kv;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,18 +66,6 @@ final class OrderedMap<V> {
         V old = at < 0 ? null : leaf.value(at);
         set(leaf, at, key, value);
         return old;
-    }
-
-    /**
-     * Replaces the key's value with the result of {@code change}, and returns the new value. The
-     * function receives null if the key is absent.
-     */
-    V update(byte[] key, Function<? super @Nullable V, V> change) {
-        Node<V> leaf = leafToChange(key);
-        int at = leaf.search(key);
-        V value = change.apply(at < 0 ? null : leaf.value(at));
-        set(leaf, at, key, value);
-        return value;
     }
 
     /**
@@ -185,52 +170,6 @@ final class OrderedMap<V> {
             }
         }
         return true;
-    }
-
-    /**
-     * Builds a map from sorted input without searching or splitting. Nodes are filled to three
-     * quarters, so that later insertions do not split them right away.
-     */
-    static final class Builder<V> {
-        private static final int FILL = Node.CAPACITY / 4 * 3;
-
-        private final OrderedMap<V> map = new OrderedMap<>();
-
-        /** The node being filled at each height. */
-        private final List<Node<V>> open = new ArrayList<>();
-
-        /** Adds a mapping. Its key must be greater than all keys added so far. */
-        void add(byte[] key, V value) {
-            add(0, key, value);
-            map.size++;
-        }
-
-        private void add(int height, byte[] key, Object slot) {
-            if (height == open.size()) {
-                open.add(new Node<>(map.owner, height));
-            } else if (open.get(height).count == FILL) {
-                close(open.get(height));
-                open.set(height, new Node<>(map.owner, height));
-            }
-            open.get(height).append(key, slot);
-        }
-
-        private void close(Node<V> node) {
-            node.setHeads();
-            add(node.height + 1, node.keys[0], node);
-        }
-
-        /** Returns the map. The builder must not be used afterwards. */
-        OrderedMap<V> build() {
-            for (int height = 0; height < open.size() - 1; height++) {
-                close(open.get(height));
-            }
-            if (!open.isEmpty()) {
-                map.root = open.get(open.size() - 1);
-                map.root.setHeads();
-            }
-            return map;
-        }
     }
 
     /**
@@ -417,13 +356,6 @@ final class OrderedMap<V> {
             left.truncate(CAPACITY / 2);
             left.setHeads();
             insert(i + 1, right.keys[0], right);
-        }
-
-        /** Appends a slot. The caller must call {@link #setHeads} before the next search. */
-        void append(byte[] key, Object slot) {
-            keys[count] = key;
-            slots[count] = slot;
-            count++;
         }
 
         private void append(Node<V> other, int from) {

@@ -3,12 +3,21 @@
  * retried write from taking effect twice.
  *
  * <pre>
- *   apply   Entry --CommandCodec--> Proposal --> Sessions --> Items --> CommandResult
- *   query   Get or Scan --> Items --> QueryResult
- *   view    KeyValueStore --StateCodec--> bytes --StateReader--> KeyValueStore or StateSummary
+ *   KeyValueStore
+ *     +- Sessions               each write at most once
+ *     +- CommandRunner          KeyCommands, TransactionRun, LeaseCommands, Restores
+ *     +- KeySpace               revisions
+ *          +- KeyTable          the keys, in a KeyTree of packed pages
+ *          +- History           the recent changes, in a ChunkRing
+ *          +- LeaseTable
+ *
+ *   reads      Queries (small, at once), or StoreReader (views, over many turns)
+ *   snapshots  StateCodec writes them; StateReader and StateLoader read them
  * </pre>
  *
- * Sessions, Items and StagedRestore keep their data in OrderedMaps, which can be forked in O(1).
+ * Every part can be copied in O(1), because it is copy-on-write (see Generations). Sessions and
+ * leases are objects in OrderedMaps. A command is a Task, which pauses when the quota of a turn is
+ * used up; readers never see half of a revision.
  *
  * <h2>Determinism</h2>
  *
@@ -85,10 +94,10 @@
  * compare-and-set that expects a revision from before the restore therefore fails. Sessions, cached
  * results, cluster time and the log are kept.
  *
- * <p>Every step is short: batches are bounded, and the commit only swaps two maps and copies the
- * keys that have a lease. To make that possible, items store their revisions relative to the last
- * restore. A staged item has revision 1 whatever R turns out to be, so it can be hashed on arrival.
- * Queries add R to the stored revisions.
+ * <p>Batches are bounded, and the commit only copies the keys that have a lease and swaps two
+ * tables. To make that possible, items store their revisions relative to the last restore. A staged
+ * item has revision 1 whatever R turns out to be, so it can be hashed on arrival. Queries add R to
+ * the stored revisions.
  *
  * <p>{@link io.raftd.kv.command.RestoreStep#MAX_BYTES} limits the staged data. Every replica holds
  * both the old and the new items in memory until the last snapshot of the old items has been
@@ -102,9 +111,9 @@
  * supports only level 1.
  *
  * <p>All changes of one command share a revision. The exception is a command that expires leases:
- * it deletes the keys of each lease in a separate revision. {@link io.raftd.kv.ChangeHistory}
- * records every change, for watches and for reads at an old revision. The history's size limit is
- * part of the replicated state, so every replica drops the same changes.
+ * it deletes the keys of each lease in a separate revision. {@link io.raftd.kv.History} records
+ * every change, for watches and for reads at an old revision. The history's size limit is part of
+ * the replicated state, so every replica drops the same changes.
  *
  * <p>A lease is a timer that deletes its keys when it expires. Leases are renewed and expired by
  * commands in the log. The leader proposes an expiry command when
@@ -121,9 +130,9 @@
  * equal states produce equal bytes (see {@link io.raftd.kv.StateCodec}).
  *
  * <p>A snapshot is written from a fork of the store. Another thread may use the fork for any length
- * of time. Shared data never changes. Items and results are immutable, and tree nodes and sessions
- * are copied on their first write after a fork. The threads need no synchronization beyond handing
- * over the fork. Writing the snapshot copies no state.
+ * of time. Shared data never changes. Pages, chunks, tree nodes and sessions are copied on their
+ * first write after a fork. The threads need no synchronization beyond handing over the fork.
+ * Writing the snapshot copies no state.
  *
  * <p>The reader validates every field, checks lengths before it allocates, and verifies the digest
  * at the end. It streams its input, so a snapshot can be checked in little memory without building

@@ -2,8 +2,6 @@ package io.raftd.server;
 
 import io.raftd.kv.LocalStore;
 import io.raftd.kv.StoreReader;
-import io.raftd.kv.command.Item;
-import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.node.port.Inbox;
 import io.raftd.protocol.wire.CoordinationStatus;
@@ -11,8 +9,6 @@ import io.raftd.read.Readers;
 import io.raftd.watch.Watches;
 import io.raftd.work.MemoryPool;
 import io.raftd.work.Scheduler;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 

@@ -26,6 +26,7 @@ import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.kv.command.TransactionResult;
+import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Configuration;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -62,7 +63,7 @@ class CoordinationLimitsTest {
     }
 
     private @Nullable Command upkeep(long nowMs, long maxState) {
-        KeyValueStore.Chore due = store.upkeep(nowMs, maxState, CoordinationCommand.LEVEL);
+        StateMachine.Chore due = store.upkeep(nowMs, maxState, CoordinationCommand.LEVEL);
         return due == null
                 ? null
                 : CommandCodec.decode(due.command(), 0, due.command().length).command();

@@ -11,7 +11,6 @@ import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.EntryType;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Runs a store the way a leader does: after each write, it applies the upkeep that is due. */
@@ -87,7 +86,7 @@ class HistoryPolicyTest {
 
     @Test
     void windowOfZeroKeepsOnlyTheLeastSize() {
-        store.keeping(new HistoryPolicy(Duration.ZERO));
+        store.keeping(new HistoryPolicy(0));
         write(MINUTE, 100_000);
         assertThat(totals().historyLimit()).isEqualTo(MIB);
         assertThat(isShort()).isFalse();

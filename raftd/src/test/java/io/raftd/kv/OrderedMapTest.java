@@ -34,13 +34,10 @@ class OrderedMapTest {
             if (random.nextInt(10) >= (growing ? 7 : 3)) {
                 byte[] victim = random.nextBoolean() ? key : near(model, key);
                 assertThat(map.remove(victim)).isEqualTo(model.remove(victim));
-            } else if (random.nextBoolean()) {
-                assertThat(map.put(key, i)).isEqualTo(model.put(key, i));
             } else {
-                int start = i;
-                assertThat(map.update(key, old -> old == null ? start : old + 1))
-                        .isEqualTo(model.compute(key, (k, old) -> old == null ? start : old + 1));
+                assertThat(map.put(key, i)).isEqualTo(model.put(key, i));
             }
+            assertThat(map.ceilingKey(key)).isEqualTo(model.ceilingKey(key));
             assertThat(map.get(key)).isEqualTo(model.get(key));
             assertThat(map.size()).isEqualTo(model.size());
             assertThat(map.firstKey()).isEqualTo(model.isEmpty() ? null : model.firstKey());
@@ -106,15 +103,14 @@ class OrderedMapTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 23, 24, 25, 32, 33, 48, 49, 575, 576, 577, 600, 13_824, 13_825})
-    void bulkLoadedMapSupportsUpdates(int size) {
+    void mapFilledInOrderSupportsUpdates(int size) {
         SplittableRandom random = new SplittableRandom(size);
         TreeMap<byte[], Integer> model = new TreeMap<>(Arrays::compareUnsigned);
         while (model.size() < size) {
             model.put(key(random), model.size());
         }
-        OrderedMap.Builder<Integer> builder = new OrderedMap.Builder<>();
-        model.forEach(builder::add);
-        OrderedMap<Integer> map = builder.build();
+        OrderedMap<Integer> map = new OrderedMap<>();
+        model.forEach(map::put);
         assertSame(map, model);
         Fork built = new Fork(map.fork(), new TreeMap<>(model));
         for (int i = 0; i < 2 * size + 100; i++) {

@@ -181,7 +181,7 @@ final class RandomLog {
     }
 
     private long lease() {
-        return 1 + random.nextInt(6);
+        return 1L + random.nextInt(6);
     }
 
     /** Half of the keys are among a few busy ones. */

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Sends transactions, lease requests and watches through a connection to a real store. */
@@ -64,6 +65,34 @@ class CoordinationRequestsTest {
         assertThat(call(delete, ErrorCode.OK).getTxn())
                 .isEqualTo(
                         first.toBuilder().clearResults().setResultsOmitted(true).build());
+    }
+
+    @Test
+    void compactionFailsOnlyIfAClientHasDroppedTheRevision() throws IOException {
+        String compact = "session {high: 1 sequence: %d first_incomplete: 1}"
+                + " history {compact {revision: %d}}";
+        long noted = store.put(2000, "a");
+        store.apply(new CoordinationCommand.LimitHistory(1000));
+        store.put(1, "b");
+        call(compact.formatted(1, noted), ErrorCode.OK);
+        long newest = store.put(1, "b");
+        call(compact.formatted(2, newest), ErrorCode.OK);
+        call(compact.formatted(3, newest), ErrorCode.NOT_FOUND);
+        call(compact.formatted(4, noted), ErrorCode.NOT_FOUND);
+    }
+
+    @Test
+    void transactionThatPassesOverTheKeysManyTimesIsNotProposed() throws IOException {
+        store.put(
+                1,
+                Stream.iterate(0, i -> i + 1).limit(1000).map(i -> "k" + i).toArray(String[]::new));
+        String comparisons = "compares {keys {key: 'k' end: 'l'}}".repeat(60);
+        String nested = ("then {txn {" + comparisons + "}}").repeat(60);
+        send(1, "txn {" + nested + " then {put {key: 'a'}}}");
+        assertThat(server.inputs).isEmpty();
+        turn();
+        assertThat(ServerFixture.expect(client, 1, ErrorCode.INVALID).getMessage())
+                .contains("narrower ranges");
     }
 
     @Test

@@ -71,7 +71,11 @@ final class Incarnation {
         wire = new SimWire(world, machine);
         SimFiles files = machine.files();
         DataDirectory.Opened opened = DataDirectory.open(
-                files, machine.id(), world.storageOptions(), random.fork("disk id")::uuid);
+                files,
+                machine.id(),
+                world.storageOptions(),
+                random.fork("disk id")::uuid,
+                new KeyValueStore());
         disk = new SimDisk(world.events(), random.fork("disk"), files, machine::died);
         disk.latency(machine.diskLatency());
         background = new SimDisk(world.events(), random.fork("background"), files, machine::died);

@@ -3,8 +3,10 @@ package io.raftd.sim;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.kv.KeyValueStore;
+import io.raftd.kv.StoreProbe;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Query;
+import io.raftd.node.Node;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Entry;
 import io.raftd.work.Quota;
@@ -17,12 +19,18 @@ import org.jspecify.annotations.Nullable;
  * result and the state's digest. The simulator compares both values across nodes.
  */
 final class WatchedStore implements StateMachine {
+    /** A turn may overdraw its quota by one small revision. */
+    private static final long MAX_CHANGES_PER_TURN = Node.APPLIED_PER_TURN / Quota.KEY + 256;
+
     private final KeyValueStore store;
     private final Invariants.Watched watched;
     private final CoordinationWorkload coordination;
 
     /** Whether the store was loaded from a snapshot and has not applied an entry since. */
     private boolean fresh;
+
+    private @Nullable Quota turn;
+    private long changesInTurn;
 
     WatchedStore(
             KeyValueStore store, Invariants.Watched watched, CoordinationWorkload coordination) {
@@ -51,12 +59,25 @@ final class WatchedStore implements StateMachine {
             fresh = false;
             watched.restored(entry.index() - 1, store.digest());
         }
+        long before = StoreProbe.changes(store);
         CommandResult result = store.apply(entry, quota);
+        checkTurn(quota, StoreProbe.changes(store) - before);
         if (result != null) {
             watched.applied(entry, result, store.digest());
             coordination.applied(entry);
         }
         return result;
+    }
+
+    /** Checks that a turn stays short. The node makes one quota for each turn. */
+    private void checkTurn(Quota quota, long changes) {
+        changesInTurn = quota.equals(turn) ? changesInTurn + changes : changes;
+        turn = quota;
+        Violation.unless(
+                changesInTurn <= MAX_CHANGES_PER_TURN,
+                "Bounds: one turn has changed %d keys, may change %d",
+                changesInTurn,
+                MAX_CHANGES_PER_TURN);
     }
 
     @Override

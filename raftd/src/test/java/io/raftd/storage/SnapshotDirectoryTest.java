@@ -504,6 +504,24 @@ class SnapshotDirectoryTest {
     }
 
     @Test
+    void openingWithAReaderReadsTheSnapshotOnce() throws IOException {
+        write(7);
+        CrashableFiles image = d.files.powerLost();
+        CrashableFiles damaged = d.files.powerLost();
+        Opened opened = openAndLoad(image);
+        image.remove(taken(7).file());
+        assertThat(opened.restore(NOTHING)).isEqualTo(BlobMachine.after(entry(7)));
+        damaged.bytes(taken(7).file())[200] ^= 1;
+        assertThat(catchThrowableOfType(StorageFailure.class, () -> openAndLoad(damaged))
+                        .kind())
+                .isEqualTo(Kind.CORRUPT);
+    }
+
+    private static Opened openAndLoad(CrashableFiles image) {
+        return DataDirectory.open(image, "n1", TestDirectory.SMALL, TestRecords.ids(9), NOTHING);
+    }
+
+    @Test
     void detectsChangeBetweenVerifyAndLoad() throws IOException {
         write(7);
         CrashableFiles image = d.files.powerLost();
