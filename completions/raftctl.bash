@@ -125,6 +125,7 @@ _raftctl_takes() {
     'once:--per') values='' ;;
     'once:--ttl') values='' ;;
     'once:--grace') values='' ;;
+    'leases revoke:--owner') values='' ;;
     'import etcd:--user') values='' ;;
     'import etcd:--prefix') values='' ;;
     'import etcd:--to') values='' ;;
@@ -238,7 +239,7 @@ _raftctl_place() {
     verbs='' options='-e --endpoints --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key -h --help' arguments=() rest=''
     case $1 in
     '')
-        verbs='status doctor dashboard elections kv lock member leader snapshot playground health events log trace debug wait elect once locks import tls feature-level read-lease recover drill bench context shell completion version help'
+        verbs='status doctor dashboard elections kv lock member leader snapshot playground health events log trace debug wait elect once locks leases import tls feature-level read-lease recover drill bench context shell completion version help'
         ;;
     'status')
         options+=' --watch --interval'
@@ -483,6 +484,13 @@ _raftctl_place() {
     'locks break')
         options+=' --force --dry-run'
         ;;
+    'leases')
+        verbs='revoke'
+        ;;
+    'leases revoke')
+        options+=' --empty --owner --dry-run'
+        rest=''
+        ;;
     'import')
         verbs='etcd'
         ;;
@@ -620,7 +628,7 @@ _raftctl_place() {
         arguments=('bash zsh fish')
         ;;
     'help')
-        verbs='status doctor dashboard elections kv lock member leader snapshot playground health events log trace debug wait elect once locks import tls feature-level read-lease recover drill bench context shell completion version help exit-codes recovery'
+        verbs='status doctor dashboard elections kv lock member leader snapshot playground health events log trace debug wait elect once locks leases import tls feature-level read-lease recover drill bench context shell completion version help exit-codes recovery'
         ;;
     'help elections')
         verbs='history watch'
@@ -651,6 +659,9 @@ _raftctl_place() {
         ;;
     'help locks')
         verbs='break'
+        ;;
+    'help leases')
+        verbs='revoke'
         ;;
     'help import')
         verbs='etcd'

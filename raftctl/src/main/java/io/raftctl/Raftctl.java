@@ -18,6 +18,7 @@ import io.raftctl.events.ElectionsCommand;
 import io.raftctl.events.EventsCommand;
 import io.raftctl.kv.KvCommand;
 import io.raftctl.leader.LeaderCommand;
+import io.raftctl.lease.LeasesCommand;
 import io.raftctl.lock.ElectCommand;
 import io.raftctl.lock.LockCommand;
 import io.raftctl.lock.LocksCommand;
@@ -68,6 +69,7 @@ public final class Raftctl extends VerbGroup {
         if (name.is("elect")) return new ElectCommand();
         if (name.is("once")) return new OnceCommand(Clock.systemUTC());
         if (name.is("locks")) return new LocksCommand();
+        if (name.is("leases")) return new LeasesCommand();
         if (name.is("import")) return new ImportCommand();
 
         name.heading("Administer");

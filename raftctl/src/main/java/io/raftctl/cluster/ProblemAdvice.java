@@ -31,6 +31,9 @@ record ProblemAdvice(
      */
     private static final long RESTART_MS = 60_000;
 
+    /** About how much of the state a lease takes. */
+    private static final long LEASE_BYTES = 192;
+
     /** A node that has answered the leader within this time is still running. */
     private static final long RUNNING_MS = 500;
 
@@ -187,13 +190,30 @@ record ProblemAdvice(
                 "before you stop another voter: raftctl member can-stop ID");
     }
 
-    private static List<String> stateSize(Reason reason, @Nullable NodeView node) {
+    /** Returns whether leases without keys take at least a quarter of the state. */
+    private static boolean hasLeakedLeases(NodeView node) {
+        Status status = node.status();
+        if (status == null) {
+            return false;
+        }
+        long withoutKeys =
+                status.getCoordination().getLeases() - status.getCoordination().getKeys();
+        return withoutKeys * LEASE_BYTES > status.getStateSize() / 4;
+    }
+
+    private List<String> stateSize(Reason reason, @Nullable NodeView node) {
         if (node != null && node.status() != null) {
             for (Status.Warning warning : node.status().getMemoryWarningsList()) {
                 if (warning.getProblem().equals(reason.message())) {
                     return next(warning.getNext());
                 }
             }
+        }
+        if (node == null && view.members().stream().anyMatch(ProblemAdvice::hasLeakedLeases)) {
+            return List.of(
+                    "Leases without keys take much of it. A program may be leaking them.",
+                    "next: raftctl leases",
+                    "then: raftctl leases revoke --empty");
         }
         return node == null
                 ? next("delete keys, or give all nodes more heap or a larger --max-state")

@@ -83,6 +83,21 @@ class HealthCommandTest {
     }
 
     @Test
+    void advisesOnLeakedLeasesAndOnSettingsThatDoNotFit() {
+        cluster.on(OpCase.STATUS, (node, request, body) -> {
+            var status = node.status()
+                    .setStateSize(90 << 20)
+                    .setStateLimit(100 << 20)
+                    .setStateTwice(100 << 20);
+            status.getCoordinationBuilder().setKeys(1000).setLeases(400_000);
+            status.addMemoryWarningsBuilder().setProblem("too little heap").setNext("raise it");
+            return Answer.of(Response.newBuilder().setStatus(status));
+        });
+        assertThat(cluster.cli().run("doctor").out())
+                .contains("leases revoke --empty", "too little heap", "next: raise it");
+    }
+
+    @Test
     void warnsWhenStateNearsItsLimit() {
         stateOf(79, 100);
         assertThat(cluster.cli().run("health").exit()).isZero();

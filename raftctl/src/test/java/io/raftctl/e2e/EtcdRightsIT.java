@@ -89,7 +89,7 @@ class EtcdRightsIT {
             assertConfined(app);
             assertThat(cluster.inside("events", "--type", "access", "-o", "wide")
                             .out())
-                    .contains("app from 127.0.0.1: lease revoke: denied");
+                    .contains("app from 127.0.0.1: lease change: denied");
 
             ByteString snapshot = snapshot(admin);
             assertThat(snapshot.size() % 512).isEqualTo(32);

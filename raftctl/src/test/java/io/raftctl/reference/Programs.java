@@ -20,6 +20,7 @@ final class Programs {
 
     /** The placeholders for which a shell can suggest nothing, such as numbers and new names. */
     private static final Set<String> OPAQUE = Set.of(
+            "LEASE",
             "ADDR",
             "CLUSTER-ID",
             "CONTEXT",

@@ -98,6 +98,15 @@ public final class RequestRouter {
         connection.send(request, receiver);
     }
 
+    /** The leader cannot see the caller's certificate, but checks the leases of a transaction. */
+    private static Request withPrefix(Caller caller, Request request) {
+        return caller.prefix().isEmpty() || !request.hasTxn()
+                ? request
+                : request.toBuilder()
+                        .setTxn(request.getTxn().toBuilder().setPrefix(caller.prefix()))
+                        .build();
+    }
+
     private static boolean needsLeader(Request request) {
         return request.getHistory().hasEnable()
                 || Permissions.neededFor(request) == AccessRole.WRITER;
@@ -140,7 +149,7 @@ public final class RequestRouter {
                 counted = true;
                 local.send(caller, request, this);
             } else {
-                forward(leader, request, this);
+                forward(leader, withPrefix(caller, request), this);
             }
         }
 

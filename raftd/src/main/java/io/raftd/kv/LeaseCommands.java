@@ -28,7 +28,7 @@ record LeaseCommands(KeySpace keys) {
             return new Declined(Cause.LEASE_EXISTS, keys.revision());
         }
         long id = grant.id() == 0 ? keys.unusedLeaseId() : grant.id();
-        keys.leases().start(id, grant.ttlMs(), false);
+        keys.leases().start(id, grant.ttlMs(), false, grant.owner());
         return new Written(keys.revision(), false, id);
     }
 
@@ -38,7 +38,7 @@ record LeaseCommands(KeySpace keys) {
             quota.spend(Quota.KEY);
             Granted lease = keys.leases().get(id);
             if (lease != null) {
-                keys.leases().start(id, lease.ttlMs(), lease.implicit());
+                keys.leases().renew(lease);
                 renewed.add(new LeaseInfo(id, lease.ttlMs(), lease.ttlMs(), List.of()));
             }
         }

@@ -23,6 +23,8 @@ final class LeaseTable {
     /** The hash seed: "lease" in ASCII. */
     private static final long LEASE_TAG = 0x6c65617365L;
 
+    static final byte[] NO_OWNER = {};
+
     private static final long MIN_TICK_MS = 1000;
     private static final long MAX_TICK_MS = 60_000;
 
@@ -36,22 +38,24 @@ final class LeaseTable {
     private long clockMs;
     private long digest;
     private long linkBytes;
+    private long ownerBytes;
 
     /** The number of leases that have expired. This count is not part of the replicated state. */
     private long expired;
 
     /**
      * A lease. An {@code implicit} lease was created by a write that gave a key a time to live.
-     * Such a lease is removed as soon as it has no keys left.
+     * Such a lease is removed as soon as it has no keys left. {@code owner} is a key prefix, or
+     * empty.
      */
-    record Granted(long id, long ttlMs, long deadlineMs, boolean implicit) {
+    record Granted(long id, long ttlMs, long deadlineMs, boolean implicit, byte[] owner) {
         long hash() {
-            return new StateHash(LEASE_TAG)
+            StateHash hash = new StateHash(LEASE_TAG)
                     .add(id)
                     .add(ttlMs)
                     .add(deadlineMs)
-                    .add(implicit ? 1 : 0)
-                    .end();
+                    .add(implicit ? 1 : 0);
+            return (owner.length == 0 ? hash : hash.add(owner)).end();
         }
     }
 
@@ -69,6 +73,7 @@ final class LeaseTable {
         fork.keys = keys.fork();
         fork.digest = digest;
         fork.linkBytes = linkBytes;
+        fork.ownerBytes = ownerBytes;
         fork.expired = expired;
         return fork;
     }
@@ -90,7 +95,7 @@ final class LeaseTable {
     }
 
     long bytes() {
-        return byId.size() * LEASE_BYTES + linkBytes;
+        return byId.size() * LEASE_BYTES + linkBytes + ownerBytes;
     }
 
     long digest() {
@@ -165,15 +170,18 @@ final class LeaseTable {
         return id;
     }
 
-    /** Creates or renews a lease. */
-    void start(long id, long ttlMs, boolean implicit) {
-        remove(id);
-        add(new Granted(id, ttlMs, clockMs + ttlMs, implicit));
+    void start(long id, long ttlMs, boolean implicit, byte[] owner) {
+        add(new Granted(id, ttlMs, clockMs + ttlMs, implicit, owner));
+    }
+
+    void renew(Granted lease) {
+        remove(lease.id);
+        start(lease.id, lease.ttlMs, lease.implicit, lease.owner);
     }
 
     void renewAll() {
         byId.fork().forEach((id, lease) -> {
-            start(lease.id(), lease.ttlMs(), lease.implicit());
+            renew(lease);
             return true;
         });
     }
@@ -182,6 +190,7 @@ final class LeaseTable {
         byId.put(encode(lease.id), lease);
         byDeadline.put(join(lease.deadlineMs, encode(lease.id)), lease);
         digest += lease.hash();
+        ownerBytes += lease.owner.length;
     }
 
     void remove(long id) {
@@ -189,6 +198,7 @@ final class LeaseTable {
         if (lease != null) {
             byDeadline.remove(join(lease.deadlineMs, encode(id)));
             digest -= lease.hash();
+            ownerBytes -= lease.owner.length;
         }
     }
 

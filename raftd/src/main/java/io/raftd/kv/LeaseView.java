@@ -33,6 +33,12 @@ public final class LeaseView {
         return leases.keyAfter(id, key);
     }
 
+    /** Returns the key prefix of the client that was granted a lease. It is empty if unknown. */
+    public byte[] owner(long id) {
+        LeaseTable.Granted lease = leases.get(id);
+        return lease == null ? LeaseTable.NO_OWNER : lease.owner();
+    }
+
     private @Nullable LeaseInfo describe(LeaseTable.@Nullable Granted lease, long clusterTimeMs) {
         if (lease == null) {
             return null;

@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  *              create revision(8) mod revision(8) version(8)        revisions are relative
  *              lease id(8)                          from version 3 on
  *   leases   = term(8) clock in ms(8)
- *              count(8) (id(8) ttl in ms(8) deadline in ms(8) implicit(1))*     by unsigned id
+ *              count(8) (id(8) ttl in ms(8) deadline in ms(8) kind)*            by unsigned id
+ *   kind     = 0 | 1 | 2 length(2) owner            granted, implicit, owned (feature level 3)
  *   history  = limit(8) oldest revision(8) count(8) change*
  *   change   = length(2) key revision(8) (0 | 1 cell) (0 | 1 cell)  before, after
  *   session  = id(16) expiry in ms(8) first incomplete(8)
@@ -66,6 +67,10 @@ public final class StateCodec {
     static final byte PLAIN = 1;
     static final byte WITH_RESTORES = 2;
     static final byte WITH_HISTORY = 3;
+    static final byte GRANTED_LEASE = 0;
+    static final byte IMPLICIT_LEASE = 1;
+    static final byte OWNED_LEASE = 2;
+
     static final byte WRITTEN = 1;
     static final byte COMPARE_FAILED = 2;
     static final byte OVERFLOW = 3;
@@ -206,7 +211,13 @@ public final class StateCodec {
             out.writeLong(lease.id());
             out.writeLong(lease.ttlMs());
             out.writeLong(lease.deadlineMs());
-            out.writeBoolean(lease.implicit());
+            if (lease.owner().length == 0) {
+                out.writeByte(lease.implicit() ? IMPLICIT_LEASE : GRANTED_LEASE);
+            } else {
+                out.writeByte(OWNED_LEASE);
+                out.writeShort(lease.owner().length);
+                out.write(lease.owner());
+            }
             return true;
         });
     }

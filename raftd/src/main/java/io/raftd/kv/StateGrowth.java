@@ -67,7 +67,9 @@ record StateGrowth(KeySpace keys) implements Command.Handler<Long> {
         if (command instanceof CoordinationCommand.Fenced fenced) {
             return fenced.command().accept(this);
         }
-        return command instanceof CoordinationCommand.Grant ? LeaseTable.LEASE_BYTES : -1L;
+        return command instanceof CoordinationCommand.Grant grant
+                ? (long) LeaseTable.LEASE_BYTES + grant.owner().length
+                : -1L;
     }
 
     private long deletesAKey(TransactionOp op) {

@@ -152,15 +152,29 @@ final class StateReader {
         for (long left = natural("number of leases"); left > 0; left--) {
             long id = ByteWords.at(ascending(Long.BYTES, "lease"), 0);
             long ttlMs = within(1, CoordinationCommand.MAX_TTL_MS, "ttl");
+            long deadlineMs = within(ttlMs, table.clockMs() + ttlMs, "deadline");
+            byte kind = in.int8();
             LeaseTable.Granted lease = new LeaseTable.Granted(
-                    id,
-                    ttlMs,
-                    within(ttlMs, table.clockMs() + ttlMs, "deadline"),
-                    flag("implicit"));
+                    id, ttlMs, deadlineMs, kind == StateCodec.IMPLICIT_LEASE, owner(kind));
             digest += lease.hash();
             sink.lease(lease);
         }
         last = LEAST;
+    }
+
+    private byte[] owner(byte kind) throws IOException {
+        if (kind == StateCodec.GRANTED_LEASE || kind == StateCodec.IMPLICIT_LEASE) {
+            return LeaseTable.NO_OWNER;
+        }
+        if (kind != StateCodec.OWNED_LEASE) {
+            throw in.refusal("lease kind " + kind + " is not known to this version");
+        }
+        int length = in.unsigned16();
+        if (length == 0 || length > Command.MAX_KEY_BYTES) {
+            throw in.refusal(
+                    "owner of " + length + " bytes is not within 1 to " + Command.MAX_KEY_BYTES);
+        }
+        return in.bytes(length);
     }
 
     private void history() throws IOException {

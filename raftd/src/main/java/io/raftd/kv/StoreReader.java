@@ -76,6 +76,11 @@ public final class StoreReader implements StateMachine.Answer {
         return keys.history().overflowBytes();
     }
 
+    /** Like {@link #leases}, but cheaper, and valid only until the next write. */
+    public LeaseView currentLeases() {
+        return new LeaseView(keys.leases(), keys.nowMs());
+    }
+
     public LeaseView leases() {
         return new LeaseView(keys.leases().fork(), keys.nowMs());
     }

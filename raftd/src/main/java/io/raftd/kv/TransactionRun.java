@@ -201,7 +201,7 @@ final class TransactionRun implements Task<CommandResult> {
             case TTL -> keys.unusedLeaseId();
         };
         if (put.expiry() == Expiry.TTL) {
-            keys.leases().start(lease, put.operand(), true);
+            keys.leases().start(lease, put.operand(), true, LeaseTable.NO_OWNER);
         }
         byte[] value = put.value() == null ? requireNonNull(old).value() : put.value();
         long before = keys.table().size();

@@ -508,11 +508,6 @@ public final class Node {
         return cluster == null ? 0 : cluster.raft.term();
     }
 
-    /** Returns the highest feature level that the cluster has, or would rise to by itself. */
-    public int usableLevel() {
-        return cluster == null ? Configuration.FIRST_LEVEL : cluster.levelRaiser.usableLevel();
-    }
-
     /** Returns the leader, or null if none is known. This is cheaper than {@link #status}. */
     public @Nullable ReplicaId leader() {
         return cluster == null ? null : cluster.raft.leader();
@@ -534,7 +529,12 @@ public final class Node {
                 null,
                 new NodeStatus.Leadership(null, 0, null, null, priority),
                 new LogPosition(0, 0, 0, 0, 0, 0),
-                new NodeStatus.Membership(0, null, List.of(), Map.of(self, options.capabilities())),
+                new NodeStatus.Membership(
+                        0,
+                        null,
+                        List.of(),
+                        Map.of(self, options.capabilities()),
+                        Configuration.FIRST_LEVEL),
                 new NodeStatus.Snapshots(null, null),
                 new NodeStatus.MachineStatus(
                         0,
@@ -571,7 +571,8 @@ public final class Node {
                         raft.configurationIndex(),
                         raft.configuration(),
                         peers,
-                        c.capabilities.known()),
+                        c.capabilities.known(),
+                        c.levelRaiser.usableLevel()),
                 new NodeStatus.Snapshots(raft.snapshot(), incoming(c)),
                 new NodeStatus.MachineStatus(
                         c.machine.recordedDigest(),

@@ -64,12 +64,14 @@ public record NodeStatus(
      * @param peers the replication progress of the other members; empty unless this node leads
      * @param capabilities the capabilities of this node and of each member that has completed a
      *     handshake since this node started
+     * @param usableLevel the highest feature level that the cluster has, or would rise to by itself
      */
     public record Membership(
             long index,
             @Nullable Configuration configuration,
             List<Peer> peers,
-            Map<ReplicaId, PeerCapabilities> capabilities) {}
+            Map<ReplicaId, PeerCapabilities> capabilities,
+            int usableLevel) {}
 
     /** The newest stored snapshot, and the snapshot being received. Either may be null. */
     public record Snapshots(

@@ -82,14 +82,14 @@ public final class Permissions {
     }
 
     /**
-     * Records in the audit trail that the store has refused to revoke a lease with keys outside the
-     * caller's prefix. {@link #check} cannot detect this case, because only the store knows the
-     * keys of a lease.
+     * Records in the audit trail that the store has refused the use of a lease outside the caller's
+     * prefix. {@link #check} cannot detect this case, because only the store knows the keys of a
+     * lease.
      */
     public static void auditAnswer(Caller caller, ResponseOrBuilder answer) {
         if (!caller.prefix().isEmpty()
                 && answer.getRejection().getCause() == Rejection.Cause.OUTSIDE_PREFIX) {
-            caller.record("lease revoke", ErrorCode.DENIED, OUTSIDE_PREFIX);
+            caller.record("lease change", ErrorCode.DENIED, OUTSIDE_PREFIX);
         }
     }
 

@@ -21,6 +21,7 @@ import io.raftd.protocol.wire.Txn;
 import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.server.ClientRequest.Kind;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -55,13 +56,34 @@ record CoordinationRequests(
                     Rejection.Cause.TOO_MANY_OPERATIONS,
                     "the transaction would visit the keys of the store more than four times over;"
                             + " next: use fewer or narrower ranges, or split the transaction");
-        } else {
+        } else if (permits(
+                arrival, request.getTxn().getPrefix(), may -> may.mayRun(request.getTxn()))) {
             dispatcher.propose(arrival, request, transaction);
         }
     }
 
     private boolean isExcessive(Transaction transaction) {
         return ((QueryResult.Cost) services.store().query(new Query.Cost(transaction))).excessive();
+    }
+
+    /** Returns the caller's key prefix, or else the one that a forwarding node has passed on. */
+    private static byte[] prefix(Arrival arrival, ByteString forwarded) {
+        ByteString own = arrival.connection().caller().prefix();
+        return (own.isEmpty() ? forwarded : own).toByteArray();
+    }
+
+    /** Returns true if the caller may use the leases of its request, and else denies it. */
+    private boolean permits(Arrival arrival, ByteString forwarded, Predicate<LeaseAccess> check) {
+        byte[] prefix = prefix(arrival, forwarded);
+        if (prefix.length == 0
+                || check.test(new LeaseAccess(services.store().reader().currentLeases(), prefix))) {
+            return true;
+        }
+        arrival.answer(ClientResponse.of(ResultEncoder.rejected(
+                ErrorCode.DENIED,
+                Rejection.Cause.OUTSIDE_PREFIX,
+                "the lease belongs to keys outside the certificate's prefix")));
+        return false;
     }
 
     private static void reject(Arrival arrival, Rejection.Cause cause, String message) {
@@ -71,23 +93,43 @@ record CoordinationRequests(
 
     void lease(Arrival arrival, Request request) {
         LeaseOp op = request.getLease();
-        ByteString allowed = arrival.connection().caller().prefix();
-        byte[] prefix = (allowed.isEmpty() ? op.getPrefix() : allowed).toByteArray();
+        byte[] prefix = prefix(arrival, op.getPrefix());
         switch (op.getKindCase()) {
-            case GRANT ->
-                dispatcher.propose(
-                        arrival,
-                        request,
-                        new CoordinationCommand.Grant(
-                                op.getGrant().getId(), op.getGrant().getTtlMs()));
-            case REVOKE ->
-                dispatcher.propose(
-                        arrival,
-                        request,
-                        new CoordinationCommand.Revoke(op.getRevoke().getId(), prefix));
-            case RENEW -> renew(arrival, op.getRenew().getIdsList());
+            case GRANT -> grant(arrival, request, prefix);
+            case REVOKE -> revoke(arrival, request, prefix);
+            case RENEW -> {
+                List<Long> ids = op.getRenew().getIdsList();
+                if (permits(arrival, op.getPrefix(), may -> ids.stream().allMatch(may::mayRenew))) {
+                    renew(arrival, ids);
+                }
+            }
             case READ -> readLeases(arrival, op.getRead(), prefix);
             case KIND_NOT_SET -> throw TxnDecoder.unsupported("request");
+        }
+    }
+
+    private void grant(Arrival arrival, Request request, byte[] prefix) {
+        LeaseOp.Grant grant = request.getLease().getGrant();
+        boolean owned = prefix.length > 0
+                && node.get().membership().usableLevel() >= CoordinationCommand.OWNER_LEVEL;
+        dispatcher.propose(
+                arrival,
+                request,
+                new CoordinationCommand.Grant(
+                        grant.getId(), grant.getTtlMs(), owned ? prefix : new byte[0]));
+    }
+
+    private void revoke(Arrival arrival, Request request, byte[] prefix) {
+        LeaseOp op = request.getLease();
+        long id = op.getRevoke().getId();
+        if (!permits(arrival, op.getPrefix(), may -> may.mayChange(id))) {
+            return;
+        }
+        if (op.getRevoke().getIfEmpty()
+                && services.store().reader().currentLeases().keyAfter(id, new byte[0]) != null) {
+            arrival.answer(ClientResponse.failed(ErrorCode.COMPARE_FAILED, "the lease has keys"));
+        } else {
+            dispatcher.propose(arrival, request, new CoordinationCommand.Revoke(id, prefix));
         }
     }
 

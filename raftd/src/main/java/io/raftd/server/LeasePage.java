@@ -61,11 +61,12 @@ final class LeasePage extends PageAnswer {
                 && !more
                 && !quota.isUsedUp()
                 && addKeys(lease, quota)
-                && admit(LEASE_BYTES, quota)) {
+                && admit((long) LEASE_BYTES + visibleOwner(lease).size(), quota)) {
             ByteString start = LeaseList.Entry.newBuilder()
                     .setId(lease.id())
                     .setTtlMs(lease.ttlMs())
                     .setRemainingMs(lease.remainingMs())
+                    .setOwner(visibleOwner(lease))
                     .build()
                     .toByteString();
             slice = slice.concat(
@@ -108,6 +109,11 @@ final class LeasePage extends PageAnswer {
 
     private byte @Nullable [] nextKey(LeaseInfo of) {
         return read.getKeys() ? leases.keyAfter(of.id(), key) : null;
+    }
+
+    private ByteString visibleOwner(LeaseInfo of) {
+        byte[] owner = leases.owner(of.id());
+        return owner.length > 0 && visible.contains(owner) ? unsafeWrap(owner) : ByteString.EMPTY;
     }
 
     private boolean isFull() {

@@ -281,9 +281,7 @@ public final class RequestDispatcher {
                     "the transaction is larger than " + Phrases.size(maxBytes)));
             return;
         }
-        int level = command instanceof CoordinationCommand
-                ? CoordinationCommand.LEVEL
-                : Configuration.FIRST_LEVEL;
+        int level = featureLevel(command);
         boolean traced = request.getTrace();
         Consumer<ClientResponse> onRestored =
                 RestoreRequests.recorder(arrival, request, journal, report);
@@ -295,6 +293,16 @@ public final class RequestDispatcher {
                     return traced ? TraceRequests.locate(written, report.node()) : written;
                 });
         submit(pending, new Input.Propose(encoded, level, pending));
+    }
+
+    private static int featureLevel(Command command) {
+        Command write = command instanceof CoordinationCommand.Fenced f ? f.command() : command;
+        if (write instanceof CoordinationCommand.Grant grant && grant.owner().length > 0) {
+            return CoordinationCommand.OWNER_LEVEL;
+        }
+        return command instanceof CoordinationCommand
+                ? CoordinationCommand.LEVEL
+                : Configuration.FIRST_LEVEL;
     }
 
     private static Command command(Request request, byte[] body) {

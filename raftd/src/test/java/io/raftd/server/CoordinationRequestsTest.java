@@ -31,6 +31,8 @@ class CoordinationRequestsTest {
     private final DrivenStore store = new DrivenStore(server.store);
     private EmbeddedChannel client = server.client();
 
+    private int level;
+
     private void send(long id, String text) throws IOException {
         client.writeInbound(ServerFixture.frame(
                 id, TextFormat.parse(text, Request.class).toBuilder(), Frame.EMPTY));
@@ -39,7 +41,9 @@ class CoordinationRequestsTest {
     private void turn() {
         for (Input input = server.inputs.poll(); input != null; input = server.inputs.poll()) {
             if (input instanceof Input.Propose write) {
-                assertThat(write.featureLevel()).isEqualTo(CoordinationCommand.LEVEL);
+                assertThat(write.featureLevel())
+                        .isBetween(CoordinationCommand.LEVEL, server.usableLevel);
+                level = Math.max(level, write.featureLevel());
                 write.reply().done(store.apply(write.command()));
             } else if (input instanceof Input.Read read) {
                 read.executor().execute(() -> read.reply().done(server.store.query(read.query())));
@@ -209,6 +213,55 @@ class CoordinationRequestsTest {
         call("lease {revoke {id: 7}}", ErrorCode.OK);
         call(other, ErrorCode.DENIED);
         call("lease {revoke {id: 8}}", ErrorCode.DENIED);
+    }
+
+    @Test
+    void aLeaseWithoutAnOwnerGoesByItsKeys() throws IOException {
+        call("lease {grant {id: 7 ttl_ms: 5000} prefix: 'db/'}", ErrorCode.OK);
+        call("txn {then {put {key: 'db/lock' lease: 7}}}", ErrorCode.OK);
+        String attach = "then {txn {otherwise {put {key: 'web/a' lease: 7}}}}";
+        call("txn {prefix: 'web/' " + attach + "}", ErrorCode.DENIED);
+        connect(AccessRole.WRITER);
+        call("txn {" + attach + "}", ErrorCode.DENIED);
+        call("txn {prefix: 'db/' " + attach + "}", ErrorCode.DENIED);
+        assertThat(level).isEqualTo(2);
+    }
+
+    @Test
+    void fromLevel3ALeaseBelongsToThePrefixThatWasGrantedIt() throws IOException {
+        server.usableLevel = 3;
+        call("lease {grant {id: 6 ttl_ms: 5000}}", ErrorCode.OK);
+        assertThat(level).as("a lease without an owner").isEqualTo(2);
+        call("lease {grant {id: 7 ttl_ms: 5000} prefix: 'db/'}", ErrorCode.OK);
+        call("lease {renew {ids: 7} prefix: 'db/'}", ErrorCode.OK);
+        assertThat(level).isEqualTo(3);
+        connect(AccessRole.WRITER);
+        call("lease {grant {id: 8 ttl_ms: 5000}}", ErrorCode.OK);
+        for (String request : List.of(
+                "txn {then {put {key: 'web/a' lease: %d}}}",
+                "lease {renew {ids: %d}}", "lease {revoke {id: %d}}")) {
+            assertThat(call("lease {read {}}", ErrorCode.OK).getLeases().getLeasesList())
+                    .extracting(lease -> lease.getOwner().toStringUtf8())
+                    .containsExactly("", "", "web/");
+            call(request.formatted(7), ErrorCode.DENIED);
+            call(request.formatted(8), ErrorCode.OK);
+        }
+    }
+
+    @Test
+    void aSnapshotKeepsTheOwnerOfALease() throws IOException {
+        store.installAfter(() -> store.apply(new CoordinationCommand.Grant(
+                7, 5000, ServerFixture.bytes("db/").toByteArray())));
+        assertThat(store.local().reader().leases().owner(7)).asString().isEqualTo("db/");
+    }
+
+    @Test
+    void revokingIfEmptySparesKeys() throws IOException {
+        store.apply(new CoordinationCommand.Grant(7, 5000));
+        call("txn {then {put {key: 'a' lease: 7}}}", ErrorCode.OK);
+        call("lease {revoke {id: 7 if_empty: true}}", ErrorCode.COMPARE_FAILED);
+        call("txn {then {delete {keys {key: 'a'}}}}", ErrorCode.OK);
+        call("lease {revoke {id: 7 if_empty: true}}", ErrorCode.OK);
     }
 
     @Test

@@ -114,6 +114,8 @@ final class ServerFixture {
 
     final Pools pools = Pools.of(448 << 20, 100);
 
+    int usableLevel = 2;
+
     ServerFixture() {
         this(false);
     }
@@ -198,7 +200,8 @@ final class ServerFixture {
                                 true,
                                 0,
                                 new NodeStatus.SnapshotProgress(snapshot, 300, null))),
-                        Map.of()),
+                        Map.of(),
+                        usableLevel),
                 new NodeStatus.Snapshots(
                         snapshot, new NodeStatus.SnapshotProgress(snapshot, 200, 50L)),
                 new NodeStatus.MachineStatus(

@@ -37,6 +37,7 @@ import java.util.function.Function;
  *               | 6                                 expire
  *               | 7 revision(8)                     compact
  *               | 8 size(8)                         limit history
+ *               | 9 id(8) ttl in ms(8) bytes        grant with an owner, from feature level 3 on
  *   transaction = count(4) comparison* count(4) operation* count(4) operation*
  *   comparison  = range target(1) relation(1) number(8) bytes
  *   operation   = 1 transaction
@@ -55,6 +56,7 @@ final class CoordinationCodec {
     private static final byte EXPIRE = 6;
     private static final byte COMPACT = 7;
     private static final byte LIMIT_HISTORY = 8;
+    private static final byte OWNED_GRANT = 9;
 
     private static final byte RANGE = 2;
     private static final byte PUT = 3;
@@ -76,6 +78,7 @@ final class CoordinationCodec {
             case TRANSACTION -> transaction(in);
             case FENCED -> new Fenced(bytes(in), in.getLong(), command(bytes(in)));
             case GRANT -> new Grant(in.getLong(), in.getLong());
+            case OWNED_GRANT -> new Grant(in.getLong(), in.getLong(), bytes(in));
             case RENEW -> new Renew(list(in, ByteBuffer::getLong));
             case REVOKE -> new Revoke(in.getLong(), bytes(in));
             case EXPIRE -> new Expire();
@@ -190,7 +193,9 @@ final class CoordinationCodec {
 
         @Override
         public Output grant(Grant g) {
-            return code(GRANT).number(g.id()).number(g.ttlMs());
+            return g.owner().length == 0
+                    ? code(GRANT).number(g.id()).number(g.ttlMs())
+                    : code(OWNED_GRANT).number(g.id()).number(g.ttlMs()).bytes(g.owner());
         }
 
         @Override

@@ -21,6 +21,9 @@ public sealed interface CoordinationCommand extends Command
                 CoordinationCommand.LimitHistory {
     int LEVEL = 2;
 
+    /** The feature level that a {@link Grant} with an owner needs. */
+    int OWNER_LEVEL = 3;
+
     /** The maximum time to live (TTL) of a lease. etcd has the same limit. */
     long MAX_TTL_MS = 9_000_000_000_000L;
 
@@ -65,10 +68,21 @@ public sealed interface CoordinationCommand extends Command
         }
     }
 
-    /** Creates a lease. If the id is 0, the store chooses an id. */
-    record Grant(long id, long ttlMs) implements CoordinationCommand {
+    /**
+     * Creates a lease. If the id is 0, the store chooses an id.
+     *
+     * @param owner the key prefix of the client that asks, or empty for a lease without an owner
+     */
+    record Grant(long id, long ttlMs, byte[] owner) implements CoordinationCommand {
         public Grant {
             checkTtl(ttlMs);
+            if (owner.length > 0) {
+                Command.checkKey(owner);
+            }
+        }
+
+        public Grant(long id, long ttlMs) {
+            this(id, ttlMs, new byte[0]);
         }
 
         @Override

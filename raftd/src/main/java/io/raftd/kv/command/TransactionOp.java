@@ -37,8 +37,7 @@ public sealed interface TransactionOp
     /**
      * Writes a key.
      *
-     * @param value the new value, or null to keep the current value. If it is null, the key must
-     *     exist.
+     * @param value the new value, or null to keep the value of an existing key
      * @param operand the lease id if {@code expiry} is LEASE, or the time to live in ms if
      *     {@code expiry} is TTL
      * @param previous whether to return the item that is replaced

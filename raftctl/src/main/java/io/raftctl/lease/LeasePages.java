@@ -1,0 +1,91 @@
+package io.raftctl.lease;
+
+import com.google.protobuf.ByteString;
+import io.raftctl.cli.Failure;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.view.UpgradeAdvice;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.LeaseList;
+import io.raftd.protocol.wire.LeaseOp;
+import io.raftd.protocol.wire.Request;
+import io.raftd.text.InvalidInputException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Reads leases with all their keys, in as many pages as that takes. */
+record LeasePages(ClusterClient client) {
+    /** Parses an id as raftctl and etcdctl print it. */
+    static long parseId(String text) {
+        String digits = text.strip();
+        if (!digits.matches("[0-9a-fA-F]{1,16}") || digits.matches("0+")) {
+            throw new InvalidInputException(
+                    "'" + text + "' is not the id of a lease", "an id from 'raftctl leases'");
+        }
+        return Long.parseUnsignedLong(digits, 16);
+    }
+
+    static String id(LeaseList.Entry lease) {
+        return Long.toHexString(lease.getId());
+    }
+
+    /** Passes all leases to {@code page}, in the order of their ids. */
+    void forEachPage(Consumer<List<LeaseList.Entry>> page) {
+        long after = 0;
+        LeaseList read;
+        do {
+            read = read(LeaseOp.Read.newBuilder().setAfterId(after));
+            List<LeaseList.Entry> leases = new ArrayList<>(read.getLeasesList());
+            if (!leases.isEmpty() && Long.compareUnsigned(leases.get(0).getId(), after) <= 0) {
+                throw cannotPage();
+            }
+            if (read.getMore()) {
+                LeaseList.Entry last = leases.remove(leases.size() - 1);
+                after = last.getId();
+                leases.add(withRemainingKeys(last));
+            }
+            page.accept(leases);
+        } while (read.getMore());
+    }
+
+    LeaseList.Entry get(long id) {
+        LeaseList read = read(LeaseOp.Read.newBuilder().setId(id));
+        if (read.getLeasesCount() == 0) {
+            throw new Failure(ErrorCode.NOT_FOUND, "no lease " + Long.toHexString(id))
+                    .withNext("raftctl leases");
+        }
+        return read.getMore() ? withRemainingKeys(read.getLeases(0)) : read.getLeases(0);
+    }
+
+    private LeaseList.Entry withRemainingKeys(LeaseList.Entry start) {
+        LeaseList.Entry.Builder lease = start.toBuilder();
+        LeaseList read;
+        do {
+            int count = lease.getKeysCount();
+            ByteString after = count == 0 ? ByteString.EMPTY : lease.getKeys(count - 1);
+            read = read(LeaseOp.Read.newBuilder().setId(start.getId()).setAfterKey(after));
+            for (LeaseList.Entry part : read.getLeasesList()) {
+                if (count > 0 && part.getKeysList().contains(after)) {
+                    throw cannotPage();
+                }
+                lease.addAllKeys(part.getKeysList());
+            }
+        } while (read.getMore());
+        return lease.build();
+    }
+
+    /** An older release ignores where a page should start. */
+    private static Failure cannotPage() {
+        return new Failure(ErrorCode.REFUSED, "this raftd lists only 4 MiB of leases")
+                .withNext("upgrade raftd");
+    }
+
+    private LeaseList read(LeaseOp.Read.Builder read) {
+        Request request = Request.newBuilder()
+                .setLease(LeaseOp.newBuilder().setRead(read.setKeys(true)))
+                .build();
+        return Failure.check(UpgradeAdvice.explain(client, client.call(request, ByteString.EMPTY)))
+                .response()
+                .getLeases();
+    }
+}
