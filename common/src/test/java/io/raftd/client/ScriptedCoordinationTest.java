@@ -9,6 +9,7 @@ import io.raftd.client.api.Bytes;
 import io.raftd.client.api.ClockReading;
 import io.raftd.client.api.HeldLease;
 import io.raftd.client.api.HeldLock;
+import io.raftd.client.api.KeyEvent;
 import io.raftd.client.api.KeyWatch;
 import io.raftd.client.api.Keys;
 import io.raftd.client.api.LockOptions;
@@ -126,6 +127,40 @@ class ScriptedCoordinationTest {
                 .containsExactly(11L, 13L);
         assertThat(List.of(watch.next().revision(), watch.next().revision()))
                 .containsExactly(12L, 13L);
+    }
+
+    @Test
+    void revisionInFragmentsIsDeliveredWholeAndOnce() throws Exception {
+        KeyWatch watch = client.watch(Keys.of("k"));
+        Response.Builder fragment = Response.newBuilder();
+        fragment.getChangesBuilder()
+                .setThrough(11)
+                .setFragment(true)
+                .addChangesBuilder()
+                .getItemBuilder()
+                .setModRevision(12);
+        Opened first = watches.take();
+        first.exchange.answer(fragment, Frame.EMPTY);
+        first.reject(ErrorCode.FAILED, Rejection.Cause.SLOW_READER);
+        Opened second = watches.take();
+        assertThat(second.watch.getFrom()).isEqualTo(11);
+        second.exchange.answer(fragment, Frame.EMPTY);
+        second.send(12, 1);
+        assertThat(watch.next().events()).map(KeyEvent::revision).containsExactly(12L, 12L);
+    }
+
+    @Test
+    void watchThatIsRefusedSaysSoAndKeepsTrying() throws Exception {
+        KeyWatch watch = client.watch(Keys.of("k"));
+        Opened attempt = watches.take();
+        while (watch.refusal().isEmpty()) {
+            attempt.reject(ErrorCode.BUSY, Rejection.Cause.UNSPECIFIED);
+            attempt = watches.take();
+        }
+        assertThat(watch.refusal()).map(RaftdException::code).contains(ErrorCode.BUSY);
+        attempt.send(11, 1);
+        assertThat(watch.next().revision()).isEqualTo(11);
+        await().until(() -> watch.refusal().isEmpty());
     }
 
     @Test

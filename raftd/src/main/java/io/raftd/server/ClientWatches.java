@@ -10,7 +10,6 @@ import io.raftd.kv.LocalStore;
 import io.raftd.kv.StoreReader;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Declined;
-import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangePage;
@@ -159,7 +158,7 @@ final class ClientWatches {
         @Override
         public boolean takeWhole(LargeRevision revision) {
             if (!fragments) {
-                connection.output().build(Query.Changes.MAX_BYTES, new WholeRevision(revision));
+                connection.output().build(HistoryPage.MAX_BYTES, new WholeRevision(revision));
             }
             return !fragments;
         }
@@ -183,7 +182,7 @@ final class ClientWatches {
                 }
                 page = revision.pageAfter(page, quota);
                 bytes += page == null ? 0 : page.bytes();
-                if (page == null || bytes > Query.Changes.MAX_BYTES) {
+                if (page == null || bytes > HistoryPage.MAX_BYTES) {
                     watches.close(opened.watch);
                     compacted(Math.max(revision.revision() + 1, store.reader().oldestRevision()));
                     return false;

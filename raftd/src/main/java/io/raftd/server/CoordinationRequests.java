@@ -6,8 +6,6 @@ import com.google.protobuf.ByteString;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CoordinationCommand;
-import io.raftd.kv.command.Declined;
-import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.Transaction;
 import io.raftd.node.NodeStatus;
@@ -201,15 +199,8 @@ record CoordinationRequests(
     }
 
     private void readChanges(Arrival arrival, HistoryOp.Read read) {
-        Query query = new Query.Changes(
-                TxnDecoder.range(read.getKeys()), read.getFrom(), read.getPrevious());
-        dispatcher.read(
-                arrival,
-                query,
-                false,
-                answer -> ClientResponse.of(
-                        answer instanceof QueryResult.Changes page
-                                ? ResultEncoder.changes(page, read.getPrevious())
-                                : ResultEncoder.declined((Declined) answer)));
+        KeyRange keys = TxnDecoder.range(read.getKeys());
+        dispatcher.readPage(
+                arrival, false, context -> new HistoryPage(context, services.store(), read, keys));
     }
 }

@@ -6,7 +6,6 @@ import io.raftd.kv.command.Change;
 import io.raftd.kv.command.CommandResult.Executed;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Item;
-import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.QueryResult.LeaseInfo;
 import io.raftd.kv.command.TransactionResult;
 import io.raftd.protocol.ErrorCode;
@@ -80,14 +79,6 @@ public final class ResultEncoder {
             wire.addLeases(entry);
         }
         return Response.newBuilder().setLeases(wire);
-    }
-
-    public static Response.Builder changes(QueryResult.Changes page, boolean previous) {
-        return Response.newBuilder()
-                .setChanges(changes(page.changes(), previous)
-                        .setThrough(page.through())
-                        .setRevision(page.revision())
-                        .setOldest(page.oldest()));
     }
 
     static ChangePage.Builder changes(List<Change> changes, boolean previous) {

@@ -5,7 +5,6 @@ import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.KeyCursor;
 import io.raftd.kv.command.Item;
-import io.raftd.kv.command.Query;
 import io.raftd.protocol.wire.Page;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Scan;
@@ -18,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers a scan of the native protocol with one page of keys. */
 final class ScanPage extends PageAnswer {
+    /** The size limit of a page. Its first item may exceed it. */
+    private static final int MAX_BYTES = 256 << 10;
+
     private final Scan scan;
     private final Page.Builder page = Page.newBuilder();
     private final Walk<KeyCursor> keys;
@@ -27,7 +29,7 @@ final class ScanPage extends PageAnswer {
     private @Nullable KeyCursor found;
 
     ScanPage(Context context, Scan scan) {
-        super(context, Query.Scan.PAGE_BYTES, scan.getHold() ? scan.getRevision() : 0);
+        super(context, MAX_BYTES, scan.getHold() ? scan.getRevision() : 0);
         this.scan = scan;
         boolean continues = scan.getRevision() != 0 && reader.check(scan.getRevision()) == null;
         long revision = continues ? scan.getRevision() : reader.revision();
@@ -76,8 +78,7 @@ final class ScanPage extends PageAnswer {
 
     private boolean isFull(KeyCursor next) {
         int items = page.getItemsCount();
-        return items > 0
-                && (items == scan.getLimit() || bytes() + size(next) > Query.Scan.PAGE_BYTES);
+        return items > 0 && (items == scan.getLimit() || bytes() + size(next) > MAX_BYTES);
     }
 
     private ClientResponse finish() {

@@ -66,20 +66,12 @@ final class KeyReads {
         return listing.items().stream().findFirst();
     }
 
+    /** Reads a page. Without a limit, more pages will follow, so the node keeps their revision. */
     CompletableFuture<KeyListing> page(TxnOp.Read read) {
-        return page(request(read), read);
-    }
-
-    /** Reads a page, and has the node keep its revision for the page that will follow. */
-    CompletableFuture<KeyListing> pageOfList(TxnOp.Read read) {
+        Txn.Range range = read.wire.getRange();
         Request.Builder request = request(read);
-        request.getTxnBuilder().getThenBuilder(0).getRangeBuilder().setHold(true);
-        return page(request, read);
-    }
-
-    private CompletableFuture<KeyListing> page(Request.Builder request, TxnOp.Read read) {
-        return calls.send(request)
-                .thenApply(response -> listing(response, read.wire.getRange().getRevision()));
+        request.getTxnBuilder().getThenBuilder(0).getRangeBuilder().setHold(range.getLimit() == 0);
+        return calls.send(request).thenApply(response -> listing(response, range.getRevision()));
     }
 
     private static Request.Builder request(TxnOp.Read read) {
@@ -104,7 +96,7 @@ final class KeyReads {
     }
 
     private CompletableFuture<KeyListing> collect(TxnOp.Read read, List<KeyItem> items) {
-        return pageOfList(read).thenCompose(page -> {
+        return page(read).thenCompose(page -> {
             items.addAll(page.items());
             return page.more()
                     ? collect(read.after(page), items)
@@ -114,23 +106,25 @@ final class KeyReads {
     }
 
     CompletableFuture<List<KeyEvent>> history(Keys keys, long from) {
-        return history(keys, from, Long.MAX_VALUE, new ArrayList<>());
+        return history(keys, from, 0, Long.MAX_VALUE, new ArrayList<>());
     }
 
     private CompletableFuture<List<KeyEvent>> history(
-            Keys keys, long from, long until, List<KeyEvent> events) {
+            Keys keys, long from, int skip, long until, List<KeyEvent> events) {
         Request.Builder request = Request.newBuilder();
         request.getHistoryBuilder()
                 .getReadBuilder()
                 .setKeys(keys.wire)
                 .setFrom(from)
+                .setSkip(skip)
+                .setFragments(true)
                 .setPrevious(true);
         return calls.send(request).thenCompose(response -> {
             ChangePage page = response.getChanges();
             page.getChangesList().forEach(change -> events.add(KeyEvent.of(change)));
             long end = Math.min(until, page.getRevision());
             return page.getThrough() < end
-                    ? history(keys, page.getThrough() + 1, end, events)
+                    ? history(keys, page.getThrough() + 1, page.getSkip(), end, events)
                     : CompletableFuture.completedFuture(List.copyOf(events));
         });
     }

@@ -60,7 +60,7 @@ final class WatchSource implements ClusterCalls.Resource {
             feed.start();
         } else {
             calls.when(
-                    calls.reads.pageOfList(TxnOp.get(keys).at(revision)),
+                    calls.reads.page(TxnOp.get(keys).at(revision)),
                     page -> listed(keys, page),
                     error -> calls.retry(error, this::fetch, this::fail));
         }
