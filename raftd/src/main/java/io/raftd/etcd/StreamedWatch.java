@@ -121,11 +121,13 @@ final class StreamedWatch implements Watcher {
     @Override
     public boolean takeWhole(LargeRevision revision) {
         if (!fragments) {
+            // If the filters leave no event, the client takes the header's revision for progress.
+            WatchResponse.Builder head = head().setHeader(call.header(revision.revision()));
             sentAt = System.nanoTime();
             call.rpc()
                     .send(
                             new LargeMessage(
-                                    head().build(),
+                                    head.build(),
                                     WatchResponse.EVENTS_FIELD_NUMBER,
                                     () -> new Events(revision)),
                             revision::done);

@@ -1,5 +1,7 @@
 package io.raftd.read;
 
+import static java.util.Objects.requireNonNull;
+
 import io.raftd.kv.KeyView;
 import io.raftd.kv.StoreReader;
 import io.raftd.kv.command.Declined;
@@ -53,6 +55,14 @@ public final class Reader implements AutoCloseable {
             views.put(revision, view);
         }
         return view;
+    }
+
+    /** Closes the views of all other revisions. */
+    public void keepOnly(long revision) {
+        KeyView kept = requireNonNull(views.remove(revision));
+        views.values().forEach(KeyView::close);
+        views.clear();
+        views.put(revision, kept);
     }
 
     /** Notes that the read has made progress. */

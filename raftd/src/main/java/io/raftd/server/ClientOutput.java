@@ -108,6 +108,7 @@ final class ClientOutput {
         if (closed || held.size() >= MAX_HELD || held.putIfAbsent(revision, reader) != null) {
             reader.close();
         } else {
+            reader.keepOnly(revision);
             reader.handOver(loss -> held.remove(revision));
         }
     }

@@ -4,8 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 import io.raftd.keys.KeyRange;
+import io.raftd.kv.StoreReader;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.Declined;
+import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.Transaction;
 import io.raftd.node.NodeStatus;
@@ -15,7 +18,9 @@ import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Txn;
+import io.raftd.protocol.wire.TxnResult;
 import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.server.ClientRequest.Kind;
 import java.util.List;
@@ -44,6 +49,15 @@ record CoordinationRequests(
                     arrival,
                     Rejection.Cause.DUPLICATE_KEY,
                     "the transaction writes the key '" + new String(duplicate, UTF_8) + "' twice");
+        } else if (transaction.equals(Transaction.of())) {
+            // Each read of etcd's API starts with this, so it takes no view.
+            dispatcher.read(
+                    arrival,
+                    StoreReader.QUERY,
+                    request.getTxn().getStale(),
+                    store -> ClientResponse.of(Response.newBuilder()
+                            .setTxn(TxnResult.newBuilder()
+                                    .setRevision(((StoreReader) store).revision()))));
         } else if (transaction.isReadOnly()) {
             Txn wire = request.getTxn();
             dispatcher.readPage(

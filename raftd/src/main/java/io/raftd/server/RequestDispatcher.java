@@ -360,7 +360,7 @@ public final class RequestDispatcher {
 
     void read(
             Arrival arrival,
-            Query query,
+            StateMachine.Query query,
             boolean stale,
             Function<StateMachine.Answer, ClientResponse> f) {
         ClientRequest<StateMachine.Answer> pending =

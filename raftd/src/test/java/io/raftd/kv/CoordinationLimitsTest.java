@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.raftd.acceptance.Case;
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
@@ -17,8 +16,6 @@ import io.raftd.kv.command.CoordinationCommand;
 import io.raftd.kv.command.CoordinationCommand.Expire;
 import io.raftd.kv.command.CoordinationCommand.Grant;
 import io.raftd.kv.command.CoordinationCommand.LimitHistory;
-import io.raftd.kv.command.Declined;
-import io.raftd.kv.command.Declined.Cause;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.SessionStamp;
@@ -121,17 +118,6 @@ class CoordinationLimitsTest {
         assertThat(keys).containsExactly(bytes("a"));
     }
 
-    @Case("S55")
-    @Test
-    void pageOfChangesEndsBetweenRevisions() {
-        apply(Transaction.of(put("a", Query.Scan.PAGE_BYTES), put("b", 1)));
-        apply(Transaction.of(put("c", 1)));
-        QueryResult.Changes page =
-                (QueryResult.Changes) store.query(new Query.Changes(ALL, 2, false));
-        assertThat(page.changes()).extracting(Change::revision).containsExactly(2L, 2L);
-        assertThat(page.through()).isEqualTo(2);
-    }
-
     @Test
     void hugeDeleteIsCompleteButItsAnswersAreBounded() {
         for (int i = 0; i < 17; i++) {
@@ -142,10 +128,7 @@ class CoordinationLimitsTest {
         assertThat(result.summary()).isEqualTo(new Executed(19, Executed.NONE_FAILED, 17));
         assertThat(result.results().get(0).items()).hasSize(4);
         assertThat(result.results().get(0).more()).isTrue();
-        assertThat(store.query(new Query.Changes(ALL, 19, true)))
-                .isEqualTo(new Declined(Cause.COMPACTED, 20));
-        assertThat(((QueryResult.Changes) store.query(new Query.Changes(ALL, 19, false))).changes())
-                .hasSize(17);
+        assertThat(Contents.changes(store.reader(), ALL, 19)).hasSize(17);
     }
 
     @Test

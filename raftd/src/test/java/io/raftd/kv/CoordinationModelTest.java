@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * every state must match.
  */
 class CoordinationModelTest {
-    private static final KeyRange ALL = KeyRange.prefix(new byte[0]);
+
     private static final int RETRIED = 8;
 
     private final TestLog log = new TestLog();
@@ -200,13 +200,8 @@ class CoordinationModelTest {
     private void compareStates() {
         assertSame(reported, model.takeChanges());
         reported.clear();
-        assertSame(
-                store.query(new Query.Scan(new byte[0], new byte[0], 0, Query.Scan.PAGE_BYTES)),
-                new QueryResult.Page(
-                        model.items(), false, model.revision(), model.items().size()));
-        assertSame(
-                store.query(new Query.Leases(0, ALL, log.timeMs)),
-                new QueryResult.Leases(model.leases(), false, model.revision()));
+        assertSame(Contents.of(store.reader()), new Contents(model.items(), model.revision()));
+        assertSame(Contents.leases(store.reader(), log.timeMs), model.leases());
         assertThat(store.heapBytes() - store.sessionBytes()).isEqualTo(model.heapBytes());
         assertThat(store.keys().history().bytes()).isEqualTo(model.historyBytes());
     }
@@ -219,11 +214,12 @@ class CoordinationModelTest {
         List<Change> changes = model.history().stream()
                 .filter(c -> c.revision() >= from && NaiveCoordination.covers(keys, c.key()))
                 .toList();
-        assertSame(
-                store.query(new Query.Changes(keys, from, true)),
-                from > 0 && from < model.oldest()
-                        ? new Declined(Cause.COMPACTED, model.oldest())
-                        : new QueryResult.Changes(
-                                changes, model.revision(), model.revision(), model.oldest()));
+        assertThat(((QueryResult.Totals) store.query(new Query.Totals())).oldest())
+                .isEqualTo(model.oldest());
+        if (from == 0 || from >= model.oldest()) {
+            assertSame(
+                    Contents.changes(store.reader(), keys, Math.max(from, model.oldest())),
+                    changes);
+        }
     }
 }

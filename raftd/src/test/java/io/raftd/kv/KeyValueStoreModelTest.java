@@ -6,9 +6,7 @@ import io.raftd.kv.RandomCommands.Sent;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.Query.Get;
-import io.raftd.kv.command.Query.Scan;
 import io.raftd.kv.command.QueryResult.Got;
-import io.raftd.kv.command.QueryResult.Page;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.raft.model.Entry;
 import java.util.ArrayList;
@@ -74,8 +72,8 @@ class KeyValueStoreModelTest {
     }
 
     private void assertSameItems() {
-        Page page = (Page) store.query(new Scan(new byte[0], new byte[0], 0, Scan.PAGE_BYTES));
-        assertThat(page.more()).isFalse();
+        Contents page = Contents.of(store.reader());
+
         assertThat(page.revision()).isEqualTo(model.revision);
         assertThat(page.items())
                 .usingRecursiveComparison()
@@ -118,6 +116,6 @@ class KeyValueStoreModelTest {
     }
 
     private static List<Item> all(KeyValueStore store) {
-        return ((Page) store.query(new Scan(new byte[0], new byte[0], 0, Scan.PAGE_BYTES))).items();
+        return Contents.of(store.reader()).items();
     }
 }

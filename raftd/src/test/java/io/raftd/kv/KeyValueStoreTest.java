@@ -18,9 +18,7 @@ import io.raftd.kv.command.CommandResult.Rejected;
 import io.raftd.kv.command.CommandResult.Written;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.Query.Get;
-import io.raftd.kv.command.Query.Scan;
 import io.raftd.kv.command.QueryResult.Got;
-import io.raftd.kv.command.QueryResult.Page;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Configuration;
@@ -28,7 +26,6 @@ import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -166,89 +163,15 @@ class KeyValueStoreTest {
         assertThat(value("n")).isEqualTo(bytes(before));
     }
 
-    private List<String> scan(String prefix, int limit, int maxBytes) {
-        List<String> keys = new ArrayList<>();
-        byte[] after = {};
-        boolean more = true;
-        while (more) {
-            Page page = (Page) store.query(new Scan(bytes(prefix), after, limit, maxBytes));
-            more = page.more();
-            assertThat(more && page.items().isEmpty()).isFalse();
-            assertThat(page.revision()).isEqualTo(get("").revision());
-            for (Item item : page.items()) {
-                keys.add(new String(item.key(), StandardCharsets.UTF_8));
-                after = item.key();
-            }
-            keys.add("|");
-        }
-        return keys;
-    }
-
-    @Test
-    void scansByPrefixInPages() {
-        for (String key : List.of("b", "ab", "abc", "a", "ac", "ab\u00ff", "ab\u0000", "bb")) {
-            put(key, "value");
-        }
-        assertThat(scan("ab", 0, Scan.PAGE_BYTES))
-                .containsExactly("ab", "ab\u0000", "abc", "ab\u00ff", "|");
-        assertThat(scan("ab", 2, Scan.PAGE_BYTES))
-                .containsExactly("ab", "ab\u0000", "|", "abc", "ab\u00ff", "|");
-        assertThat(scan("ab", 3, Scan.PAGE_BYTES))
-                .containsExactly("ab", "ab\u0000", "abc", "|", "ab\u00ff", "|");
-        assertThat(scan("b", 1, Scan.PAGE_BYTES)).containsExactly("b", "|", "bb", "|");
-        assertThat(scan("", 7, Scan.PAGE_BYTES)).hasSize(10);
-        assertThat(scan("c", 1, Scan.PAGE_BYTES)).containsExactly("|");
-        assertThat(scan("abcd", 1, Scan.PAGE_BYTES)).containsExactly("|");
-    }
-
-    @Test
-    void aPageIsBoundedByBytesAndHoldsAtLeastOneItem() {
-        put("k1", "v".repeat(66));
-        put("k2", "v".repeat(66));
-        put("k3", "v".repeat(67));
-        put("k4", "v");
-        assertThat(scan("k", 0, 200)).containsExactly("k1", "k2", "|", "k3", "k4", "|");
-        assertThat(scan("k", 0, 199)).containsExactly("k1", "|", "k2", "|", "k3", "k4", "|");
-        assertThat(scan("k", 0, 1)).containsExactly("k1", "|", "k2", "|", "k3", "|", "k4", "|");
-    }
-
-    @Test
-    void scanResumesAfterMissingKeyOrKeyOutsidePrefix() {
-        put("a1", "");
-        put("a3", "");
-        assertThat(keysAfter("a", "a2")).containsExactly("a3");
-        assertThat(keysAfter("a", "a3")).isEmpty();
-        assertThat(keysAfter("a", "Z")).containsExactly("a1", "a3");
-        assertThat(keysAfter("a", "b")).isEmpty();
-        assertThat(keysAfter("a", "a")).containsExactly("a1", "a3");
-    }
-
-    private List<String> keysAfter(String prefix, String after) {
-        Page page = (Page) store.query(new Scan(bytes(prefix), bytes(after), 0, Scan.PAGE_BYTES));
-        return page.items().stream()
-                .map(i -> new String(i.key(), StandardCharsets.UTF_8))
-                .toList();
-    }
-
     @Test
     void scansAreOrderedByUnsignedBytes() {
         for (int b : new int[] {0x80, 0x7f, 0xff, 0x00}) {
             apply(new Put(new byte[] {(byte) b}, new byte[0]));
         }
-        Page page = (Page) store.query(new Scan(new byte[0], new byte[0], 0, Scan.PAGE_BYTES));
+        Contents page = Contents.of(store.reader());
         assertThat(page.items())
                 .extracting(item -> item.key()[0] & 0xff)
                 .containsExactly(0x00, 0x7f, 0x80, 0xff);
-    }
-
-    @Test
-    void rejectsInvalidScanLimits() {
-        assertThatThrownBy(() -> new Scan(bytes(""), bytes(""), -1, 1))
-                .hasMessageContaining("-1 is negative");
-        assertThatThrownBy(() -> new Scan(bytes(""), bytes(""), 0, 0))
-                .hasMessageContaining("0 bytes");
-        assertThatThrownBy(() -> new Scan(bytes(""), bytes(""), 0, Scan.PAGE_BYTES + 1))
-                .hasMessageContaining("262145 bytes");
     }
 
     @Test
@@ -323,15 +246,13 @@ class KeyValueStoreTest {
         put("a", "3");
         apply(new Delete(bytes("b")));
         put("c", "4");
-        Page page = (Page) fork.query(new Scan(new byte[0], new byte[0], 0, Scan.PAGE_BYTES));
+        Contents page = Contents.of(fork.reader());
         assertThat(page)
                 .usingRecursiveComparison()
-                .isEqualTo(new Page(
+                .isEqualTo(new Contents(
                         List.of(
                                 new Item(bytes("a"), bytes("1"), 1, 1, 1),
                                 new Item(bytes("b"), bytes("2"), 2, 2, 1)),
-                        false,
-                        2,
                         2));
     }
 }

@@ -15,9 +15,7 @@ import io.raftd.kv.command.CommandResult.NotRestored;
 import io.raftd.kv.command.CommandResult.Written;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.Query.Get;
-import io.raftd.kv.command.Query.Scan;
 import io.raftd.kv.command.QueryResult.Got;
-import io.raftd.kv.command.QueryResult.Page;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Abort;
 import io.raftd.kv.command.RestoreStep.Batch;
@@ -85,8 +83,8 @@ class RestoreTest {
         return all().revision();
     }
 
-    private Page all() {
-        return (Page) store.query(new Scan(new byte[0], new byte[0], 0, Scan.PAGE_BYTES));
+    private Contents all() {
+        return Contents.of(store.reader());
     }
 
     /** Asserts that the step is rejected and changes neither the items nor the staged restore. */
@@ -104,8 +102,8 @@ class RestoreTest {
         assertThat(all().items()).hasSize(2);
         put("e", "while it is in progress");
         assertThat(apply(new Commit(ID))).isEqualTo(new Written(4, false, 0));
-        Page all = all();
-        assertThat(all.keys()).isEqualTo(3);
+        Contents all = all();
+        assertThat(all.items()).hasSize(3);
         assertThat(all.revision()).isEqualTo(4);
         assertThat(all.items())
                 .usingRecursiveComparison()

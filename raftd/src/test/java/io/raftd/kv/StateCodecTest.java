@@ -14,9 +14,6 @@ import io.raftd.kv.command.Command.Increment;
 import io.raftd.kv.command.Command.Put;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
-import io.raftd.kv.command.Item;
-import io.raftd.kv.command.Query.Scan;
-import io.raftd.kv.command.QueryResult.Page;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.node.port.StateMachine.View;
 import io.raftd.raft.model.Entry;
@@ -45,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * snapshot while the store is being modified.
  */
 class StateCodecTest {
-    private static final byte[] ALL = {};
+    ;
 
     private final TestLog log = new TestLog();
     private final KeyValueStore store = new KeyValueStore();
@@ -63,15 +60,7 @@ class StateCodecTest {
     /** Scans the whole store and returns its items in serialized form. */
     private static byte[] all(KeyValueStore store) {
         RawState all = new RawState();
-        byte[] after = ALL;
-        for (boolean more = true; more; ) {
-            Page page = (Page) store.query(new Scan(ALL, after, 0, Scan.PAGE_BYTES));
-            for (Item item : page.items()) {
-                all.item(item);
-                after = item.key();
-            }
-            more = page.more();
-        }
+        Contents.of(store.reader()).items().forEach(all::item);
         return all.toByteArray();
     }
 

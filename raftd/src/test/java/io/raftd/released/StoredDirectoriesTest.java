@@ -3,10 +3,9 @@ package io.raftd.released;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.kv.Contents;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.command.Item;
-import io.raftd.kv.command.Query;
-import io.raftd.kv.command.QueryResult;
 import io.raftd.node.port.JournalPage;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.StateMachine;
@@ -146,11 +145,9 @@ class StoredDirectoriesTest {
     }
 
     private static List<String> keys(StateMachine machine) {
-        byte[] all = {};
-        Query scan = new Query.Scan(all, all, 0, Query.Scan.PAGE_BYTES);
-        QueryResult.Page page = (QueryResult.Page) ((KeyValueStore) machine).query(scan);
-        assertThat(page.more()).isFalse();
-        return page.items().stream().map(StoredDirectoriesTest::line).toList();
+        return Contents.of(((KeyValueStore) machine).reader()).items().stream()
+                .map(StoredDirectoriesTest::line)
+                .toList();
     }
 
     private static String line(Item item) {

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.raftd.acceptance.Case;
 import io.raftd.keys.KeyRange;
-import io.raftd.keys.LockKeys;
 import io.raftd.kv.DrivenStore;
 import io.raftd.kv.command.CoordinationCommand;
 import io.raftd.kv.command.Transaction;
@@ -25,6 +25,7 @@ import io.raftd.read.Readers;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -256,5 +257,56 @@ class LargeReadsTest {
         assertThat(first.getChangesCount() + rest.getChangesCount()).isEqualTo(180);
     }
 
+    @Case("S55")
+    @Test
+    void pageOfChangesEndsBetweenRevisions() throws IOException {
+        long first = store.put(300_000, "k1", "k2");
+        store.put(1, "k3");
+        ChangePage page = read("history {read {" + ALL + " fragments: true}}", ErrorCode.OK)
+                .getChanges();
+        assertThat(page.getChangesList())
+                .map(change -> change.getItem().getModRevision())
+                .containsExactly(first, first);
+        assertThat(page.getThrough()).isEqualTo(first);
+    }
 
+    /** Returns the keys of a scan, with a bar after each page. */
+    private String scan(String prefix, String after, int limit) throws IOException {
+        StringJoiner keys = new StringJoiner(" ");
+        String last = after;
+        for (boolean more = true; more; keys.add("|")) {
+            var page = read(
+                            "scan {prefix: '%s' after: '%s' limit: %d}"
+                                    .formatted(prefix, last, limit),
+                            ErrorCode.OK)
+                    .getPage();
+            for (var item : page.getItemsList()) {
+                last = item.getKey().toStringUtf8();
+                keys.add(last);
+            }
+            more = page.getMore();
+        }
+        return keys.toString();
+    }
+
+    @Test
+    void scanHasPagesOfAPrefixBehindAnyKey() throws IOException {
+        store.put(1, "b", "ab", "abc", "a", "ac", "abd", "bb");
+        assertThat(scan("ab", "", 0)).isEqualTo("ab abc abd |");
+        assertThat(scan("ab", "", 2)).isEqualTo("ab abc | abd |");
+        assertThat(scan("b", "", 1)).isEqualTo("b | bb |");
+        assertThat(scan("c", "", 1)).isEqualTo("|");
+        assertThat(scan("ab", "abb", 0)).isEqualTo("abc abd |");
+        assertThat(scan("ab", "Z", 0)).isEqualTo("ab abc abd |");
+        assertThat(scan("ab", "b", 0)).isEqualTo("|");
+        send(client, "scan {limit: 4294967295}");
+        ServerFixture.expect(client, 1, ErrorCode.INVALID);
+    }
+
+    @Test
+    void pageOfAScanIsBoundedButHasAtLeastOneItem() throws IOException {
+        store.put(100_000, "k1", "k2", "k3", "k5");
+        store.put(300_000, "k4");
+        assertThat(scan("k", "", 0)).isEqualTo("k1 k2 | k3 | k4 | k5 |");
+    }
 }

@@ -4,14 +4,15 @@ import static io.raftd.sim.Scenario.ELECTION_TIMEOUT;
 import static io.raftd.sim.Scenario.ROUND_TRIP;
 import static io.raftd.sim.SimPlan.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.kv.Contents;
 import io.raftd.kv.RestoreTotals;
+import io.raftd.kv.StoreReader;
 import io.raftd.kv.command.CommandResult.NotRestored;
 import io.raftd.kv.command.CommandResult.Written;
 import io.raftd.kv.command.Item;
-import io.raftd.kv.command.Query.Scan;
-import io.raftd.kv.command.QueryResult.Page;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Abort;
 import io.raftd.kv.command.RestoreStep.Batch;
@@ -19,6 +20,8 @@ import io.raftd.kv.command.RestoreStep.Commit;
 import io.raftd.kv.command.RestoreStep.Pair;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.node.port.Input;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.Reply;
 import io.raftd.node.port.StateMachine.Answer;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.model.Snapshot;
@@ -97,13 +100,21 @@ class RestoreScenarioTest {
         }
     }
 
-    private Page read(SimNode node) {
-        CapturedReply<Answer> reply = new CapturedReply<>();
-        node.offer(new Input.Read(
-                new Scan(new byte[0], new byte[0], 0, Scan.PAGE_BYTES), false, reply));
+    private Contents read(SimNode node) {
+        CapturedReply<Contents> reply = new CapturedReply<>();
+        node.offer(new Input.Read(StoreReader.QUERY, false, new Reply<>() {
+            @Override
+            public void done(Answer store) {
+                reply.done(Contents.of((StoreReader) store));
+            }
+
+            @Override
+            public void refused(Refusal refusal) {
+                reply.refused(refusal);
+            }
+        }));
         cluster.await("the read is answered", 10 * SECOND, reply::isAnswered);
-        assertThat(reply.value()).isNotNull();
-        return (Page) reply.value();
+        return requireNonNull(reply.value());
     }
 
     private void restartAndConverge() {
@@ -118,7 +129,7 @@ class RestoreScenarioTest {
     private void assertRestored(long revision) {
         restartAndConverge();
         for (SimNode node : cluster.nodes()) {
-            Page page = read(node);
+            Contents page = read(node);
             assertThat(page.items())
                     .as("keys of %s", node.id())
                     .usingRecursiveComparison()
@@ -188,7 +199,7 @@ class RestoreScenarioTest {
     @Test
     void abortedRestoreChangesNothing() {
         cluster.write();
-        Page before = read(leader());
+        Contents before = read(leader());
         step(begin());
         step(batch(0));
         leader().kill();

@@ -18,6 +18,7 @@ import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcStatus;
+import io.raftd.work.Quota;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -119,8 +120,13 @@ final class JsonCall extends IncomingCall {
     @Override
     PieceEncoder encoder(LargeMessage response) {
         unsized = true;
-        return new JsonEncoder(
-                response, prefix(), suffix(), piece -> write(HttpResponseStatus.OK, JSON, piece));
+        return streaming && isChunked()
+                ? new SingleChunk(response)
+                : new JsonEncoder(
+                        response,
+                        prefix(),
+                        suffix(),
+                        piece -> write(HttpResponseStatus.OK, JSON, piece));
     }
 
     private String prefix() {
@@ -230,5 +236,55 @@ final class JsonCall extends IncomingCall {
 
     private static ByteBuf bytes(String text) {
         return Unpooled.wrappedBuffer(text.getBytes(UTF_8));
+    }
+
+    /**
+     * Writes a large message of a stream as one chunk, because some clients parse each chunk by
+     * itself. A first pass learns the chunk's length, unless one piece is all there is.
+     */
+    private final class SingleChunk implements PieceEncoder {
+        private final LargeMessage message;
+        private JsonEncoder pass;
+        private @Nullable ByteBuf piece;
+        private long length;
+        private boolean writing;
+
+        SingleChunk(LargeMessage message) {
+            this.message = message;
+            pass = new JsonEncoder(message, prefix(), suffix(), measured -> {
+                length += measured.readableBytes();
+                piece = measured;
+            });
+        }
+
+        @Override
+        public boolean encode(Quota quota) {
+            boolean complete = pass.encode(quota);
+            ByteBuf last = piece;
+            piece = null;
+            if (writing) {
+                http.requestFlush();
+                if (complete) {
+                    queue(CRLF);
+                }
+                return complete;
+            }
+            if (complete && last != null && last.readableBytes() == length) {
+                write(HttpResponseStatus.OK, JSON, last);
+                return true;
+            }
+            if (complete) {
+                writing = true;
+                writeHead(HttpResponseStatus.OK, JSON, 0);
+                queue(Long.toHexString(length) + CRLF);
+                pass = new JsonEncoder(message, prefix(), suffix(), output::add);
+            }
+            return false;
+        }
+
+        @Override
+        public boolean hasBegun() {
+            return writing;
+        }
     }
 }

@@ -9,14 +9,8 @@ import org.jspecify.annotations.Nullable;
  * the store and must not be modified. Later writes to the store do not change these arrays.
  */
 public sealed interface QueryResult extends StateMachine.Answer
-        permits QueryResult.Got,
-                QueryResult.Page,
-                QueryResult.Changes,
-                QueryResult.Leases,
-                QueryResult.Cost,
-                QueryResult.Totals,
-                TransactionResult,
-                Declined {
+        permits QueryResult.Got, QueryResult.Cost, QueryResult.Totals, TransactionResult, Declined {
+
     /** Returns the store's revision (its counter of writes) at the time of the query. */
     long revision();
 
@@ -26,31 +20,6 @@ public sealed interface QueryResult extends StateMachine.Answer
      * @param item the item, or null if the key does not exist
      */
     record Got(@Nullable Item item, long revision) implements QueryResult {}
-
-    /**
-     * The result of a {@link Query.Scan}.
-     *
-     * @param more whether more matching keys follow this page
-     * @param keys the number of keys in the whole store
-     */
-    record Page(List<Item> items, boolean more, long revision, long keys) implements QueryResult {}
-
-    /**
-     * The result of a {@link Query.Changes}: one page of changes to keys, oldest first. The changes
-     * of one revision are never split across pages.
-     *
-     * @param through the last revision that the page covers
-     * @param oldest the oldest revision in the store's history of changes
-     */
-    record Changes(List<Change> changes, long through, long revision, long oldest)
-            implements QueryResult {}
-
-    /**
-     * The result of a {@link Query.Leases}.
-     *
-     * @param more whether the result reached its size limit, so that leases or keys may be missing
-     */
-    record Leases(List<LeaseInfo> leases, boolean more, long revision) implements QueryResult {}
 
     /**
      * Describes one lease, which is a timer that deletes its keys when it expires.

@@ -18,6 +18,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.raftd.budget.Pool;
 import io.raftd.etcd.grpc.GrpcClient;
+import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.rpc.RpcCall;
 import io.raftd.etcd.rpc.RpcCode;
@@ -25,7 +26,9 @@ import io.raftd.etcd.rpc.RpcListener;
 import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcService;
 import io.raftd.etcd.rpc.RpcStatus;
+import io.raftd.etcd.wire.KeyValuePair;
 import io.raftd.etcd.wire.PutRequest;
+import io.raftd.etcd.wire.RangeResponse;
 import io.raftd.protocol.Endpoint;
 import io.raftd.security.Caller;
 import io.raftd.transport.accept.ProtocolDetector;
@@ -36,16 +39,19 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A test server that serves four RPC methods on a real socket, with a small memory limit. Every
+ * A test server that serves a few RPC methods on a real socket, with a small memory limit. Every
  * message has the type of a put request. {@code Echo} and {@code Chat} send their requests back.
  * {@code Hold} never answers. {@code Fail} returns an error whose message is the request's key.
  * {@code Flood} sends its request back repeatedly, until there is no room for more responses.
+ * {@code List} and {@code Lists} answer with one large range, which has the request's value as
+ * often as its lease says.
  */
 final class EchoServer implements RpcApi, AutoCloseable {
     static final int MEMORY = 8 << 20;
@@ -153,6 +159,8 @@ final class EchoServer implements RpcApi, AutoCloseable {
                 method("Hold", RpcMethod.Kind.UNARY),
                 method("Fail", RpcMethod.Kind.UNARY),
                 method("Flood", RpcMethod.Kind.SERVER_STREAM),
+                method("List", RpcMethod.Kind.UNARY),
+                method("Lists", RpcMethod.Kind.SERVER_STREAM),
                 method("Chat", RpcMethod.Kind.BIDIRECTIONAL));
     }
 
@@ -195,6 +203,17 @@ final class EchoServer implements RpcApi, AutoCloseable {
                 case "/Fail" ->
                     call.close(new RpcStatus(RpcCode.OUT_OF_RANGE, last.getKey().toStringUtf8()));
                 case "/Flood" -> onRoom();
+                case "/List", "/Lists" ->
+                    call.send(
+                            LargeMessage.of(
+                                    RangeResponse.getDefaultInstance(),
+                                    RangeResponse.KVS_FIELD_NUMBER,
+                                    Collections.nCopies(
+                                            (int) last.getLease(),
+                                            KeyValuePair.newBuilder()
+                                                    .setValue(last.getValue())
+                                                    .build())),
+                            () -> call.close(RpcStatus.OK));
                 case "/Chat" -> {
                     call.pauseInput(true);
                     group.execute(() -> {

@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
@@ -17,9 +18,11 @@ import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.raftd.etcd.grpc.GrpcClient;
 import io.raftd.etcd.grpc.GrpcException;
+import io.raftd.etcd.grpc.GrpcFormat;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.etcd.wire.PutRequest;
+import io.raftd.etcd.wire.RangeResponse;
 import java.io.EOFException;
 import java.io.IOException;
 import java.time.Duration;
@@ -208,6 +211,25 @@ class GrpcTransportTest {
         await().atMost(BOUND).untilAsserted(() -> assertThat(server.cancelled).hasValue(1));
         server.skip(3);
         await().atMost(BOUND).untilAsserted(() -> assertThat(server.cancelled).hasValue(101));
+    }
+
+    @Test
+    void unreadLargeAnswerTakesLittleMemoryAndEndsAtItsDeadline() throws Exception {
+        raw.open(1, "/List", "100S");
+        PutRequest gigabyte = message(10_000).toBuilder().setLease(100_000).build();
+        raw.send(
+                Http2FrameTypes.DATA,
+                Http2Flags.END_STREAM,
+                1,
+                GrpcFormat.encode(gigabyte, ByteBufAllocator.DEFAULT));
+        assertThat(raw.next(Http2FrameTypes.DATA).getInt(1)).isGreaterThan(1_000_000_000);
+        PutRequest twiceTheMemory =
+                message(10_000).toBuilder().setLease(MEMORY / 5000).build();
+        assertThat(client.call("/List", twiceTheMemory, RangeResponse.parser()).getKvsCount())
+                .isEqualTo(MEMORY / 5000);
+        assertThat(server.used()).isLessThan(1 << 20);
+        server.skip(101);
+        assertThat(raw.nextStatus().code()).isEqualTo(RpcCode.DEADLINE_EXCEEDED);
     }
 
     @Test

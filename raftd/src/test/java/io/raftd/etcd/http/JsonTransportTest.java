@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.util.Collections;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,5 +144,19 @@ class JsonTransportTest {
                             () -> assertThat(server.used()).isBetween(256L << 10, 512L << 10));
         }
         await().atMost(EchoServer.BOUND).until(() -> server.cancelled.get() == 1);
+    }
+
+    @Test
+    void largeMessageOfAStreamIsOneChunk() throws IOException {
+        String request = "{'value':'" + "A".repeat(1000) + "','lease':500}";
+        String list = "{'kvs':["
+                + String.join(",", Collections.nCopies(500, "{'value':'" + "A".repeat(1000) + "'}"))
+                + "]}";
+        String line = "{'result':" + list + "}\n";
+        assertThat(exchange(post("Lists", request) + LAST))
+                .contains("chunked\r\n\r\n" + Integer.toHexString(line.length()) + "\r\n" + line
+                        + "\r\n0\r\n\r\n");
+        assertThat(exchange(post("List", request).replace("HTTP/1.1", "HTTP/1.0")))
+                .endsWith("\r\n\r\n" + list);
     }
 }

@@ -1,0 +1,52 @@
+package io.raftd.kv;
+
+import io.raftd.keys.KeyRange;
+import io.raftd.kv.command.Change;
+import io.raftd.kv.command.Item;
+import io.raftd.kv.command.QueryResult.LeaseInfo;
+import java.util.ArrayList;
+import java.util.List;
+
+/** All keys of a store at its newest revision, for tests whose stores are small. */
+public record Contents(List<Item> items, long revision) {
+    public static Contents of(StoreReader store) {
+        List<Item> items = new ArrayList<>();
+        try (KeyView view = store.keys(0)) {
+            for (KeyCursor cursor = view.cursor(KeyRange.prefix(new byte[0])); cursor.advance(); ) {
+                items.add(cursor.item());
+            }
+        }
+        return new Contents(items, store.revision());
+    }
+
+    /** Returns all leases with their keys. */
+    static List<LeaseInfo> leases(StoreReader store, long nowMs) {
+        LeaseView view = store.leases();
+        List<LeaseInfo> leases = new ArrayList<>();
+        for (LeaseInfo lease = view.after(0, nowMs);
+                lease != null;
+                lease = view.after(lease.id(), nowMs)) {
+            List<byte[]> keys = new ArrayList<>();
+            for (byte[] key = view.keyAfter(lease.id(), new byte[0]);
+                    key != null;
+                    key = view.keyAfter(lease.id(), key)) {
+                keys.add(key);
+            }
+            leases.add(new LeaseInfo(lease.id(), lease.ttlMs(), lease.remainingMs(), keys));
+        }
+        return leases;
+    }
+
+    /** Returns the changes in a range of keys, from a revision on that the history has. */
+    static List<Change> changes(StoreReader store, KeyRange keys, long from) {
+        List<Change> changes = new ArrayList<>();
+        try (HistoryView history = store.history()) {
+            for (ChangeCursor cursor = history.cursor(from, 0); cursor.advance(); ) {
+                if (cursor.isIn(keys)) {
+                    changes.add(cursor.change());
+                }
+            }
+        }
+        return changes;
+    }
+}
