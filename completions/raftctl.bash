@@ -61,6 +61,8 @@ _raftctl_takes() {
     'member update:--if-config') values='' ;;
     'member reconfigure:--stall-timeout') values='' ;;
     'member reconfigure:--if-config') values='' ;;
+    'restart:--since') values='' ;;
+    'restart:--skip') values='@members' ;;
     'snapshot take:--node') values='@members' ;;
     'snapshot take:--stall-timeout') values='' ;;
     'snapshot list:--node') values='@members' ;;
@@ -239,7 +241,7 @@ _raftctl_place() {
     verbs='' options='-e --endpoints --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key -h --help' arguments=() rest=''
     case $1 in
     '')
-        verbs='status doctor dashboard elections kv lock member leader snapshot playground health events log trace debug wait elect once locks leases import tls feature-level read-lease recover drill bench context shell completion version help'
+        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events log trace debug wait elect once locks leases import tls feature-level read-lease recover drill bench context shell completion version help'
         ;;
     'status')
         options+=' --watch --interval'
@@ -345,6 +347,10 @@ _raftctl_place() {
         ;;
     'leader step-down')
         options+=' --dry-run'
+        ;;
+    'restart')
+        options+=' --since --skip --dry-run --force'
+        rest='@files'
         ;;
     'snapshot')
         verbs='take list save inspect verify restore install'
@@ -628,7 +634,7 @@ _raftctl_place() {
         arguments=('bash zsh fish')
         ;;
     'help')
-        verbs='status doctor dashboard elections kv lock member leader snapshot playground health events log trace debug wait elect once locks leases import tls feature-level read-lease recover drill bench context shell completion version help exit-codes recovery'
+        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events log trace debug wait elect once locks leases import tls feature-level read-lease recover drill bench context shell completion version help exit-codes recovery'
         ;;
     'help elections')
         verbs='history watch'

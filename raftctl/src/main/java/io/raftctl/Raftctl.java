@@ -29,6 +29,7 @@ import io.raftctl.member.MemberCommand;
 import io.raftctl.playground.PlaygroundCommand;
 import io.raftctl.readlease.ReadLeaseCommand;
 import io.raftctl.recover.RecoverCommand;
+import io.raftctl.restart.RestartCommand;
 import io.raftctl.shell.CompleteCommand;
 import io.raftctl.shell.CompletionCommand;
 import io.raftctl.shell.ShellCommand;
@@ -54,6 +55,7 @@ public final class Raftctl extends VerbGroup {
         if (name.is("lock")) return new LockCommand();
         if (name.is("member")) return new MemberCommand();
         if (name.is("leader")) return new LeaderCommand();
+        if (name.is("restart")) return new RestartCommand();
         if (name.is("snapshot")) return new SnapshotCommand();
         if (name.is("playground")) return new PlaygroundCommand();
 

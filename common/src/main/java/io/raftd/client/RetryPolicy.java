@@ -42,7 +42,7 @@ enum RetryPolicy {
             case TRANSFER -> ONCE;
             case GET, SCAN, BARRIER, STATUS, LOG_READ, LOG_STATS, LOG_VERIFY -> READ;
             case SNAPSHOT_TAKE, SNAPSHOT_LIST, SNAPSHOT_READ, BACKUP_MADE, DIAGNOSE -> READ;
-            case TRACE_READ, ARCHIVE_READ -> READ;
+            case TRACE_READ, ARCHIVE_READ, RESTART_NOTICE -> READ;
             case EVENTS_READ, INJECT_FAULTS, MEMBER_MOVED, OP_NOT_SET -> READ;
         };
     }

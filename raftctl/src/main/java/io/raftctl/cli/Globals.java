@@ -362,6 +362,14 @@ public final class Globals {
         return watchedClient(reach(fallback), known());
     }
 
+    /**
+     * Creates a client with this timeout, for a verb whose {@code --timeout} limits something else.
+     */
+    public ClusterClient clientWithin(Duration limit) {
+        return watchedClient(
+                new ClientOptions(endpoints(), limit, dialTimeout(), tls.credentials()), known());
+    }
+
     /** Creates a client for transactions, locks and watches. */
     public RaftdClient raftdClient() {
         return RaftdClient.connect(reach(REQUEST_TIMEOUT), cluster(), known());

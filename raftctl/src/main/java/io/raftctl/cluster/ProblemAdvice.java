@@ -131,7 +131,7 @@ record ProblemAdvice(
 
     private List<String> unreachable(NodeView node) {
         if (node.contact().obstacle() == Obstacle.DENIAL) {
-            return next("check this machine's certificate: raftctl tls show DIR");
+            return next("compare its certificate with yours: raftctl tls show " + node.address());
         }
         if (node.witness() != null) {
             return next("check your network path to it, or upgrade " + node.witness()

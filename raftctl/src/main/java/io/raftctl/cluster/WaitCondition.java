@@ -85,6 +85,11 @@ public record WaitCondition(
                         || r.code().isTlsWarning());
     }
 
+    /** Returns the condition {@code caught-up=NAME}. It remembers its target, so use it once. */
+    public static Predicate<ClusterView> caughtUp(String name) {
+        return new CaughtUp(name);
+    }
+
     boolean holds(ClusterView view) {
         return predicate.test(view);
     }

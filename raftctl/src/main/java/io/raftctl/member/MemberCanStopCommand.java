@@ -35,11 +35,7 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
                 .about("id or address of the node")
                 .takes(String.class, value -> name = MemberArguments.normalize(value));
         syntax.examples(
-                "raftctl member can-stop n2",
-                "for n in n1 n2 n3; do",
-                "  raftctl member can-stop $n && restart $n &&",
-                "    raftctl wait caught-up=$n || break",
-                "done");
+                "raftctl member can-stop n2", "raftctl member can-stop n2 && ssh db2 sudo reboot");
     }
 
     @Override

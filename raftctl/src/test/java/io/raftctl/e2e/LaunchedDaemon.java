@@ -131,7 +131,7 @@ public final class LaunchedDaemon {
         return Objects.requireNonNull(process).info().totalCpuDuration().orElseThrow();
     }
 
-    boolean isAlive() {
+    public boolean isAlive() {
         return process != null && process.isAlive();
     }
 

@@ -125,7 +125,8 @@ final class RaftctlPage {
                         + " variable.");
         CommandPage.options(page, root.options().stream());
         page.paragraph("For `wait` and `playground up`, the default of `--timeout` is 60s"
-                + " instead of 5s. Verbs that wait for a node to catch up have no time"
+                + " instead of 5s, and for `restart` it is 5m."
+                + " Verbs that wait for a node to catch up have no time"
                 + " limit by default.");
         page.section("VERBS");
         root.subcommands().values().forEach(verb -> verb(page, verb));

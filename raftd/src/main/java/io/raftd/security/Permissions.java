@@ -59,6 +59,7 @@ public final class Permissions {
                     TRANSFER,
                     CHANGE_MEMBERS,
                     MEMBER_MOVED,
+                    RESTART_NOTICE,
                     RESTORE,
                     SNAPSHOT_SEND,
                     INJECT_FAULTS -> AccessRole.ADMIN;
@@ -218,6 +219,7 @@ public final class Permissions {
                 (request.getChangeMembers().getDryRun() ? "plan " : "")
                         + change(request.getChangeMembers());
             case TRANSFER -> "leader transfer " + request.getTransfer().getTarget();
+            case RESTART_NOTICE -> "restart " + request.getRestartNotice().getNode();
             case MEMBER_MOVED ->
                 "member update " + member(request.getMemberMoved().getMember());
             case RESTORE -> "snapshot restore " + words(request.getRestore().getStepCase());

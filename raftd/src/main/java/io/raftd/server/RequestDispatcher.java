@@ -190,6 +190,7 @@ public final class RequestDispatcher {
                     TRACE_READ,
                     INJECT_FAULTS,
                     MEMBER_MOVED,
+                    RESTART_NOTICE,
                     OP_NOT_SET -> 0;
         };
     }
@@ -233,6 +234,7 @@ public final class RequestDispatcher {
             case EVENTS_READ -> readEvents(arrival, request.getEventsRead());
             case TRACE_READ -> arrival.answer(TraceRequests.read(request.getTraceRead(), report));
             case INJECT_FAULTS -> injectFaults(arrival, request.getInjectFaults());
+            case RESTART_NOTICE -> arrival.answer(ClientResponse.of(Response.newBuilder()));
             case MEMBER_MOVED ->
                 arrival.answer(MembershipRequests.moved(
                         request.getMemberMoved().getMember(), report.node(), addresses));

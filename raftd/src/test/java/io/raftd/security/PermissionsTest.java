@@ -56,7 +56,8 @@ class PermissionsTest {
                 "",
                 "secret",
                 MONITOR + READ + SAVE + WRITE + " transfer log_read log_verify change_members"
-                        + " restore snapshot_send inject_faults member_moved diagnose");
+                        + " restore snapshot_send inject_faults member_moved"
+                        + " restart_notice diagnose");
     }
 
     @Test

@@ -1,0 +1,278 @@
+package io.raftctl.restart;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.Interrupts;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.ClusterSummary;
+import io.raftctl.output.Column;
+import io.raftctl.output.Document;
+import io.raftctl.output.Json;
+import io.raftctl.output.OutputFormat;
+import io.raftctl.output.Text;
+import io.raftctl.output.TextPage;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Phrases;
+import io.raftd.text.TypedText;
+import io.raftd.units.Times;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/** {@code raftctl restart}: restarts or upgrades all members without an outage. */
+public final class RestartCommand extends Verb implements Callable<Integer> {
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    private final List<RestartedNode> restarted = new ArrayList<>();
+    private List<String> words = List.of();
+    private List<String> skip = List.of();
+    private @Nullable Long sinceMs;
+    private boolean dryRun;
+    private boolean force;
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Restart or upgrade all nodes, one at a time",
+                "Runs CMD once for each member: learners first, then followers, and the leader"
+                        + " last, after it has handed over. In the arguments, {id}, {host} and"
+                        + " {address} stand for the node. CMD's output goes to standard error.",
+                "Before each node, every member must be up, and the cluster must be able to lose"
+                        + " that node. Afterwards, the node has --timeout (default 5m) to come"
+                        + " back and catch up. The first failure stops the run, and prints the"
+                        + " command that continues it.",
+                "",
+                "Exit codes:",
+                "  0   all nodes were restarted",
+                "  6   refused; nothing changed",
+                "  11  stopped on the way");
+        syntax.parameters("CMD", 1)
+                .about("the program that restarts one node, and its arguments; no shell reads them")
+                .takesAll(String.class, values -> words = values);
+        syntax.option("--since")
+                .label("TIME")
+                .about("continue a run: skip nodes that have started since TIME, and begin with"
+                        + " nodes that are down")
+                .takes(
+                        String.class,
+                        text -> sinceMs = Times.parseStart(text, Instant.now()).toEpochMilli());
+        syntax.option("--skip")
+                .label("ID")
+                .about("leave this member alone, even if it is down; may be repeated")
+                .takesAll(
+                        String.class,
+                        lists -> skip = lists.stream()
+                                .flatMap(list -> TypedText.items(list).stream())
+                                .toList());
+        syntax.option("--dry-run")
+                .about("show the order and the commands, and change nothing")
+                .flag(on -> dryRun = on);
+        syntax.option("--force")
+                .about("do without the lock against a second restart, as a full store requires")
+                .flag(on -> force = on);
+        syntax.examples(
+                "raftctl restart -- ssh {host} sudo systemctl restart raftd",
+                "raftctl restart --dry-run -- docker restart raftd-{id}",
+                "raftctl restart --yes --skip n3 -- ./upgrade.sh {host}");
+    }
+
+    @Override
+    public Integer call() {
+        List<String> typed = globals().arguments();
+        if (typed.indexOf("--") != typed.size() - words.size() - 1) {
+            throw Failure.usage("cannot tell where the command begins")
+                    .withNext("write all options, then --, then the command");
+        }
+        CommandTemplate command = new CommandTemplate(words);
+        if (!command.namesTheNode()) {
+            globals().say("The command names no node: it has no {id}, {host} or {address}");
+        }
+        Duration request = Globals.REQUEST_TIMEOUT;
+        try (ClusterProbe probe = new ClusterProbe(globals().clientWithin(request))) {
+            RollingRestart run =
+                    new RollingRestart(globals(), probe, command, globals().timeout(TIMEOUT));
+            ClusterView view = probe.view(ClusterProbe.MAX_LAG, request);
+            checkSkipped(view);
+            RestartPlan plan = new RestartPlan(run.poll(), skip, sinceMs);
+            List<NodeView> order = plan.order(run.latest());
+            List<String> lines = order.stream()
+                    .map(node -> "  " + CommandTemplate.line(command.of(node)))
+                    .toList();
+            String obstacle = plan.obstacle(run.latest());
+            if (obstacle != null && (sinceMs == null || dryRun)) {
+                throw refusal(obstacle, run);
+            }
+            if (dryRun) {
+                globals().output().print(planDocument(run.latest(), order, command));
+                return 0;
+            }
+            if (!order.isEmpty()) {
+                globals()
+                        .confirm(
+                                "Restart " + Phrases.and(names(order)) + ", one at a time?",
+                                lines.toArray(String[]::new));
+            }
+            restart(run, probe);
+            summarize(run.leaderChanges());
+            return 0;
+        }
+    }
+
+    private void checkSkipped(ClusterView view) {
+        for (String name : skip) {
+            if (view.member(name) == null) {
+                throw new Failure(ErrorCode.NOT_FOUND, "--skip: no member '" + name + "'")
+                        .withNext(Phrases.or(names(view.members())));
+            }
+        }
+    }
+
+    private Failure refusal(String obstacle, RollingRestart run) {
+        List<String> down = names(run.latest().members().stream()
+                .filter(node -> RestartPlan.isDown(node) && skip.stream().noneMatch(node::isCalled))
+                .toList());
+        return new Failure(ErrorCode.REFUSED, obstacle)
+                .unchanged()
+                .withNext(
+                        down.isEmpty()
+                                ? new String[] {"raftctl doctor"}
+                                : new String[] {
+                                    "start " + Phrases.and(down) + ", or add --skip "
+                                            + String.join(",", down),
+                                    "to let the command start it: " + continuation(run.nowMs())
+                                });
+    }
+
+    private void restart(RollingRestart run, ClusterProbe probe) {
+        Interrupts interrupts = Interrupts.ofThisThread();
+        try (interrupts;
+                RestartLock lock = force ? null : RestartLock.take(globals(), probe.client())) {
+            // Plan again, because nodes may have come and gone during the question and the wait.
+            RestartPlan plan = new RestartPlan(run.poll(), skip, sinceMs);
+            String continuation = continuation(run.nowMs());
+            if (!plan.order(run.latest()).isEmpty()) {
+                globals().say("If this run is cut short, continue with: " + continuation);
+            }
+            int width = names(run.latest().members()).stream()
+                    .mapToInt(String::length)
+                    .max()
+                    .orElse(1);
+            try {
+                run.run(plan, lock, node -> report(node, width));
+            } catch (Failure failure) {
+                throw stopped(failure, run, plan, continuation);
+            }
+        }
+    }
+
+    private Failure stopped(
+            Failure cause, RollingRestart run, RestartPlan plan, String continuation) {
+        // Clear the interrupt, so that the cluster can be asked and the lock released.
+        boolean interrupted = Thread.interrupted();
+        if (cause.code() == ErrorCode.DENIED && !run.hasChanged()) {
+            return cause;
+        }
+        ClusterView before = run.latest();
+        ClusterView now = run.poll().view();
+        List<String> details = new ArrayList<>();
+        if (!restarted.isEmpty()) {
+            details.add("restarted: "
+                    + Phrases.and(restarted.stream().map(RestartedNode::id).toList()));
+        }
+        List<NodeView> left = plan.order(now.isAnswered() ? now : before);
+        if (!left.isEmpty()) {
+            details.add("not finished: " + Phrases.and(names(left)));
+        }
+        details.add(ClusterSummary.of(now).line());
+        now.reasons().forEach(reason -> details.add(reason.message()));
+        ErrorCode code = interrupted
+                ? ErrorCode.INTERRUPTED
+                : run.hasChanged() ? ErrorCode.PARTLY_DONE : cause.code();
+        return new Failure(code, cause.problem()).withDetails(details).withNext(continuation);
+    }
+
+    /** Returns the typed command, with the start of the first run as {@code --since}. */
+    private String continuation(long nowMs) {
+        List<String> typed = globals().arguments();
+        List<String> line = new ArrayList<>(List.of("raftctl"));
+        int end = typed.indexOf("--");
+        for (int i = 0; i < end; i++) {
+            boolean since = typed.get(i).startsWith("--since")
+                    || i > 0 && typed.get(i - 1).equals("--since");
+            if (!since) {
+                line.add(typed.get(i));
+            }
+        }
+        line.addAll(List.of("--since", Text.time(sinceMs == null ? nowMs : sinceMs), "--"));
+        line.addAll(words);
+        return CommandTemplate.line(line);
+    }
+
+    private void report(RestartedNode node, int width) {
+        restarted.add(node);
+        if (globals().format() != OutputFormat.JSON) {
+            String line =
+                    ("%-" + width + "s  %-8s  %s").formatted(node.id(), node.role(), node.result());
+            globals().output().print(line, node::json);
+        }
+    }
+
+    private void summarize(int leaderChanges) {
+        if (globals().format() == OutputFormat.JSONL) {
+            return;
+        }
+        String line = restarted.isEmpty()
+                ? "unchanged"
+                : "Restarted " + Phrases.count(restarted.size(), "node") + " with "
+                        + Phrases.count(leaderChanges, "change") + " of leader";
+        globals()
+                .output()
+                .print(
+                        line,
+                        json -> json.put("changed", !restarted.isEmpty())
+                                .put("leaderChanges", leaderChanges)
+                                .array("nodes", restarted, (entry, node) -> node.json(entry)));
+    }
+
+    private static Document planDocument(
+            ClusterView view, List<NodeView> order, CommandTemplate command) {
+        return new Document() {
+            private String role(NodeView node) {
+                return node.equals(view.leaderNode()) ? "leader" : RollingRestart.role(node);
+            }
+
+            @Override
+            public void text(TextPage page) {
+                page.table(
+                        List.of(
+                                Column.of("NODE", NodeView::name),
+                                Column.of("ROLE", this::role),
+                                Column.of(
+                                        "COMMAND", node -> CommandTemplate.line(command.of(node)))),
+                        order);
+            }
+
+            @Override
+            public void json(Json json) {
+                json.put("changed", false)
+                        .array(
+                                "nodes",
+                                order,
+                                (entry, node) -> entry.put("id", node.name())
+                                        .put("role", role(node))
+                                        .strings("command", command.of(node)));
+            }
+        };
+    }
+
+    private static List<String> names(List<NodeView> nodes) {
+        return nodes.stream().map(NodeView::name).toList();
+    }
+}

@@ -1,0 +1,232 @@
+package io.raftctl.restart;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.protobuf.ByteString;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.WaitCondition;
+import io.raftctl.process.UnguardedCommand;
+import io.raftd.client.Outcome;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.RestartNotice;
+import io.raftd.text.Phrases;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Carries out a {@link RestartPlan}, and stops at the first failure. */
+final class RollingRestart {
+    /** How long an obstacle may last, such as an election, before the run stops. */
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+    private final Globals globals;
+    private final ClusterProbe probe;
+    private final CommandTemplate command;
+    private final Duration timeout;
+
+    /** The wall clock at nanoTime 0, so that a step of the clock cannot fake a restart. */
+    private final long originMs = System.currentTimeMillis() - System.nanoTime() / 1_000_000;
+
+    private @Nullable ClusterView latest;
+    private @Nullable String leader;
+    private int leaderChanges;
+    private boolean changed;
+
+    /** Creates a run in which each node has {@code timeout} to come back and catch up. */
+    RollingRestart(Globals globals, ClusterProbe probe, CommandTemplate command, Duration timeout) {
+        this.globals = globals;
+        this.probe = probe;
+        this.command = command;
+        this.timeout = timeout;
+    }
+
+    long nowMs() {
+        return originMs + System.nanoTime() / 1_000_000;
+    }
+
+    ClusterPoll poll() {
+        long askedMs = nowMs();
+        latest = probe.tryView(ClusterProbe.MAX_LAG, Globals.REQUEST_TIMEOUT);
+        if (latest.leader() != null) {
+            leaderChanges += leader == null || leader.equals(latest.leader()) ? 0 : 1;
+            leader = latest.leader();
+        }
+        return new ClusterPoll(latest, askedMs);
+    }
+
+    ClusterView latest() {
+        return requireNonNull(latest);
+    }
+
+    int leaderChanges() {
+        return leaderChanges;
+    }
+
+    /** Returns whether a command has run or leadership was handed over. */
+    boolean hasChanged() {
+        return changed;
+    }
+
+    /** Restarts the plan's members. {@code lock} is null if the operator does without it. */
+    void run(RestartPlan plan, @Nullable RestartLock lock, Consumer<RestartedNode> report) {
+        for (NodeView node : plan.earlier(latest())) {
+            awaitCaughtUp(node);
+        }
+        String formerLeader = null;
+        while (true) {
+            Duration patience = timeout.compareTo(PATIENCE) < 0 ? timeout : PATIENCE;
+            ClusterView view = await(patience, poll -> plan.obstacle(poll.view()));
+            List<NodeView> order = plan.order(view);
+            if (order.isEmpty()) {
+                return;
+            }
+            NodeView node = order.get(0);
+            if (node.equals(view.leaderNode())) {
+                handOver(node, lock, patience);
+                formerLeader = node.name();
+            } else {
+                RestartedNode restarted = restart(
+                        node, node.name().equals(formerLeader) ? view.leader() : null, lock);
+                plan.done(node);
+                report.accept(restarted);
+            }
+        }
+    }
+
+    private void handOver(NodeView node, @Nullable RestartLock lock, Duration patience) {
+        if (lock != null) {
+            lock.confirm();
+        }
+        await(patience, poll -> {
+            if (poll.view().leaderNode() == null) {
+                return "there is no leader";
+            }
+            if (!node.name().equals(poll.view().leader())) {
+                return null;
+            }
+            Outcome outcome = probe.client().transfer("");
+            if (outcome.code() == ErrorCode.DENIED) {
+                throw Failure.of(outcome);
+            }
+            changed |= outcome.ok();
+            return node.name() + " has not handed over"
+                    + (outcome.ok() ? "" : ": " + outcome.message());
+        });
+    }
+
+    private RestartedNode restart(
+            NodeView node, @Nullable String successor, @Nullable RestartLock lock) {
+        announce(node);
+        if (lock != null) {
+            lock.confirm();
+        }
+        long beginMs = nowMs();
+        execute(node, lock);
+        await(timeout, poll -> {
+            NodeView now = current(poll.view(), node);
+            if (now == null || !now.isReachable()) {
+                return node.name() + " has not come back";
+            }
+            return poll.hasStartedAfter(now, beginMs)
+                    ? null
+                    : node.name() + " is still the same process";
+        });
+        NodeView after = awaitCaughtUp(node);
+        return new RestartedNode(
+                node.name(),
+                successor != null ? "leader" : role(node),
+                successor,
+                nowMs() - beginMs,
+                node.status() == null ? null : node.status().getVersion(),
+                requireNonNull(after.status()).getVersion());
+    }
+
+    /** Returns the role of a member that does not lead. */
+    static String role(NodeView node) {
+        return !node.isReachable() ? "down" : node.isVoter() ? "follower" : "learner";
+    }
+
+    /** Has the caller's role checked and the restart audited. An older node answers INVALID. */
+    private void announce(NodeView node) {
+        Request notice = Request.newBuilder()
+                .setRestartNotice(RestartNotice.newBuilder().setNode(node.name()))
+                .build();
+        Outcome outcome = probe.client().call(notice, ByteString.EMPTY);
+        if (outcome.code() != ErrorCode.INVALID) {
+            Failure.check(outcome);
+        }
+    }
+
+    /** Runs the command to its end, even if interrupted: half a restart leaves the node down. */
+    private void execute(NodeView node, @Nullable RestartLock lock) {
+        List<String> words = command.of(node);
+        Failure.checkInterrupted();
+        Process process;
+        try {
+            process = UnguardedCommand.start(globals, words);
+        } catch (IOException e) {
+            throw new Failure(
+                    ErrorCode.FAILED, "cannot run '" + words.get(0) + "': " + e.getMessage());
+        }
+        changed = true;
+        if (lock != null) {
+            lock.running(process.toHandle());
+        }
+        int exit = process.onExit().join().exitValue();
+        Failure.checkInterrupted();
+        if (exit != 0) {
+            throw new Failure(
+                    ErrorCode.FAILED,
+                    "the command for " + node.name() + " exited with " + exit + ": "
+                            + CommandTemplate.line(words));
+        }
+    }
+
+    private NodeView awaitCaughtUp(NodeView node) {
+        Predicate<ClusterView> caughtUp = WaitCondition.caughtUp(requireNonNull(node.diskId()));
+        ClusterView view = await(timeout, poll -> {
+            // The leader may still remember the old process, so the node must know the leader too.
+            NodeView now = current(poll.view(), node);
+            boolean follows = now != null
+                    && now.status() != null
+                    && now.status().getLeader().equals(poll.view().leader());
+            return follows && caughtUp.test(poll.view())
+                    ? null
+                    : node.name() + " has not caught up";
+        });
+        return requireNonNull(current(view, node));
+    }
+
+    private static @Nullable NodeView current(ClusterView view, NodeView node) {
+        return view.member(requireNonNull(node.diskId()));
+    }
+
+    /** Polls until {@code obstacle} returns null, and returns that poll's view. */
+    private ClusterView await(Duration limit, Function<ClusterPoll, @Nullable String> obstacle) {
+        long deadlineMs = nowMs() + limit.toMillis();
+        while (true) {
+            ClusterPoll poll = poll();
+            String problem = obstacle.apply(poll);
+            if (problem == null) {
+                return poll.view();
+            }
+            if (poll.askedMs() >= deadlineMs) {
+                throw new Failure(
+                        ErrorCode.REFUSED,
+                        problem + " (waited " + Phrases.duration(limit.toMillis()) + ")");
+            }
+            globals.pause(POLL_INTERVAL);
+        }
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * The command {@code raftctl restart}, which restarts the members one at a time by running the
+ * operator's own command. Its first job is to upgrade old nodes, so it relies only on requests that
+ * every release serves, and never raises the feature level.
+ */
+@NullMarked
+package io.raftctl.restart;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,103 @@
+package io.raftctl.restart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.raftctl.cli.Cli;
+import io.raftctl.cli.FakeCluster;
+import io.raftctl.cli.FakeNode.Answer;
+import io.raftctl.cli.GoldenTranscript;
+import io.raftd.client.view.NodeView;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Request.OpCase;
+import io.raftd.protocol.wire.Response;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the plans and refusals of {@code raftctl restart}. RestartIT restarts real nodes. */
+class RestartCommandTest {
+    private final FakeCluster cluster = new FakeCluster();
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    @Test
+    void plansAndRefusals() {
+        Cli learner = cluster.cli();
+        assertThat(learner.run("member", "add", "n4", cluster.start("n4").address(), "--learner")
+                        .exit())
+                .isZero();
+        Cli cli = cluster.cli();
+        GoldenTranscript transcript = new GoldenTranscript()
+                .replacing("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z", "TIME")
+                .comment("n1 leads, and n4 is a learner")
+                .run(cli, "restart", "--dry-run", "--", "ssh", "{host}", "restart", "raftd@{id}")
+                .run(
+                        cli,
+                        "restart",
+                        "--dry-run",
+                        "--skip",
+                        "n2,n4",
+                        "-o",
+                        "json",
+                        "--",
+                        "r",
+                        "{id}")
+                .run(cli, "restart", "--", "r", "{id}")
+                .run(cli, "restart", "r", "{id}")
+                .run(cli, "restart", "--skip", "n9", "--", "r", "{id}")
+                .comment("every node has started within five minutes")
+                .run(cli, "restart", "--since", "5m", "--force", "--", "r", "{id}");
+        cluster.on(
+                OpCase.RESTART_NOTICE, (node, request, body) -> Answer.of(Response.newBuilder()));
+        transcript
+                .comment("the command restarts nothing")
+                .run(cli, "restart", "-qy", "--force", "--timeout", "1s", "--", "true", "{id}");
+        cluster.on(
+                OpCase.RESTART_NOTICE,
+                (node, request, body) -> Answer.failed(ErrorCode.DENIED, "needs admin"));
+        transcript.run(cli, "restart", "-qy", "--force", "--", "false", "{id}");
+        cluster.node(3).close();
+        transcript
+                .comment("n3 is down")
+                .run(cli, "restart", "--yes", "--", "r", "{id}")
+                .run(cli, "restart", "--yes", "--skip", "n3,n4", "--", "r", "{id}")
+                .run(cli, "restart", "--dry-run", "--since", "now", "--", "r", "{id}")
+                .verify("restart");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "n1|-oProxyCommand:7001",
+                "n1|a;reboot:7001",
+                "n1|$(reboot):7001",
+                "n1|a b:7001",
+                "-n1|a:7001",
+                "n1;reboot|a:7001",
+                "{host}|a:7001"
+            })
+    void whatANodeReportsNeverBecomesAnOptionOrACommand(String id, String address) {
+        CommandTemplate command = new CommandTemplate(List.of("ssh", "{host}", "restart", "{id}"));
+        assertThatThrownBy(() -> command.of(node(id, address)))
+                .hasMessageStartingWith("cannot put " + id + " in a command");
+    }
+
+    @Test
+    void replacesPlaceholdersInsideArguments() {
+        assertThat(new CommandTemplate(List.of("{id}@{host}", "--at={address}", "{other}"))
+                        .of(node("n1", "[::1]:7001")))
+                .containsExactly("n1@::1", "--at=[::1]:7001", "{other}");
+    }
+
+    private static NodeView node(String id, String address) {
+        return new NodeView(
+                id, address, null, NodeView.Membership.VOTER, null, null, null, null, null);
+    }
+}
