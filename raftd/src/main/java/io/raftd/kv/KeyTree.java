@@ -162,11 +162,10 @@ final class KeyTree {
         if (replaced != null) {
             generations.dropped(replaced.generation(), replaced.bytes().length);
         }
-        if (cell != null) {
-            if (found < 0) {
-                leaf.open(~found);
-            }
-            leaf.write(found < 0 ? ~found : found, key, cell, generations.current());
+        if (cell != null && found < 0) {
+            leaf.insert(~found, key, cell, generations.current());
+        } else if (cell != null) {
+            leaf.write(found, key, cell, generations.current());
         } else if (found >= 0) {
             leaf.remove(found);
         }

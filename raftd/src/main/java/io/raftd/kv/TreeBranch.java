@@ -4,14 +4,19 @@ import java.util.Arrays;
 
 /**
  * An inner node of a {@link KeyTree}. Its separators divide the children: {@code keys in child i -
- * 1 < separator i <= keys in child i}. Separator 0 is unused.
+ * 1 < separator i <= keys in child i}. Separator 0 is unused. Like a
+ * {@link TreeLeaf}, a branch searches by heads.
  */
 final class TreeBranch extends TreeNode {
     private static final int CAPACITY = 64;
 
     private final byte[][] separators = new byte[CAPACITY][];
     private final TreeNode[] children = new TreeNode[CAPACITY];
+    private final long[] heads = new long[CAPACITY];
     private int count;
+
+    /** The length of a prefix that all separators share. */
+    private int shared;
 
     private TreeBranch(long generation) {
         super(generation);
@@ -37,17 +42,37 @@ final class TreeBranch extends TreeNode {
 
     /** Returns the index of the child to which a key belongs. */
     int indexOf(byte[] key) {
+        int side = count == 1
+                ? -1
+                : Arrays.compareUnsigned(
+                        key, 0, Math.min(shared, key.length), separators[1], 0, shared);
+        if (side != 0) {
+            return side < 0 ? 0 : count - 1;
+        }
+        long head = ByteWords.at(key, shared);
         int low = 1;
         int high = count - 1;
         while (low <= high) {
             int middle = (low + high) >>> 1;
-            if (Arrays.compareUnsigned(separators[middle], key) <= 0) {
+            int order = Long.compareUnsigned(heads[middle], head);
+            if (order == 0) {
+                order = Arrays.compareUnsigned(separators[middle], key);
+            }
+            if (order <= 0) {
                 low = middle + 1;
             } else {
                 high = middle - 1;
             }
         }
         return high;
+    }
+
+    /** Recomputes the shared prefix and the heads. */
+    private void index() {
+        shared = count > 2 ? Arrays.mismatch(separators[1], separators[count - 1]) : 0;
+        for (int i = 1; i < count; i++) {
+            heads[i] = ByteWords.at(separators[i], shared);
+        }
     }
 
     /** Replaces a child by its copy. */
@@ -66,6 +91,7 @@ final class TreeBranch extends TreeNode {
         separators[i + 1] = split.separator();
         children[i + 1] = split.right();
         count++;
+        index();
     }
 
     /** Removes a child that is empty, or that its left sibling has absorbed. */
@@ -79,6 +105,7 @@ final class TreeBranch extends TreeNode {
         Arrays.fill(separators, newCount, count, null);
         Arrays.fill(children, newCount, count, null);
         count = newCount;
+        index();
     }
 
     private void append(byte[] separator, TreeNode child) {
@@ -95,7 +122,7 @@ final class TreeBranch extends TreeNode {
 
     @Override
     long heapBytes() {
-        return 96 + 8 * CAPACITY;
+        return 96 + 16 * CAPACITY;
     }
 
     @Override
@@ -103,7 +130,9 @@ final class TreeBranch extends TreeNode {
         TreeBranch copy = new TreeBranch(newGeneration);
         System.arraycopy(separators, 0, copy.separators, 0, count);
         System.arraycopy(children, 0, copy.children, 0, count);
+        System.arraycopy(heads, 0, copy.heads, 0, count);
         copy.count = count;
+        copy.shared = shared;
         copy.size = size;
         copy.newestCreation = newestCreation;
         return copy;
@@ -115,6 +144,7 @@ final class TreeBranch extends TreeNode {
         for (int i = count / 2; i < count; i++) {
             right.append(separators[i], children[i]);
         }
+        right.index();
         size -= right.size;
         truncate(count / 2);
         return new Split(right.separators[0], right);
@@ -126,5 +156,6 @@ final class TreeBranch extends TreeNode {
         for (int i = 0; i < other.count; i++) {
             append(i == 0 ? separator : other.separators[i], other.children[i]);
         }
+        index();
     }
 }

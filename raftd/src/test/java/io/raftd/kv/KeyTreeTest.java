@@ -24,9 +24,11 @@ class KeyTreeTest {
 
     /** Long keys leave room for few records in a page, so that the tree gets three levels deep. */
     private static byte[] key(int number) {
-        byte[] key = new byte[number % 7 == 0 ? Command.MAX_KEY_BYTES : 2 + number % 300];
-        key[0] = (byte) (number >> 5);
-        key[1] = (byte) (number << 3);
+        byte[] key = new byte[number % 7 == 0 ? Command.MAX_KEY_BYTES : 24 + number % 300];
+        // Neighbours share prefixes of several lengths, and some differ only in their length.
+        key[0] = (byte) (number >> 9 << 5);
+        key[10] = (byte) (number >> 5 << 4);
+        key[23] = (byte) (number >> 2 << 5);
         return key;
     }
 
