@@ -7,7 +7,7 @@ import io.raftd.kv.command.Command.Delete;
 import io.raftd.kv.command.Command.Expect;
 import io.raftd.kv.command.Command.Increment;
 import io.raftd.kv.command.Command.Put;
-import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
@@ -52,11 +52,11 @@ final class CommandSummary implements Command.Handler<String> {
     }
 
     @Override
-    public String coordinate(CoordinationCommand command) {
+    public String mvcc(MvccCommand command) {
         return command.visit(new CoordinationSummary());
     }
 
-    private static final class CoordinationSummary implements CoordinationCommand.Visitor<String> {
+    private static final class CoordinationSummary implements MvccCommand.Visitor<String> {
         @Override
         public String transaction(Transaction t) {
             return "txn"
@@ -100,22 +100,22 @@ final class CommandSummary implements Command.Handler<String> {
         }
 
         @Override
-        public String fenced(CoordinationCommand.Fenced f) {
+        public String fenced(MvccCommand.Fenced f) {
             return f.command().accept(new CommandSummary()) + ", with lock token " + f.token();
         }
 
         @Override
-        public String grant(CoordinationCommand.Grant g) {
+        public String grant(MvccCommand.Grant g) {
             return "grant a lease for " + Phrases.duration(g.ttlMs());
         }
 
         @Override
-        public String renew(CoordinationCommand.Renew r) {
+        public String renew(MvccCommand.Renew r) {
             return "renew " + Phrases.count(r.ids().size(), "lease");
         }
 
         @Override
-        public String revoke(CoordinationCommand.Revoke r) {
+        public String revoke(MvccCommand.Revoke r) {
             return "revoke lease " + Long.toHexString(r.id());
         }
 
@@ -125,12 +125,12 @@ final class CommandSummary implements Command.Handler<String> {
         }
 
         @Override
-        public String compact(CoordinationCommand.Compact c) {
+        public String compact(MvccCommand.Compact c) {
             return "drop the history before revision " + c.revision();
         }
 
         @Override
-        public String limitHistory(CoordinationCommand.LimitHistory l) {
+        public String limitHistory(MvccCommand.LimitHistory l) {
             return "limit the history to " + Phrases.size(l.bytes());
         }
     }

@@ -3,7 +3,7 @@ package io.raftctl.offline;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
-import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
@@ -43,7 +43,7 @@ final class WrittenKeys {
             return keys.contains(swap.key());
         } else if (command instanceof Command.Increment increment) {
             return keys.contains(increment.key());
-        } else if (command instanceof CoordinationCommand.Fenced fenced) {
+        } else if (command instanceof MvccCommand.Fenced fenced) {
             return matches(fenced.command());
         } else if (command instanceof Transaction transaction) {
             return writes(transaction);

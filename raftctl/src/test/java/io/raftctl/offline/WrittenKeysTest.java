@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Command;
-import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
@@ -41,7 +41,7 @@ class WrittenKeysTest {
         Transaction inner = deleting(KeyRange.of(bytes("app/a")));
         assertThat(app.matches(new Transaction(List.of(), List.of(), List.of(inner))))
                 .isTrue();
-        assertThat(app.matches(new CoordinationCommand.Fenced(
+        assertThat(app.matches(new MvccCommand.Fenced(
                         bytes("lock"), 1, new Command.Increment(bytes("app/n"), 1))))
                 .isTrue();
         assertThat(app.matches(new Command.Put(bytes("other"), bytes("app/")))).isFalse();

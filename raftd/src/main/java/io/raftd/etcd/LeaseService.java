@@ -4,7 +4,7 @@ import io.raftd.etcd.wire.LeaseGrantRequest;
 import io.raftd.etcd.wire.LeaseGrantResponse;
 import io.raftd.etcd.wire.LeaseRevokeRequest;
 import io.raftd.etcd.wire.LeaseRevokeResponse;
-import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Request;
@@ -24,7 +24,7 @@ final class LeaseService {
     static void create(
             EtcdCall call, LeaseGrantRequest request, Consumer<LeaseGrantResponse> then) {
         long ttl = Math.max(MIN_TTL_SECONDS, request.getTTL());
-        if (ttl > seconds(CoordinationCommand.MAX_TTL_MS)) {
+        if (ttl > seconds(MvccCommand.MAX_TTL_MS)) {
             call.fail(EtcdErrors.TTL_TOO_LARGE);
             return;
         }

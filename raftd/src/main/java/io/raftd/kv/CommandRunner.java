@@ -7,16 +7,16 @@ import io.raftd.kv.command.Command.Increment;
 import io.raftd.kv.command.Command.Put;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CommandResult.Written;
-import io.raftd.kv.command.CoordinationCommand;
-import io.raftd.kv.command.CoordinationCommand.Compact;
-import io.raftd.kv.command.CoordinationCommand.Fenced;
-import io.raftd.kv.command.CoordinationCommand.Grant;
-import io.raftd.kv.command.CoordinationCommand.LimitHistory;
-import io.raftd.kv.command.CoordinationCommand.Renew;
-import io.raftd.kv.command.CoordinationCommand.Revoke;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Declined.Cause;
 import io.raftd.kv.command.Item;
+import io.raftd.kv.command.MvccCommand;
+import io.raftd.kv.command.MvccCommand.Compact;
+import io.raftd.kv.command.MvccCommand.Fenced;
+import io.raftd.kv.command.MvccCommand.Grant;
+import io.raftd.kv.command.MvccCommand.LimitHistory;
+import io.raftd.kv.command.MvccCommand.Renew;
+import io.raftd.kv.command.MvccCommand.Revoke;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.Transaction;
 
@@ -25,8 +25,7 @@ import io.raftd.kv.command.Transaction;
  * command arrives.
  */
 record CommandRunner(KeySpace keys, Restores restores)
-        implements Command.Handler<Task<CommandResult>>,
-                CoordinationCommand.Visitor<Task<CommandResult>> {
+        implements Command.Handler<Task<CommandResult>>, MvccCommand.Visitor<Task<CommandResult>> {
     @Override
     public Task<CommandResult> put(Put command) {
         return quota -> new KeyCommands(keys).put(command);
@@ -53,10 +52,10 @@ record CommandRunner(KeySpace keys, Restores restores)
     }
 
     @Override
-    public Task<CommandResult> coordinate(CoordinationCommand command) {
+    public Task<CommandResult> mvcc(MvccCommand command) {
         if (!keys.keepsHistory()) {
             throw new IllegalStateException(
-                    "entry " + keys.index() + " needs feature level " + CoordinationCommand.LEVEL);
+                    "entry " + keys.index() + " needs feature level " + MvccCommand.LEVEL);
         }
         return command.visit(this);
     }

@@ -7,7 +7,7 @@ import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CommandResult.Nothing;
-import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
@@ -210,8 +210,7 @@ public final class KeyValueStore implements StateMachine {
     private boolean raisesLevel(Entry entry) {
         return entry.type() == EntryType.CONFIGURATION
                 && !keys.keepsHistory()
-                && ConfigurationCodec.decode(entry.payload()).featureLevel()
-                        >= CoordinationCommand.LEVEL;
+                && ConfigurationCodec.decode(entry.payload()).featureLevel() >= MvccCommand.LEVEL;
     }
 
     /**
@@ -226,13 +225,11 @@ public final class KeyValueStore implements StateMachine {
         long limit = policy.limit(keys.history(), nowMs, heapBytes(), maxStateBytes, usableLevel);
         if (limit != keys.history().limit()) {
             return chore(
-                    new CoordinationCommand.LimitHistory(limit),
-                    limit > History.INITIAL_LIMIT
-                            ? HistoryPolicy.LARGE_LEVEL
-                            : CoordinationCommand.LEVEL);
+                    new MvccCommand.LimitHistory(limit),
+                    limit > History.INITIAL_LIMIT ? HistoryPolicy.LARGE_LEVEL : MvccCommand.LEVEL);
         }
         return nowMs - clusterTimeMs() >= keys.leases().tickMs()
-                ? chore(new CoordinationCommand.Expire(), CoordinationCommand.LEVEL)
+                ? chore(new MvccCommand.Expire(), MvccCommand.LEVEL)
                 : null;
     }
 
@@ -296,7 +293,7 @@ public final class KeyValueStore implements StateMachine {
 
     @Override
     public long overhead(byte[] command) {
-        return CommandCodec.isCoordination(command)
+        return CommandCodec.isMvcc(command)
                 ? StateGrowth.overhead(
                         CommandCodec.decode(command, 0, command.length).command())
                 : 0;

@@ -5,7 +5,7 @@ import io.raftd.kv.command.Command.CompareAndSet;
 import io.raftd.kv.command.Command.Delete;
 import io.raftd.kv.command.Command.Increment;
 import io.raftd.kv.command.Command.Put;
-import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Pair;
 import io.raftd.kv.command.Transaction;
@@ -59,15 +59,15 @@ record StateGrowth(KeySpace keys) implements Command.Handler<Long> {
      * count as freeing memory, and can run even if the state has reached its size limit.
      */
     @Override
-    public Long coordinate(CoordinationCommand command) {
+    public Long mvcc(MvccCommand command) {
         if (command instanceof Transaction transaction) {
             long growth = atMost(transaction) + sum(transaction, this::keptLeaseBytes);
             return growth == 0 && sum(transaction, this::deletesAKey) > 0 ? -1 : growth;
         }
-        if (command instanceof CoordinationCommand.Fenced fenced) {
+        if (command instanceof MvccCommand.Fenced fenced) {
             return fenced.command().accept(this);
         }
-        return command instanceof CoordinationCommand.Grant grant
+        return command instanceof MvccCommand.Grant grant
                 ? (long) LeaseTable.LEASE_BYTES + grant.owner().length
                 : -1L;
     }
@@ -138,7 +138,7 @@ record StateGrowth(KeySpace keys) implements Command.Handler<Long> {
      * keys and values.
      */
     static long overhead(Command command) {
-        if (command instanceof CoordinationCommand.Fenced fenced) {
+        if (command instanceof MvccCommand.Fenced fenced) {
             return overhead(fenced.command());
         }
         return command instanceof Transaction transaction

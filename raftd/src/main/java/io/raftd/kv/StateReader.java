@@ -9,8 +9,8 @@ import io.raftd.kv.command.CommandResult.CompareFailed;
 import io.raftd.kv.command.CommandResult.NotRestored;
 import io.raftd.kv.command.CommandResult.Rejected;
 import io.raftd.kv.command.CommandResult.Written;
-import io.raftd.kv.command.CoordinationCommand;
 import io.raftd.kv.command.Declined;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Begin;
 import io.raftd.kv.command.RestoreStep.Pair;
@@ -151,7 +151,7 @@ final class StateReader {
         last = new byte[Long.BYTES];
         for (long left = natural("number of leases"); left > 0; left--) {
             long id = ByteWords.at(ascending(Long.BYTES, "lease"), 0);
-            long ttlMs = within(1, CoordinationCommand.MAX_TTL_MS, "ttl");
+            long ttlMs = within(1, MvccCommand.MAX_TTL_MS, "ttl");
             long deadlineMs = within(ttlMs, table.clockMs() + ttlMs, "deadline");
             byte kind = in.int8();
             LeaseTable.Granted lease = new LeaseTable.Granted(
@@ -309,11 +309,11 @@ final class StateReader {
             case StateCodec.OUT_OF_ORDER -> NotRestored.OUT_OF_ORDER;
             case StateCodec.TOO_LARGE -> NotRestored.TOO_LARGE;
             case StateCodec.INCOMPLETE -> NotRestored.INCOMPLETE;
-            default -> coordinationAnswer(kind);
+            default -> mvccAnswer(kind);
         };
     }
 
-    private CommandResult coordinationAnswer(byte kind) throws IOException {
+    private CommandResult mvccAnswer(byte kind) throws IOException {
         Declined.Cause[] causes = Declined.Cause.values();
         if (format < StateCodec.WITH_HISTORY
                 || kind < StateCodec.EXECUTED

@@ -4,8 +4,8 @@ import java.util.Arrays;
 
 /**
  * An inner node of a {@link KeyTree}. Its separators divide the children: {@code keys in child i -
- * 1 < separator i <= keys in child i}. Separator 0 is unused. Like a
- * {@link TreeLeaf}, a branch searches by heads.
+ * 1 < separator i <= keys in child i}. Separator 0 is unused. Like a {@link TreeLeaf}, a branch
+ * searches by heads.
  */
 final class TreeBranch extends TreeNode {
     private static final int CAPACITY = 64;

@@ -2,7 +2,7 @@ package io.raftd.server;
 
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult.Renewed;
-import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.QueryResult.LeaseInfo;
 import io.raftd.kv.command.SessionStamp;
@@ -53,9 +53,9 @@ public final class RenewalBatcher {
         }
         open = null;
         inFlight++;
-        byte[] command = CommandCodec.encode(new Proposal(
-                SessionStamp.NONE, new CoordinationCommand.Renew(List.copyOf(batch.ids))));
-        if (!inbox.offer(new Input.Propose(command, CoordinationCommand.LEVEL, batch))) {
+        byte[] command = CommandCodec.encode(
+                new Proposal(SessionStamp.NONE, new MvccCommand.Renew(List.copyOf(batch.ids))));
+        if (!inbox.offer(new Input.Propose(command, MvccCommand.LEVEL, batch))) {
             batch.refused(new Refusal(Refusal.Reason.BUSY, ErrorCode.BUSY.meaning()));
         }
     }

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.raftd.kv.StoreReader;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
-import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.SessionStamp;
@@ -65,7 +65,7 @@ public final class RequestDispatcher {
     private final StoreServices services;
     private final @Nullable FaultInjection faults;
     private final LogRequests logs;
-    private final CoordinationRequests coordination;
+    private final MvccRequests coordination;
     private final Map<RequestType, RequestMeter> meters = RequestMeter.perType();
     private final EventJournal journal;
     private final ArchiveRequests archive;
@@ -99,7 +99,7 @@ public final class RequestDispatcher {
         this.archive = archive;
         this.addresses = addresses;
         this.logs = new LogRequests(report);
-        this.coordination = new CoordinationRequests(this, services, report::node);
+        this.coordination = new MvccRequests(this, services, report::node);
         this.maxBytes = maxBytes;
         this.served = served;
     }
@@ -246,7 +246,7 @@ public final class RequestDispatcher {
 
     private static SessionStamp stamp(Request request, Command command) {
         if (!request.hasSession()) {
-            if (command instanceof CoordinationCommand) {
+            if (command instanceof MvccCommand) {
                 return SessionStamp.NONE;
             }
             throw new IllegalArgumentException("a write needs a session");
@@ -270,14 +270,13 @@ public final class RequestDispatcher {
             Command write,
             UnaryOperator<StateMachine.Result> amend) {
         Command command = request.hasFence()
-                ? new CoordinationCommand.Fenced(
+                ? new MvccCommand.Fenced(
                         request.getFence().getKey().toByteArray(),
                         request.getFence().getToken(),
                         write)
                 : write;
         byte[] encoded = CommandCodec.encode(new Proposal(stamp(request, write), command));
-        if (write instanceof CoordinationCommand
-                && encoded.length > maxBytes + TRANSACTION_OVERHEAD) {
+        if (write instanceof MvccCommand && encoded.length > maxBytes + TRANSACTION_OVERHEAD) {
             arrival.answer(ClientResponse.failed(
                     ErrorCode.TOO_LARGE,
                     "the transaction is larger than " + Phrases.size(maxBytes)));
@@ -298,13 +297,11 @@ public final class RequestDispatcher {
     }
 
     private static int featureLevel(Command command) {
-        Command write = command instanceof CoordinationCommand.Fenced f ? f.command() : command;
-        if (write instanceof CoordinationCommand.Grant grant && grant.owner().length > 0) {
-            return CoordinationCommand.OWNER_LEVEL;
+        Command write = command instanceof MvccCommand.Fenced f ? f.command() : command;
+        if (write instanceof MvccCommand.Grant grant && grant.owner().length > 0) {
+            return MvccCommand.OWNER_LEVEL;
         }
-        return command instanceof CoordinationCommand
-                ? CoordinationCommand.LEVEL
-                : Configuration.FIRST_LEVEL;
+        return command instanceof MvccCommand ? MvccCommand.LEVEL : Configuration.FIRST_LEVEL;
     }
 
     private static Command command(Request request, byte[] body) {

@@ -12,10 +12,10 @@ import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CommandResult.Executed;
-import io.raftd.kv.command.CoordinationCommand;
-import io.raftd.kv.command.CoordinationCommand.Expire;
-import io.raftd.kv.command.CoordinationCommand.Grant;
-import io.raftd.kv.command.CoordinationCommand.LimitHistory;
+import io.raftd.kv.command.MvccCommand;
+import io.raftd.kv.command.MvccCommand.Expire;
+import io.raftd.kv.command.MvccCommand.Grant;
+import io.raftd.kv.command.MvccCommand.LimitHistory;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.SessionStamp;
@@ -60,7 +60,7 @@ class CoordinationLimitsTest {
     }
 
     private @Nullable Command upkeep(long nowMs, long maxState) {
-        StateMachine.Chore due = store.upkeep(nowMs, maxState, CoordinationCommand.LEVEL);
+        StateMachine.Chore due = store.upkeep(nowMs, maxState, MvccCommand.LEVEL);
         return due == null
                 ? null
                 : CommandCodec.decode(due.command(), 0, due.command().length).command();

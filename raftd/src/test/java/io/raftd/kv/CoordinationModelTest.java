@@ -13,9 +13,9 @@ import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CommandResult.Renewed;
 import io.raftd.kv.command.CommandResult.Written;
-import io.raftd.kv.command.CoordinationCommand;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Declined.Cause;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
@@ -125,7 +125,7 @@ class CoordinationModelTest {
         byte[] encoded = CommandCodec.encode(new Proposal(SessionStamp.NONE, command));
         long growth = store.growth(encoded);
         long before = model.heapBytes();
-        if (inSession || !(command instanceof CoordinationCommand)) {
+        if (inSession || !(command instanceof MvccCommand)) {
             applyInSession(command);
         } else {
             apply(log.entry(EntryType.COMMAND, encoded));

@@ -2,7 +2,7 @@ package io.raftd.kv;
 
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
-import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
@@ -38,7 +38,7 @@ public final class DrivenStore {
         return store.query(query);
     }
 
-    public CommandResult apply(CoordinationCommand command) {
+    public CommandResult apply(MvccCommand command) {
         return apply(CommandCodec.encode(new Proposal(SessionStamp.NONE, command)));
     }
 

@@ -2,7 +2,7 @@ package io.raftd.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.kv.command.CoordinationCommand.Compact;
+import io.raftd.kv.command.MvccCommand.Compact;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.SessionStamp;

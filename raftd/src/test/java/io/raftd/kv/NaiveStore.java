@@ -11,8 +11,8 @@ import io.raftd.kv.command.CommandResult.CompareFailed;
 import io.raftd.kv.command.CommandResult.NotRestored;
 import io.raftd.kv.command.CommandResult.Rejected;
 import io.raftd.kv.command.CommandResult.Written;
-import io.raftd.kv.command.CoordinationCommand;
 import io.raftd.kv.command.Item;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.SessionStamp;
 import java.math.BigInteger;
@@ -395,7 +395,7 @@ final class NaiveStore implements Command.Handler<CommandResult> {
     }
 
     @Override
-    public CommandResult coordinate(CoordinationCommand command) {
+    public CommandResult mvcc(MvccCommand command) {
         throw new IllegalStateException("this model covers only feature level 1: " + command);
     }
 }

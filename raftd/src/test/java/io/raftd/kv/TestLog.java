@@ -2,7 +2,7 @@ package io.raftd.kv;
 
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
-import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.node.port.StateMachine;
@@ -34,8 +34,7 @@ final class TestLog {
     Entry raise() {
         return entry(
                 EntryType.CONFIGURATION,
-                ConfigurationCodec.encode(
-                        Configuration.of(List.of()).atLevel(CoordinationCommand.LEVEL)));
+                ConfigurationCodec.encode(Configuration.of(List.of()).atLevel(MvccCommand.LEVEL)));
     }
 
     Entry command(SessionStamp stamp, Command command) {

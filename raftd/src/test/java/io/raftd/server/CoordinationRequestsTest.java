@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.TextFormat;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.raftd.kv.DrivenStore;
-import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.node.port.Input;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -41,8 +41,7 @@ class CoordinationRequestsTest {
     private void turn() {
         for (Input input = server.inputs.poll(); input != null; input = server.inputs.poll()) {
             if (input instanceof Input.Propose write) {
-                assertThat(write.featureLevel())
-                        .isBetween(CoordinationCommand.LEVEL, server.usableLevel);
+                assertThat(write.featureLevel()).isBetween(MvccCommand.LEVEL, server.usableLevel);
                 level = Math.max(level, write.featureLevel());
                 write.reply().done(store.apply(write.command()));
             } else if (input instanceof Input.Read read) {
@@ -76,7 +75,7 @@ class CoordinationRequestsTest {
         String compact = "session {high: 1 sequence: %d first_incomplete: 1}"
                 + " history {compact {revision: %d}}";
         long noted = store.put(2000, "a");
-        store.apply(new CoordinationCommand.LimitHistory(1000));
+        store.apply(new MvccCommand.LimitHistory(1000));
         store.put(1, "b");
         call(compact.formatted(1, noted), ErrorCode.OK);
         long newest = store.put(1, "b");
@@ -129,7 +128,7 @@ class CoordinationRequestsTest {
 
     @Test
     void eachClientHearsOnlyOfItsOwnRenewals() throws IOException {
-        store.apply(new CoordinationCommand.Grant(7, 5000));
+        store.apply(new MvccCommand.Grant(7, 5000));
         send(1, "lease {renew {ids: 7}}");
         send(2, "lease {renew {ids: 8}}");
         send(3, "lease {renew {ids: 7}}");
@@ -167,7 +166,7 @@ class CoordinationRequestsTest {
 
     @Test
     void certificatesPrefixAndRoleHoldForEveryPartOfARequest() throws IOException {
-        store.apply(new CoordinationCommand.Grant(7, 5000));
+        store.apply(new MvccCommand.Grant(7, 5000));
         call(
                 "txn {then {put {key: 'web/a' lease: 7}} then {put {key: 'x' lease: 7}}}",
                 ErrorCode.OK);
@@ -204,8 +203,8 @@ class CoordinationRequestsTest {
     void certificatesPrefixAppliesToTheNamesOfLocks() throws IOException {
         String own = "txn {then {put {key: '/raftctl/locks/web%2Fjob/7' lease: 7}}}";
         String other = "txn {then {put {key: '/raftctl/locks/web/8' lease: 8}}}";
-        store.apply(new CoordinationCommand.Grant(7, 5000));
-        store.apply(new CoordinationCommand.Grant(8, 5000));
+        store.apply(new MvccCommand.Grant(7, 5000));
+        store.apply(new MvccCommand.Grant(8, 5000));
         call(other, ErrorCode.OK);
         connect(AccessRole.WRITER);
 
@@ -250,14 +249,14 @@ class CoordinationRequestsTest {
 
     @Test
     void aSnapshotKeepsTheOwnerOfALease() throws IOException {
-        store.installAfter(() -> store.apply(new CoordinationCommand.Grant(
-                7, 5000, ServerFixture.bytes("db/").toByteArray())));
+        store.installAfter(() -> store.apply(
+                new MvccCommand.Grant(7, 5000, ServerFixture.bytes("db/").toByteArray())));
         assertThat(store.local().reader().leases().owner(7)).asString().isEqualTo("db/");
     }
 
     @Test
     void revokingIfEmptySparesKeys() throws IOException {
-        store.apply(new CoordinationCommand.Grant(7, 5000));
+        store.apply(new MvccCommand.Grant(7, 5000));
         call("txn {then {put {key: 'a' lease: 7}}}", ErrorCode.OK);
         call("lease {revoke {id: 7 if_empty: true}}", ErrorCode.COMPARE_FAILED);
         call("txn {then {delete {keys {key: 'a'}}}}", ErrorCode.OK);

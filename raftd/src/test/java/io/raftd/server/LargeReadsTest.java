@@ -9,7 +9,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.raftd.acceptance.Case;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.DrivenStore;
-import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionResult;
@@ -72,7 +72,7 @@ class LargeReadsTest {
 
     private void deleteAndCompact() {
         deleteAll();
-        store.apply(new CoordinationCommand.Compact(store.put(1, "other")));
+        store.apply(new MvccCommand.Compact(store.put(1, "other")));
     }
 
     private static String range(int from, long revision) {
@@ -179,8 +179,8 @@ class LargeReadsTest {
 
     @Test
     void keysOfALeaseAreListedInPages() throws IOException {
-        store.apply(new CoordinationCommand.Grant(7, 5000));
-        store.apply(new CoordinationCommand.Grant(8, 5000));
+        store.apply(new MvccCommand.Grant(7, 5000));
+        store.apply(new MvccCommand.Grant(8, 5000));
         for (int i = 0; i < 1100; i++) {
             byte[] key = (key(i) + "x".repeat(4000)).getBytes(UTF_8);
             store.apply(Transaction.of(

@@ -2,7 +2,7 @@ package io.raftd.sim;
 
 import static io.raftd.sim.Violation.unless;
 
-import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.PendingWork;
 import io.raftd.node.StateBudget;
@@ -42,8 +42,7 @@ record MemoryBounds(Settings settings, long inboxBytes, Supplier<StateBudget> st
         PendingWork pending = s.pending();
         Backlog log = pending.backlog();
         Configuration used = s.membership().configuration();
-        int upkeep =
-                used != null && used.featureLevel() >= CoordinationCommand.LEVEL ? UPKEEP_BYTES : 0;
+        int upkeep = used != null && used.featureLevel() >= MvccCommand.LEVEL ? UPKEEP_BYTES : 0;
         atMost(s, "bytes of commands", pending.commandBytes(), inboxBytes + upkeep);
         atMost(s, "bytes before the disk", log.undurableBytes(), maxUndurable(upkeep));
         atMost(s, "messages held", log.held(), (long) KINDS * known);

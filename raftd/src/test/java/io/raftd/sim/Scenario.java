@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
-import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.SessionStamp;
@@ -165,7 +165,7 @@ final class Scenario {
     CapturedReply<Result> propose(SimNode node, SessionStamp stamp, Command command) {
         CapturedReply<Result> reply = new CapturedReply<>();
         byte[] encoded = CommandCodec.encode(new Proposal(stamp, command));
-        int level = command instanceof CoordinationCommand ? MixedReleases.NEW : MixedReleases.OLD;
+        int level = command instanceof MvccCommand ? MixedReleases.NEW : MixedReleases.OLD;
         assertThat(node.offer(new Input.Propose(encoded, level, reply))).isTrue();
         return reply;
     }

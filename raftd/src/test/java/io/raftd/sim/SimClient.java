@@ -8,7 +8,7 @@ import io.raftd.history.Operation;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
-import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
@@ -107,9 +107,8 @@ final class SimClient {
 
         Task(Call call) {
             this.call = call;
-            this.featureLevel = call.others().isEmpty()
-                    ? world.releases().draw(random)
-                    : CoordinationCommand.LEVEL;
+            this.featureLevel =
+                    call.others().isEmpty() ? world.releases().draw(random) : MvccCommand.LEVEL;
             this.command = call.kind().reads() ? null : command();
             if (command != null) {
                 world.releases().needs(command, featureLevel);

@@ -10,12 +10,12 @@ import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CommandResult.Executed;
 import io.raftd.kv.command.CommandResult.Renewed;
 import io.raftd.kv.command.CommandResult.Written;
-import io.raftd.kv.command.CoordinationCommand;
-import io.raftd.kv.command.CoordinationCommand.Fenced;
-import io.raftd.kv.command.CoordinationCommand.Grant;
-import io.raftd.kv.command.CoordinationCommand.Renew;
-import io.raftd.kv.command.CoordinationCommand.Revoke;
 import io.raftd.kv.command.Item;
+import io.raftd.kv.command.MvccCommand;
+import io.raftd.kv.command.MvccCommand.Fenced;
+import io.raftd.kv.command.MvccCommand.Grant;
+import io.raftd.kv.command.MvccCommand.Renew;
+import io.raftd.kv.command.MvccCommand.Revoke;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.SessionStamp;
@@ -67,11 +67,11 @@ record SimLockHolder(Simulator world, int endpoint, SeededRandom random, LockInv
 
     private void propose(SessionStamp stamp, Command command, Consumer<CommandResult> answered) {
         byte[] encoded = CommandCodec.encode(new Proposal(stamp, command));
-        world.releases().needs(encoded, CoordinationCommand.LEVEL);
+        world.releases().needs(encoded, MvccCommand.LEVEL);
         SimNode leader = random.withProbability(0.9) ? world.leader() : null;
         this.<StateMachine.Result>send(
                 leader == null ? world.anyNode(random) : leader,
-                reply -> new Input.Propose(encoded, CoordinationCommand.LEVEL, reply),
+                reply -> new Input.Propose(encoded, MvccCommand.LEVEL, reply),
                 result -> answered.accept((CommandResult) result));
     }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.DrivenStore;
 import io.raftd.kv.KeyValueStore;
-import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionResult;
@@ -101,7 +101,7 @@ class WatchesTest {
     }
 
     private void compactAll() {
-        store.apply(new CoordinationCommand.Compact(store.put(1, "other")));
+        store.apply(new MvccCommand.Compact(store.put(1, "other")));
     }
 
     @Test

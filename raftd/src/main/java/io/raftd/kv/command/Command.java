@@ -10,7 +10,7 @@ public sealed interface Command
                 Command.CompareAndSet,
                 Command.Increment,
                 RestoreStep,
-                CoordinationCommand {
+                MvccCommand {
     /** The maximum key length. It is part of the log format. */
     int MAX_KEY_BYTES = 4096;
 
@@ -28,7 +28,7 @@ public sealed interface Command
 
         R restore(RestoreStep step);
 
-        R coordinate(CoordinationCommand command);
+        R mvcc(MvccCommand command);
     }
 
     /** Sets the value of a key. */

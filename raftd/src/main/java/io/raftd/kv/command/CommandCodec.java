@@ -36,7 +36,7 @@ import java.util.UUID;
  *           restore batch  (kind 6) = number(8) count(4) pair*
  *           commit restore (kind 7) =
  *           abort restore  (kind 8) =
- *           coordination   (kind 9)                                 see CoordinationCodec
+ *           coordination   (kind 9)                                 see MvccCodec
  *   expect           = 0 | 1 revision(8) | 2 bytes                  absent, revision, value
  *   pair             = key bytes
  * </pre>
@@ -51,7 +51,7 @@ public final class CommandCodec {
     private static final byte BATCH = 6;
     private static final byte COMMIT = 7;
     private static final byte ABORT = 8;
-    private static final byte COORDINATION = 9;
+    private static final byte MVCC = 9;
     private static final byte ABSENT = 0;
     private static final byte REVISION = 1;
     private static final byte VALUE = 2;
@@ -101,9 +101,9 @@ public final class CommandCodec {
         }
     }
 
-    /** Returns whether an encoded proposal holds a {@link CoordinationCommand}. */
-    public static boolean isCoordination(byte[] proposal) {
-        return proposal.length > 1 && proposal[1] == COORDINATION;
+    /** Returns whether an encoded proposal holds a {@link MvccCommand}. */
+    public static boolean isMvcc(byte[] proposal) {
+        return proposal.length > 1 && proposal[1] == MVCC;
     }
 
     private static Proposal decode(ByteBuffer in) {
@@ -123,7 +123,7 @@ public final class CommandCodec {
             case BATCH -> new Batch(id(in), in.getLong(), pairs(in));
             case COMMIT -> new Commit(id(in));
             case ABORT -> new Abort(id(in));
-            case COORDINATION -> CoordinationCodec.decode(in);
+            case MVCC -> MvccCodec.decode(in);
             default ->
                 throw new IllegalArgumentException(
                         "command kind " + kind + " is not known to this version");
@@ -219,8 +219,8 @@ public final class CommandCodec {
         }
 
         @Override
-        public byte[] coordinate(CoordinationCommand c) {
-            return CoordinationCodec.encode(head(COORDINATION, 256), c);
+        public byte[] mvcc(MvccCommand c) {
+            return MvccCodec.encode(head(MVCC, 256), c);
         }
 
         @Override

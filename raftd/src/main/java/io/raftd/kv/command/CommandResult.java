@@ -26,9 +26,8 @@ public sealed interface CommandResult extends StateMachine.Result
      * The command succeeded.
      *
      * @param revision the store's revision after the command
-     * @param existed whether the key existed before the command. For the abort step of a restore,
-     *     true means that the restore was in progress. For other restore steps, true means that the
-     *     step had already been applied.
+     * @param existed whether what the command names was there before: its key, the restore that it
+     *     begins, commits or aborts, or its batch
      * @param value the new value if the command was an increment, or the lease id if the command
      *     granted a lease. It is 0 for all other commands.
      */

@@ -1,8 +1,8 @@
 package io.raftd.kv.command;
 
 /**
- * The result of a {@link CoordinationCommand} or a query that the key-value store refused to
- * execute. The store is unchanged, and {@code cause} gives the reason.
+ * The result of a {@link MvccCommand} or a query that the key-value store refused to execute. The
+ * store is unchanged, and {@code cause} gives the reason.
  *
  * @param revision normally the store's current revision (its counter of writes). If the cause is
  *     COMPACTED, this is the oldest revision that can still be read.

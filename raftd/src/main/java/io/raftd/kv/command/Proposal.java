@@ -10,6 +10,6 @@ public record Proposal(SessionStamp stamp, Command command) {
      * command at most once, even if the client retries it.
      */
     public boolean hasSession() {
-        return !(command instanceof CoordinationCommand && stamp.equals(SessionStamp.NONE));
+        return !(command instanceof MvccCommand && stamp.equals(SessionStamp.NONE));
     }
 }

@@ -60,7 +60,7 @@ public sealed interface QueryResult extends StateMachine.Answer
             implements QueryResult {
         /**
          * Returns whether the store keeps a history of changes. It keeps a history once the cluster
-         * has reached the feature level {@link CoordinationCommand#LEVEL}.
+         * has reached the feature level {@link MvccCommand#LEVEL}.
          */
         public boolean keepsHistory() {
             return historyLimit > 0;

@@ -23,8 +23,8 @@ public record SessionStamp(UUID session, long sequence, long firstIncomplete, lo
     public static final int WINDOW = 1024;
 
     /**
-     * The stamp of a {@link CoordinationCommand} that belongs to no session. The store does not
-     * detect retries of such a command.
+     * The stamp of a {@link MvccCommand} that belongs to no session. The store does not detect
+     * retries of such a command.
      */
     public static final SessionStamp NONE = new SessionStamp(new UUID(0, 0), 1, 1, 0);
 

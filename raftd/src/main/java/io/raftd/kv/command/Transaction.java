@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Transaction(
         List<Comparison> comparisons, List<TransactionOp> then, List<TransactionOp> otherwise)
-        implements CoordinationCommand, TransactionOp {
+        implements MvccCommand, TransactionOp {
     /**
      * The maximum length of each of the three lists. For a nested transaction, the limit is its
      * parent's limit minus the length of the parent's longest list.

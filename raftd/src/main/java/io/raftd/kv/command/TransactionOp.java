@@ -47,7 +47,7 @@ public sealed interface TransactionOp
         public Put {
             Command.checkKey(key);
             if (expiry == Expiry.TTL) {
-                CoordinationCommand.checkTtl(operand);
+                MvccCommand.checkTtl(operand);
             }
         }
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult.Renewed;
-import io.raftd.kv.command.CoordinationCommand;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.QueryResult.LeaseInfo;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
@@ -39,7 +39,7 @@ class RenewalBatcherTest {
 
     private void commit(int entry) {
         byte[] command = proposed.get(entry).command();
-        var renew = (CoordinationCommand.Renew)
+        var renew = (MvccCommand.Renew)
                 CommandCodec.decode(command, 0, command.length).command();
         List<LeaseInfo> leases = renew.ids().stream()
                 .map(id -> new LeaseInfo(id, 1, 1, List.of()))

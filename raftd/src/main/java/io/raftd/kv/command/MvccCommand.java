@@ -3,22 +3,21 @@ package io.raftd.kv.command;
 import java.util.List;
 
 /**
- * A command to the key-value store that runs a transaction, manages leases, or manages the history
- * of changes. A lease is a timer that deletes its keys when it expires.
+ * A command that needs the multi-version store, which keeps leases and a history: a transaction, or
+ * a command on leases or on the history.
  *
- * <p>These commands require the cluster to be at feature level {@value #LEVEL}. The feature level
- * is a version number that determines which commands the log may contain. The constructors throw
+ * <p>These commands need feature level {@value #LEVEL}. The constructors throw
  * IllegalArgumentException for arguments that are out of bounds.
  */
-public sealed interface CoordinationCommand extends Command
+public sealed interface MvccCommand extends Command
         permits Transaction,
-                CoordinationCommand.Fenced,
-                CoordinationCommand.Grant,
-                CoordinationCommand.Renew,
-                CoordinationCommand.Revoke,
-                CoordinationCommand.Expire,
-                CoordinationCommand.Compact,
-                CoordinationCommand.LimitHistory {
+                MvccCommand.Fenced,
+                MvccCommand.Grant,
+                MvccCommand.Renew,
+                MvccCommand.Revoke,
+                MvccCommand.Expire,
+                MvccCommand.Compact,
+                MvccCommand.LimitHistory {
     int LEVEL = 2;
 
     /** The feature level that a {@link Grant} with an owner needs. */
@@ -31,7 +30,7 @@ public sealed interface CoordinationCommand extends Command
 
     @Override
     default <R> R accept(Command.Handler<R> handler) {
-        return handler.coordinate(this);
+        return handler.mvcc(this);
     }
 
     /** A visitor with one method per command type. */
@@ -57,7 +56,7 @@ public sealed interface CoordinationCommand extends Command
      * Runs a command only if the client still holds a lock. The client holds the lock if the lock's
      * key exists and was created at revision {@code token}.
      */
-    record Fenced(byte[] key, long token, Command command) implements CoordinationCommand {
+    record Fenced(byte[] key, long token, Command command) implements MvccCommand {
         public Fenced {
             Command.checkKey(key);
         }
@@ -73,7 +72,7 @@ public sealed interface CoordinationCommand extends Command
      *
      * @param owner the key prefix of the client that asks, or empty for a lease without an owner
      */
-    record Grant(long id, long ttlMs, byte[] owner) implements CoordinationCommand {
+    record Grant(long id, long ttlMs, byte[] owner) implements MvccCommand {
         public Grant {
             checkTtl(ttlMs);
             if (owner.length > 0) {
@@ -92,7 +91,7 @@ public sealed interface CoordinationCommand extends Command
     }
 
     /** Restarts the timers of the given leases, each with its full TTL. Unknown ids are ignored. */
-    record Renew(List<Long> ids) implements CoordinationCommand {
+    record Renew(List<Long> ids) implements MvccCommand {
         @Override
         public <R> R visit(Visitor<R> visitor) {
             return visitor.renew(this);
@@ -104,7 +103,7 @@ public sealed interface CoordinationCommand extends Command
      * {@code prefix}. A key matches if it starts with the prefix, or if it belongs to a lock whose
      * name starts with the prefix.
      */
-    record Revoke(long id, byte[] prefix) implements CoordinationCommand {
+    record Revoke(long id, byte[] prefix) implements MvccCommand {
         @Override
         public <R> R visit(Visitor<R> visitor) {
             return visitor.revoke(this);
@@ -116,7 +115,7 @@ public sealed interface CoordinationCommand extends Command
      * not name the leases, because a client may renew a lease after the leader has proposed the
      * command.
      */
-    record Expire() implements CoordinationCommand {
+    record Expire() implements MvccCommand {
         @Override
         public <R> R visit(Visitor<R> visitor) {
             return visitor.expire();
@@ -124,7 +123,7 @@ public sealed interface CoordinationCommand extends Command
     }
 
     /** Removes all changes that are older than the given revision from the history. */
-    record Compact(long revision) implements CoordinationCommand {
+    record Compact(long revision) implements MvccCommand {
         @Override
         public <R> R visit(Visitor<R> visitor) {
             return visitor.compact(this);
@@ -132,7 +131,7 @@ public sealed interface CoordinationCommand extends Command
     }
 
     /** Sets the maximum size of the history. */
-    record LimitHistory(long bytes) implements CoordinationCommand {
+    record LimitHistory(long bytes) implements MvccCommand {
         public LimitHistory {
             if (bytes < 1) {
                 throw new IllegalArgumentException(

@@ -1,13 +1,13 @@
 package io.raftd.kv.command;
 
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.command.CoordinationCommand.Compact;
-import io.raftd.kv.command.CoordinationCommand.Expire;
-import io.raftd.kv.command.CoordinationCommand.Fenced;
-import io.raftd.kv.command.CoordinationCommand.Grant;
-import io.raftd.kv.command.CoordinationCommand.LimitHistory;
-import io.raftd.kv.command.CoordinationCommand.Renew;
-import io.raftd.kv.command.CoordinationCommand.Revoke;
+import io.raftd.kv.command.MvccCommand.Compact;
+import io.raftd.kv.command.MvccCommand.Expire;
+import io.raftd.kv.command.MvccCommand.Fenced;
+import io.raftd.kv.command.MvccCommand.Grant;
+import io.raftd.kv.command.MvccCommand.LimitHistory;
+import io.raftd.kv.command.MvccCommand.Renew;
+import io.raftd.kv.command.MvccCommand.Revoke;
 import io.raftd.kv.command.TransactionOp.Delete;
 import io.raftd.kv.command.TransactionOp.Detail;
 import io.raftd.kv.command.TransactionOp.Expiry;
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Encodes and decodes a {@link CoordinationCommand} for storage in a log entry. Such a command is a
+ * Encodes and decodes a {@link MvccCommand} for storage in a log entry. Such a command is a
  * transaction, or an operation on leases or on the history of changes. The encoded command is the
  * body of a proposal, whose other fields {@link CommandCodec} describes.
  *
@@ -47,7 +47,7 @@ import java.util.function.Function;
  *   range       = bytes bytes
  * </pre>
  */
-final class CoordinationCodec {
+final class MvccCodec {
     private static final byte TRANSACTION = 1;
     private static final byte FENCED = 2;
     private static final byte GRANT = 3;
@@ -62,17 +62,17 @@ final class CoordinationCodec {
     private static final byte PUT = 3;
     private static final byte DELETE = 4;
 
-    private CoordinationCodec() {}
+    private MvccCodec() {}
 
     /** Returns the bytes that {@code head} already holds, followed by the encoded command. */
-    static byte[] encode(ByteBuffer head, CoordinationCommand command) {
+    static byte[] encode(ByteBuffer head, MvccCommand command) {
         ByteBuffer out = command.visit(new Output(head)).out;
         byte[] encoded = new byte[out.position()];
         out.get(0, encoded);
         return encoded;
     }
 
-    static CoordinationCommand decode(ByteBuffer in) {
+    static MvccCommand decode(ByteBuffer in) {
         byte kind = in.get();
         return switch (kind) {
             case TRANSACTION -> transaction(in);
@@ -94,9 +94,9 @@ final class CoordinationCodec {
 
     private static Transaction transaction(ByteBuffer in) {
         return new Transaction(
-                list(in, CoordinationCodec::comparison),
-                list(in, CoordinationCodec::operation),
-                list(in, CoordinationCodec::operation));
+                list(in, MvccCodec::comparison),
+                list(in, MvccCodec::operation),
+                list(in, MvccCodec::operation));
     }
 
     private static Comparison comparison(ByteBuffer in) {
@@ -168,7 +168,7 @@ final class CoordinationCodec {
     }
 
     /** Appends fields to a buffer that grows as needed. */
-    private static final class Output implements CoordinationCommand.Visitor<Output> {
+    private static final class Output implements MvccCommand.Visitor<Output> {
         private ByteBuffer out;
 
         Output(ByteBuffer head) {

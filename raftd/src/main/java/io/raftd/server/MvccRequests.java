@@ -6,8 +6,8 @@ import com.google.protobuf.ByteString;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.StoreReader;
 import io.raftd.kv.command.CommandResult;
-import io.raftd.kv.command.CoordinationCommand;
 import io.raftd.kv.command.Declined;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.Transaction;
@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  * Handles client requests for transactions, for leases, and for the history of changes to keys
  * (which includes watches). The methods throw IllegalArgumentException for an invalid request.
  */
-record CoordinationRequests(
+record MvccRequests(
         RequestDispatcher dispatcher, StoreServices services, Supplier<NodeStatus> node) {
     void transaction(Arrival arrival, Request request) {
         Transaction transaction = TxnDecoder.transaction(request.getTxn());
@@ -123,11 +123,11 @@ record CoordinationRequests(
     private void grant(Arrival arrival, Request request, byte[] prefix) {
         LeaseOp.Grant grant = request.getLease().getGrant();
         boolean owned = prefix.length > 0
-                && node.get().membership().usableLevel() >= CoordinationCommand.OWNER_LEVEL;
+                && node.get().membership().usableLevel() >= MvccCommand.OWNER_LEVEL;
         dispatcher.propose(
                 arrival,
                 request,
-                new CoordinationCommand.Grant(
+                new MvccCommand.Grant(
                         grant.getId(), grant.getTtlMs(), owned ? prefix : new byte[0]));
     }
 
@@ -141,7 +141,7 @@ record CoordinationRequests(
                 && services.store().reader().currentLeases().keyAfter(id, new byte[0]) != null) {
             arrival.answer(ClientResponse.failed(ErrorCode.COMPARE_FAILED, "the lease has keys"));
         } else {
-            dispatcher.propose(arrival, request, new CoordinationCommand.Revoke(id, prefix));
+            dispatcher.propose(arrival, request, new MvccCommand.Revoke(id, prefix));
         }
     }
 
@@ -189,7 +189,7 @@ record CoordinationRequests(
 
     /** A compaction fails only if a client, and not the store itself, has dropped the revision. */
     private void compact(Arrival arrival, Request request, long revision) {
-        dispatcher.propose(arrival, request, new CoordinationCommand.Compact(revision), result -> {
+        dispatcher.propose(arrival, request, new MvccCommand.Compact(revision), result -> {
             QueryResult.Totals totals = services.store().totals();
             return result instanceof Declined declined
                             && declined.cause() == Declined.Cause.COMPACTED
@@ -206,9 +206,9 @@ record CoordinationRequests(
                     ClientResponse.written(new CommandResult.Written(totals.revision(), false, 0)));
         } else {
             // The history starts when the cluster's feature level (the version of its log format)
-            // is raised. Proposing any CoordinationCommand raises the level. Expire is harmless,
+            // is raised. Proposing any MvccCommand raises the level. Expire is harmless,
             // because it only revokes leases that are already overdue.
-            dispatcher.propose(arrival, request, new CoordinationCommand.Expire());
+            dispatcher.propose(arrival, request, new MvccCommand.Expire());
         }
     }
 
