@@ -2,10 +2,6 @@ package io.raftctl;
 
 import io.raftctl.cli.CommandRunner;
 import io.raftctl.cli.Console;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 
 /**
  * The entry point of raftctl. It runs one command line with the streams and environment of the
@@ -40,10 +36,6 @@ public final class Main {
     }
 
     private static int run(String... args) {
-        PrintStream err = new PrintStream(
-                new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
-        Console console = new Console(
-                System.in, new FileOutputStream(FileDescriptor.out), err, System.getenv());
-        return new CommandRunner(Raftctl::new).run(console, Utf8Arguments.asUtf8(args));
+        return new CommandRunner(Raftctl::new).run(Console.ofProcess(), Utf8Arguments.asUtf8(args));
     }
 }

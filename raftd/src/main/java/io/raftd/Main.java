@@ -7,6 +7,7 @@ import io.raftd.config.ExitException;
 import io.raftd.config.Flags;
 import io.raftd.config.SettingValues;
 import io.raftd.files.Build;
+import io.raftd.files.Installation;
 import io.raftd.logging.LogWriter;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.text.Advice;
@@ -32,17 +33,9 @@ public final class Main {
         // reads them at its first DNS lookup.
         Security.setProperty("networkaddress.cache.ttl", "1");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
-        openAllJars();
+        Installation.avoidSpawnHelper();
+        Installation.openFiles();
         Runtime.getRuntime().halt(run(args).number());
-    }
-
-    /**
-     * Opens every jar on the class path, so that this process can still load its classes after an
-     * upgrade has replaced the jars. Searching for a resource that does not exist makes the class
-     * loader open every jar. The class loader then keeps the jars open.
-     */
-    private static void openAllJars() {
-        ClassLoader.getSystemResource("io/raftd/missing");
     }
 
     private static ExitCode run(String[] args) throws InterruptedException {

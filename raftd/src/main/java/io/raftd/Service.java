@@ -7,7 +7,6 @@ import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
 import io.raftd.config.Setting;
 import io.raftd.config.SettingValues;
-import io.raftd.files.Installation;
 import io.raftd.host.DataPathProblem;
 import io.raftd.host.MarkerFile;
 import io.raftd.host.NativeLibraries;
@@ -119,7 +118,6 @@ final class Service {
             // logrotate sends these. The log goes to stderr, so there is no file to reopen.
             Signals.handle(signal, () -> log.info("ignoring SIG{}", signal));
         }
-        Installation.detach();
         DiskFiles disk = openData();
         DataFiles files =
                 faults == null ? disk : new SlowFiles(disk, faults.fsyncDelayMs(), this::fsynced);

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.security.Security;
-import java.time.ZoneId;
 import java.util.Collections;
 
 /**
@@ -16,12 +15,19 @@ public final class Installation {
 
     private Installation() {}
 
-    /** Opens now what the process would otherwise open later. Call this before any long wait. */
-    public static void detach() {
-        // By default, Java starts a program through its lib/jspawnhelper, which refuses to work for
-        // another release of Java. VFORK copies no page tables, but Java 25 deprecates it.
+    /**
+     * Makes Java start programs without its lib/jspawnhelper, which refuses to work for another
+     * release of Java. Call this first: Java 25 fixes the choice at the first use of the
+     * environment.
+     */
+    public static void avoidSpawnHelper() {
+        // VFORK copies no page tables, but Java 25 deprecates it.
         System.getProperties()
                 .putIfAbsent(LAUNCH_MECHANISM, Runtime.version().feature() < 25 ? "VFORK" : "FORK");
+    }
+
+    /** Opens the files that the JVM would otherwise open later. Call this before a long wait. */
+    public static void openFiles() {
         try {
             // The search opens each jar for classes. Resources use a second handle, which the JDK
             // keeps once one resource has been opened.
@@ -32,8 +38,7 @@ public final class Installation {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        // These read Java's conf/security/java.security and lib/tzdb.dat.
-        var unusedProperty = Security.getProperty("securerandom.source");
-        var unusedRules = ZoneId.systemDefault().getRules();
+        // This reads Java's conf/security/java.security, which the first random id needs.
+        var unused = Security.getProperty("securerandom.source");
     }
 }

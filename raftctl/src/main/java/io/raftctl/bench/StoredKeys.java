@@ -8,6 +8,7 @@ import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Page;
 import io.raftd.protocol.wire.Scan;
+import io.raftd.text.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -51,7 +52,7 @@ final class StoredKeys {
                                     ErrorCode.REFUSED,
                                     "bench would overwrite your key '" + key + "'")
                             .unchanged()
-                            .withNext("if you do not need it: raftctl kv del " + key);
+                            .withNext("if you do not need it: raftctl kv del " + ShellWord.of(key));
                 });
     }
 

@@ -1,8 +1,12 @@
 package io.raftctl.cli;
 
+import io.raftd.files.Installation;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -41,5 +45,15 @@ public record Console(
                 ? config
                 : Path.of(environment.getOrDefault("HOME", ""), ".config");
         return base.isAbsolute() ? base.resolve("raftctl") : null;
+    }
+
+    /** Returns the streams and the environment of this process. */
+    public static Console ofProcess() {
+        // This must precede the first use of the environment.
+        Installation.avoidSpawnHelper();
+        PrintStream err = new PrintStream(
+                new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
+        return new Console(
+                System.in, new FileOutputStream(FileDescriptor.out), err, System.getenv());
     }
 }

@@ -82,7 +82,7 @@ final class VerbExecution {
             }
         }
         if (verb.waitsLong()) {
-            Installation.detach();
+            Installation.openFiles();
         }
     }
 
