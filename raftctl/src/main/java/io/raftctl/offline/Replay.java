@@ -88,8 +88,8 @@ public final class Replay {
         @Override
         public int read(long position, ByteBuffer into) {
             if (!page.hasRemaining() && position < base.getBytes()) {
-                progress.accept(position);
                 page = ByteBuffer.wrap(source.snapshot(base.getIndex(), position));
+                progress.accept(position + page.remaining());
             }
             int n = Math.min(page.remaining(), into.remaining());
             into.put(page.array(), page.position(), n);
@@ -104,12 +104,14 @@ public final class Replay {
      */
     public void advance(long lastIndex, long untilMs, LongConsumer progress) {
         while (index() < lastIndex) {
-            progress.accept(index());
             for (Entry entry : RecordDecoder.entries(source.records(index() + 1), index() + 1)) {
                 if (entry.index() > lastIndex || entry.wallTimeMs() > untilMs) {
                     return;
                 }
                 apply(entry);
+            }
+            if (index() < lastIndex) {
+                progress.accept(index());
             }
         }
     }

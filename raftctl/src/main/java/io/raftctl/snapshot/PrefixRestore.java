@@ -126,10 +126,12 @@ final class PrefixRestore {
                 ProgressReporter progress = globals.progress()) {
             return new Comparison(changes -> {
                         write(changes, plan);
-                        progress.show(
-                                Math.min(changesWritten, plan.changes()),
-                                plan.changes(),
-                                "Restoring key " + changesWritten + " of " + plan.changes());
+                        if (changesWritten < plan.changes()) {
+                            progress.show(
+                                    changesWritten,
+                                    plan.changes(),
+                                    "Restoring key " + changesWritten + " of " + plan.changes());
+                        }
                     })
                     .run();
         } catch (CodedException e) {
