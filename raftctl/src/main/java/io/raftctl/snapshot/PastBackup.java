@@ -41,6 +41,9 @@ record PastBackup(
                                         + (reach.getLastIndex() + 1));
             }
             long index = save(source, source.cluster(), reach);
+            if (index == reach.getLastIndex() && damage != null) {
+                globals.say(damage.getMessage() + "; the backup has only the intact part");
+            }
             if (index == reach.getLastIndex() && source.unconfirmedEntries() > 0) {
                 globals.say("Left out: "
                         + Phrases.count(source.unconfirmedEntries(), "later entry", "later entries")
