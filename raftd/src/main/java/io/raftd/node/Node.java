@@ -1,5 +1,7 @@
 package io.raftd.node;
 
+import io.raftd.node.port.InputHandler;
+import static java.util.Objects.requireNonNull;
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.NodeStatus.PendingWork;
 import io.raftd.node.NodeStatus.State;
@@ -71,6 +73,7 @@ public final class Node {
     private static final long ADMIT_INTERVAL = 100_000_000;
 
     private final ReplicaId self;
+    private final InputHandler inputs = new Inputs();
     private final NodeOptions options;
     private final LongUnaryOperator randomness;
     private final Ports ports;
@@ -349,41 +352,97 @@ public final class Node {
     }
 
     private void take(Input input) {
-        if (input instanceof Input.Completed c) {
-            boolean busy = disk.isBusy();
-            c.effect().run();
-            diskBusyAt = busy && !disk.isBusy() ? now : diskBusyAt;
-        } else if (input instanceof Input.ReceivedBootstrap b) {
-            receive(b.message());
-        } else if (cluster == null) {
+        if (cluster != null
+                || input instanceof Input.Completed
+                || input instanceof Input.ReceivedBootstrap) {
+            input.deliverTo(inputs);
+        } else {
             refuseWithoutCluster(input);
-        } else if (input instanceof Input.Received r) {
-            commitLag.received(r.message());
-            cluster.raft.step(fitToDisk(cluster.raft, r.message()));
-        } else if (input instanceof Input.Receiving r) {
-            cluster.raft.receiving(r.from());
-        } else if (input instanceof Input.Propose p) {
-            cluster.requests.add(p);
-        } else if (input instanceof Input.Read r) {
-            cluster.requests.add(r);
-        } else if (input instanceof Input.TransferLeadership t) {
-            cluster.requests.add(t);
-        } else if (input instanceof Input.ChangeMembers c) {
-            cluster.requests.add(c);
-        } else if (input instanceof Input.ReadLog r) {
-            readLog(cluster.raft, r);
-        } else if (input instanceof Input.TakeSnapshot t) {
-            cluster.snapshots.take(t);
-        } else if (input instanceof Input.ReadSnapshot r) {
-            cluster.snapshots.read(r, now);
-        } else if (input instanceof Input.SendSnapshot s) {
-            cluster.requests.add(s);
-        } else if (input instanceof Input.Gone g) {
-            cluster.raft.gone(g.replica());
-        } else if (input instanceof Input.Met m) {
-            cluster.capabilities.met(m.replica(), m.capabilities());
-        } else if (input instanceof Input.Removed) {
-            cluster.mustRetire = true;
+        }
+    }
+
+    /** Passes each input to the part of the node that deals with it. */
+    private final class Inputs implements InputHandler {
+        private Cluster joined() {
+            return requireNonNull(cluster);
+        }
+
+        @Override
+        public void on(Input.Completed input) {
+            boolean busy = disk.isBusy();
+            input.effect().run();
+            diskBusyAt = busy && !disk.isBusy() ? now : diskBusyAt;
+        }
+
+        @Override
+        public void on(Input.ReceivedBootstrap input) {
+            receive(input.message());
+        }
+
+        @Override
+        public void on(Input.Received input) {
+            commitLag.received(input.message());
+            joined().raft.step(fitToDisk(joined().raft, input.message()));
+        }
+
+        @Override
+        public void on(Input.Receiving input) {
+            joined().raft.receiving(input.from());
+        }
+
+        @Override
+        public void on(Input.Propose input) {
+            joined().requests.add(input);
+        }
+
+        @Override
+        public void on(Input.Read input) {
+            joined().requests.add(input);
+        }
+
+        @Override
+        public void on(Input.TransferLeadership input) {
+            joined().requests.add(input);
+        }
+
+        @Override
+        public void on(Input.ChangeMembers input) {
+            joined().requests.add(input);
+        }
+
+        @Override
+        public void on(Input.ReadLog input) {
+            readLog(joined().raft, input);
+        }
+
+        @Override
+        public void on(Input.TakeSnapshot input) {
+            joined().snapshots.take(input);
+        }
+
+        @Override
+        public void on(Input.ReadSnapshot input) {
+            joined().snapshots.read(input, now);
+        }
+
+        @Override
+        public void on(Input.SendSnapshot input) {
+            joined().requests.add(input);
+        }
+
+        @Override
+        public void on(Input.Gone input) {
+            joined().raft.gone(input.replica());
+        }
+
+        @Override
+        public void on(Input.Met input) {
+            joined().capabilities.met(input.replica(), input.capabilities());
+        }
+
+        @Override
+        public void on(Input.Removed input) {
+            joined().mustRetire = true;
         }
     }
 

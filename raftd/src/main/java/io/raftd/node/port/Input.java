@@ -15,19 +15,37 @@ import org.jspecify.annotations.Nullable;
 
 /** An event for a node to process: a peer's message, a client's request or a finished disk job. */
 public sealed interface Input {
+    /** Calls the handler's method for this kind of input. */
+    void deliverTo(InputHandler handler);
+
     /** An input from a client. Every request gets exactly one reply. */
     sealed interface Request extends Input {
         Reply<?> reply();
     }
 
     /** A message from another replica. Its entries have already been verified. */
-    record Received(Message message) implements Input {}
+    record Received(Message message) implements Input {
+        @Override
+        public void deliverTo(InputHandler handler) {
+            handler.on(this);
+        }
+    }
 
     /** Part of a message from another replica has arrived, and the rest is still in transit. */
-    record Receiving(ReplicaId from) implements Input {}
+    record Receiving(ReplicaId from) implements Input {
+        @Override
+        public void deliverTo(InputHandler handler) {
+            handler.on(this);
+        }
+    }
 
     /** A message about forming or joining the cluster. */
-    record ReceivedBootstrap(BootstrapMessage message) implements Input {}
+    record ReceivedBootstrap(BootstrapMessage message) implements Input {
+        @Override
+        public void deliverTo(InputHandler handler) {
+            handler.on(this);
+        }
+    }
 
     /**
      * A command for the replicated state machine.
@@ -45,6 +63,11 @@ public sealed interface Input {
         public int bytes() {
             return Entry.HEADER + command.length;
         }
+
+        @Override
+        public void deliverTo(InputHandler handler) {
+            handler.on(this);
+        }
     }
 
     /**
@@ -60,13 +83,23 @@ public sealed interface Input {
         public Read(Query query, boolean stale, Reply<Answer> reply) {
             this(query, stale, reply, Runnable::run);
         }
+
+        @Override
+        public void deliverTo(InputHandler handler) {
+            handler.on(this);
+        }
     }
 
     /**
      * Transfers leadership to {@code target}, or to the best follower if the target is null. The
      * reply is the new leader's term. The request is refused if a different node ends up as leader.
      */
-    record TransferLeadership(@Nullable String target, Reply<Long> reply) implements Request {}
+    record TransferLeadership(@Nullable String target, Reply<Long> reply) implements Request {
+        @Override
+        public void deliverTo(InputHandler handler) {
+            handler.on(this);
+        }
+    }
 
     /**
      * Changes the membership. The reply is sent when the change is committed.
@@ -82,7 +115,12 @@ public sealed interface Input {
             boolean dryRun,
             boolean force,
             Reply<MembershipOutcome> reply)
-            implements Request {}
+            implements Request {
+        @Override
+        public void deliverTo(InputHandler handler) {
+            handler.on(this);
+        }
+    }
 
     /**
      * Takes a snapshot of the applied state, and replies with the newest snapshot. The parameter
@@ -94,6 +132,11 @@ public sealed interface Input {
         public TakeSnapshot(Reply<Snapshot> reply) {
             this(Long.MAX_VALUE, reply);
         }
+
+        @Override
+        public void deliverTo(InputHandler handler) {
+            handler.on(this);
+        }
     }
 
     /**
@@ -103,7 +146,12 @@ public sealed interface Input {
      * with NOT_FOUND if the snapshot is gone.
      */
     record ReadSnapshot(long index, long term, long offset, int maxBytes, Reply<SnapshotPart> reply)
-            implements Request {}
+            implements Request {
+        @Override
+        public void deliverTo(InputHandler handler) {
+            handler.on(this);
+        }
+    }
 
     /**
      * Asks the leader to send its newest snapshot to a peer. Nothing is sent if the peer has
@@ -113,25 +161,55 @@ public sealed interface Input {
      * @param disk the id of the peer's data directory, or null to match the peer by node id alone
      */
     record SendSnapshot(String node, @Nullable UUID disk, Reply<SnapshotSendResult> reply)
-            implements Request {}
+            implements Request {
+        @Override
+        public void deliverTo(InputHandler handler) {
+            handler.on(this);
+        }
+    }
 
     /** A member reports that a committed configuration has removed this replica. */
-    record Removed(String byWhom) implements Input {}
+    record Removed(String byWhom) implements Input {
+        @Override
+        public void deliverTo(InputHandler handler) {
+            handler.on(this);
+        }
+    }
 
     /** A replica of this cluster has reported its capabilities in a handshake. */
-    record Met(ReplicaId replica, PeerCapabilities capabilities) implements Input {}
+    record Met(ReplicaId replica, PeerCapabilities capabilities) implements Input {
+        @Override
+        public void deliverTo(InputHandler handler) {
+            handler.on(this);
+        }
+    }
 
     /**
      * A replica's process seems to have exited. The connection to the replica was reset, and
      * reconnecting failed with "connection refused".
      */
-    record Gone(ReplicaId replica) implements Input {}
+    record Gone(ReplicaId replica) implements Input {
+        @Override
+        public void deliverTo(InputHandler handler) {
+            handler.on(this);
+        }
+    }
 
     /** Reads stored log entries, starting at index {@code from}. See {@link Storage#read}. */
-    record ReadLog(long from, int maxBytes, Reply<List<Entry>> reply) implements Request {}
+    record ReadLog(long from, int maxBytes, Reply<List<Entry>> reply) implements Request {
+        @Override
+        public void deliverTo(InputHandler handler) {
+            handler.on(this);
+        }
+    }
 
     /**
      * A disk job has finished. {@code effect} delivers the job's result or throws its exception.
      */
-    record Completed(Runnable effect) implements Input {}
+    record Completed(Runnable effect) implements Input {
+        @Override
+        public void deliverTo(InputHandler handler) {
+            handler.on(this);
+        }
+    }
 }
