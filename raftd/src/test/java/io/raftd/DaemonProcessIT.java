@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -157,6 +158,7 @@ class DaemonProcessIT {
     }
 
     @Test
+    @Tag("smoke")
     void acknowledgedWritesSurviveSigkill() throws Exception {
         for (int i = 0; i < 3; i++) {
             DaemonProcess process = start(alone()).awaitReady();
@@ -318,6 +320,7 @@ class DaemonProcessIT {
     }
 
     @Test
+    @Tag("smoke")
     void clusterSurvivesLossOfOneNodeOrDisk() throws Exception {
         int[] ports = {port, DaemonProcess.freePort(), DaemonProcess.freePort()};
         DaemonProcess[] nodes = members(ports);

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ class CutOffIT {
     Path temp;
 
     @Test
+    @Tag("smoke")
     void aLeaderWithoutFollowersStepsDownAndAcknowledgesNothing() {
         try (RealCluster cluster = new RealCluster(temp.resolve("playground"));
                 ClusterClient client = cluster.client(Duration.ofSeconds(4))) {

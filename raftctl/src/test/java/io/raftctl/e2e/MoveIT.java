@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.e2e.Launchers.Ended;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -21,6 +22,7 @@ class MoveIT {
      * addresses.
      */
     @Test
+    @Tag("smoke")
     void allMembersFindEachOtherAtTheirNewAddresses() {
         daemons.bootstrap(2);
         daemons.awaitHealthy();

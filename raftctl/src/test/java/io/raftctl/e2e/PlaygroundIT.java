@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,6 +86,7 @@ class PlaygroundIT {
     }
 
     @Test
+    @Tag("smoke")
     void tlsPlaygroundRequiresTheCertificateFromTheEnvCommand(@TempDir Path parent) {
         String dir = "--dir=" + parent.resolve("secured");
         try {

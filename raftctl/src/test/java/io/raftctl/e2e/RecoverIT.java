@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -196,6 +197,7 @@ class RecoverIT {
     }
 
     @Test
+    @Tag("smoke")
     void createsClusterFromSavedSnapshot() throws IOException {
         daemons.bootstrap(1);
         daemons.awaitHealthy();

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -48,6 +49,7 @@ class SnapshotIT {
     private final NumberedKeys large = new NumberedKeys(daemons, "large-", LARGE);
 
     @Test
+    @Tag("smoke")
     void nodeThatNeedsCompactedEntriesReceivesSnapshot() throws IOException {
         daemons.bootstrap(3);
         small.write(MORE_THAN_KEPT);

@@ -9,6 +9,7 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the {@code raftctl snapshot} commands against a real cluster. All nodes must take identical
  * snapshots, and damage to a saved file must be detected.
  */
+@Tag("smoke")
 class SnapshotVerbsIT {
     @TempDir
     Path temp;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ class WipedIT {
     Path temp;
 
     @Test
+    @Tag("smoke")
     void aWipedFollowerNeitherVotesNorAcknowledges() throws IOException {
         try (RealCluster cluster = new RealCluster(temp.resolve("playground"))) {
             cluster.succeed("kv", "put", "a", "1");

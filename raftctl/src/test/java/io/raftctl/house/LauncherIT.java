@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ class LauncherIT {
     }
 
     @Test
+    @Tag("smoke")
     void runsThroughSymlinkFromAnyDirectory() throws Exception {
         checkout.built();
         checkout.with("JAVA_HOME", checkout.java("home", "17.0.1", PRINT_ARGS));
@@ -92,6 +94,7 @@ class LauncherIT {
 
     @ParameterizedTest
     @ValueSource(strings = {CTL, DAEMON})
+    @Tag("smoke")
     void laterArgumentsChangeNothingAboutTheJvm(String program) throws Exception {
         checkout.built();
         checkout.java("jvm/a", "25", "echo \"$CLASSPATH\"; " + PRINT_ARGS);
@@ -229,6 +232,7 @@ class LauncherIT {
     }
 
     @Test
+    @Tag("smoke")
     void concurrentLaunchersBuildOnce() throws Exception {
         checkout.java("jvm/a", "17", PRINT_ARGS);
         var gate = checkout.gate();

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the script {@code publish}, the last step of a build. The script copies the jars of raftd
  * and raftctl to a new directory and points the link {@code target/stage} at that directory.
  */
+@Tag("smoke")
 class PublishIT {
     @TempDir
     private Path machine;

@@ -1,7 +1,7 @@
 package io.raftd.node;
 
-import io.raftd.node.port.InputHandler;
 import static java.util.Objects.requireNonNull;
+
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.NodeStatus.PendingWork;
 import io.raftd.node.NodeStatus.State;
@@ -11,6 +11,7 @@ import io.raftd.node.port.BootstrapMessage.Admitted;
 import io.raftd.node.port.BootstrapMessage.Bootstrapped;
 import io.raftd.node.port.BootstrapMessage.Greeting;
 import io.raftd.node.port.Input;
+import io.raftd.node.port.InputHandler;
 import io.raftd.node.port.Ports;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.Refusal;

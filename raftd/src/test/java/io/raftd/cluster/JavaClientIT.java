@@ -60,6 +60,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -113,6 +114,7 @@ class JavaClientIT {
     }
 
     @Test
+    @Tag("smoke")
     void documentedProgramRunsWithOnlyTheLibraryAndProtobuf(@TempDir Path outside)
             throws Exception {
         String page = Files.readString(Path.of("../raftctl/docs/java.md"));

@@ -41,6 +41,7 @@ class EtcdAnswersIT {
     }
 
     @Test
+    @Tag("smoke")
     void raftdGivesTheRecordedAnswers() throws Exception {
         assertAnswers(recordedCalls(raftd()), Files.readAllLines(RECORDED));
     }

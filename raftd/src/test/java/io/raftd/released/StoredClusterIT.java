@@ -21,6 +21,7 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Starts three voters and a learner on data directories written by an earlier release, and checks
  * that the cluster works. The ports are fixed, because the stored configuration contains them.
  */
+@Tag("smoke")
 class StoredClusterIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
