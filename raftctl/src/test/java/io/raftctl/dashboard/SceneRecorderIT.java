@@ -76,9 +76,9 @@ class SceneRecorderIT {
                 List.of("deploy", "deploy", "deploy", "nightly-report", "schema/migrate")) {
             clients.execute(() -> cli().run("lock", lock, "--", "sleep", "600"));
         }
-        watch(30, SceneRecorderIT::isHealthy);
+        watch(34, SceneRecorderIT::isHealthy);
         lead("n1");
-        watch(20, SceneRecorderIT::isHealthy);
+        watch(12, SceneRecorderIT::isHealthy);
         cluster.get("n1").kill();
         scene("node-dead", 8, view -> view.leaderNode() != null);
         startInBackground("n1");

@@ -38,8 +38,8 @@ public enum Glyph {
     LEADING("▇", "#"),
     /** A lane while its node is down. */
     ABSENT("·", "."),
-    METER_FULL("▇", "#"),
-    METER_EMPTY("▁", "."),
+    METER_FULL("━", "#"),
+    METER_EMPTY("─", "."),
     /** A value in a chart of levels. */
     LEVEL("━", "="),
     /** The bar characters for charts, from lowest to highest. */

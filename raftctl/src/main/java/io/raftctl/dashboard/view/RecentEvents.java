@@ -79,10 +79,9 @@ final class RecentEvents {
         String gap = change.leaderlessMs() == null
                 ? ""
                 : "; no leader for " + LeaderChangeText.leaderless(change);
-        return new Row(
-                change.timeMs(),
-                change.leader(),
-                "won term " + change.term() + ": " + change.why() + gap,
+        String why = change.cause() == LeaderChange.Cause.UNKNOWN ? "" : ": " + change.why();
+        return new Row(change.timeMs(), change.leader(),
+                "won term " + change.term() + why + gap,
                 CellStyle.LEADER);
     }
 

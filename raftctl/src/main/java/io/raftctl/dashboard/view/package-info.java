@@ -1,6 +1,6 @@
 /**
  * The dashboard's seven views. A {@link io.raftctl.dashboard.view.View} derives items from the
- * dashboard state and draws them. A {@link io.raftctl.dashboard.view.Pane} holds the selection and
+ * dashboard state and arranges them in panels. A {@link io.raftctl.dashboard.view.Pane} holds the selection and
  * the filter for one view.
  */
 @NullMarked

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #find} tries one rule after another. Each rule returns null if it does not apply.
  */
 final class CauseFinder {
-    static final String HANDED_OVER = " handed over";
+    private static final String HANDED_OVER = " handed over";
     private static final String STOPPED_ANSWERING = " stopped answering";
 
     private final NavigableMap<Long, TermEvents> terms;

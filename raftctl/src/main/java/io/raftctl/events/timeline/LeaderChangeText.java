@@ -21,34 +21,4 @@ public final class LeaderChangeText {
         Long ms = change.leaderlessMs();
         return ms == null ? "-" : Phrases.duration(ms);
     }
-
-    /** Returns text such as "n1 took over from n2 on request. No leader for 11 ms." */
-    public static String sentence(LeaderChange change) {
-        return headline(change)
-                + (change.leaderlessMs() == null
-                        ? ""
-                        : ". No leader for " + leaderless(change) + ".");
-    }
-
-    /** Returns the first part of {@link #sentence}, such as "n1 took over from n2 on request". */
-    public static String headline(LeaderChange change) {
-        String leader = change.leader();
-        String former = change.former();
-        if (!change.hasLeader()) {
-            return change.sentence();
-        }
-        if (change.why().equals(former + CauseFinder.HANDED_OVER)) {
-            return leader + " took over from " + former + " on request";
-        }
-        if (!leader.equals(former) && change.why().startsWith(former + " ")) {
-            return leader + " replaced " + former + ", which "
-                    + change.why().substring((former + " ").length());
-        }
-        return leader
-                + switch (change.cause()) {
-                    case FIRST_ELECTION -> " won the first election";
-                    case UNKNOWN -> " was elected";
-                    default -> " was elected when " + change.why();
-                };
-    }
 }

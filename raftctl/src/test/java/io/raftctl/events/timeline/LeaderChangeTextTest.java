@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 class LeaderChangeTextTest {
     private final JournalFixture journals = new JournalFixture().firstTerm();
 
-    private List<String> sentences() {
+    private List<String> rows() {
         return ElectionHistory.withLosses(journals.all()).stream()
-                .map(LeaderChangeText::sentence)
+                .map(change -> String.join(", ", LeaderChangeText.leader(change), LeaderChangeText.why(change), LeaderChangeText.leaderless(change)))
                 .toList();
     }
 
@@ -30,41 +30,41 @@ class LeaderChangeTextTest {
                 .campaigns("n2", 2, true)
                 .event("n1", "stepped_down", 1, "reason", "handed_over")
                 .wins("n2", 2, 11, "n1", "n2");
-        assertThat(sentences())
+        assertThat(rows())
                 .containsExactly(
-                        "n1 won the first election",
-                        "n2 took over from n1 on request. No leader for 11 ms.");
+                        "n1, first election, -",
+                        "n2, n1 handed over, 11 ms");
     }
 
     @Test
     void outageStartsAtLastContactOfAnyVoter() {
         journals.silence("n2", 1, "n1", 1000).pause(60_000);
         campaign(61_000).cast("n3", "n2", 2, null, "n1", 278, false).wins("n2", 2, 2, "n2", "n3");
-        assertThat(sentences())
-                .endsWith("n2 replaced n1, which stopped answering. No leader for 280 ms.");
+        assertThat(rows())
+                .endsWith("n2, n1 stopped answering, 280 ms");
     }
 
     @Test
     void lostQuorumLastsUntilVoterComesBack() {
         loseQuorum();
-        assertThat(sentences()).endsWith("n1 stepped down: it lost its quorum");
+        assertThat(rows()).endsWith("none, n2 and n3 were silent: no quorum, -");
         journals.pause(1_239_000).campaigns("n1", 2, false).wins("n1", 2, 2, "n1", "n3");
-        assertThat(sentences())
+        assertThat(rows())
                 .hasSize(3)
-                .endsWith("n1 was elected when n3 came back. No leader for 20m39s.");
+                .endsWith("n1, n3 came back, 20m39s");
     }
 
     @Test
     void isolatedLeaderIsDescribedAsReplacedAfterLosingQuorum() {
         loseQuorum().campaigns("n2", 2, false).wins("n2", 2, 2, "n2", "n3");
-        assertThat(sentences())
-                .endsWith("n2 replaced n1, which lost its quorum. No leader for 2 ms.");
+        assertThat(rows())
+                .endsWith("n2, n1 lost its quorum, 2 ms");
     }
 
     @Test
     void lateStepDownOfFrozenLeaderIsNotListed() {
         campaign(1000).wins("n2", 2, 2, "n2", "n3");
         loseQuorum();
-        assertThat(sentences()).hasSize(2);
+        assertThat(rows()).hasSize(2);
     }
 }
