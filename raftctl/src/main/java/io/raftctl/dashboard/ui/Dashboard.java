@@ -118,7 +118,7 @@ public final class Dashboard {
         latest = state;
         if (!paused) {
             shown = state;
-            panes.forEach(pane -> pane.pinSelection(state));
+            panes.forEach(pane -> pane.update(state));
             if (page != null && !page.update(state)) {
                 page = null;
             }

@@ -125,9 +125,11 @@ public final class Pane<T extends ViewItem> {
 
     /**
      * Remembers which node is selected, so that the cursor stays on that node when other nodes are
-     * added or removed.
+     * added or removed. Also lets go of the previous state, which a hidden pane would keep alive.
      */
-    public void pinSelection(DashboardState state) {
+    public void update(DashboardState state) {
+        cachedState = null;
+        cachedItems = List.of();
         if (!followsEnd) {
             move(state, 0);
         }
