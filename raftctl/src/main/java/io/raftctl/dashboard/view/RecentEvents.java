@@ -80,7 +80,9 @@ final class RecentEvents {
                 ? ""
                 : "; no leader for " + LeaderChangeText.leaderless(change);
         String why = change.cause() == LeaderChange.Cause.UNKNOWN ? "" : ": " + change.why();
-        return new Row(change.timeMs(), change.leader(),
+        return new Row(
+                change.timeMs(),
+                change.leader(),
                 "won term " + change.term() + why + gap,
                 CellStyle.LEADER);
     }

@@ -11,7 +11,11 @@ class LeaderChangeTextTest {
 
     private List<String> rows() {
         return ElectionHistory.withLosses(journals.all()).stream()
-                .map(change -> String.join(", ", LeaderChangeText.leader(change), LeaderChangeText.why(change), LeaderChangeText.leaderless(change)))
+                .map(change -> String.join(
+                        ", ",
+                        LeaderChangeText.leader(change),
+                        LeaderChangeText.why(change),
+                        LeaderChangeText.leaderless(change)))
                 .toList();
     }
 
@@ -30,18 +34,14 @@ class LeaderChangeTextTest {
                 .campaigns("n2", 2, true)
                 .event("n1", "stepped_down", 1, "reason", "handed_over")
                 .wins("n2", 2, 11, "n1", "n2");
-        assertThat(rows())
-                .containsExactly(
-                        "n1, first election, -",
-                        "n2, n1 handed over, 11 ms");
+        assertThat(rows()).containsExactly("n1, first election, -", "n2, n1 handed over, 11 ms");
     }
 
     @Test
     void outageStartsAtLastContactOfAnyVoter() {
         journals.silence("n2", 1, "n1", 1000).pause(60_000);
         campaign(61_000).cast("n3", "n2", 2, null, "n1", 278, false).wins("n2", 2, 2, "n2", "n3");
-        assertThat(rows())
-                .endsWith("n2, n1 stopped answering, 280 ms");
+        assertThat(rows()).endsWith("n2, n1 stopped answering, 280 ms");
     }
 
     @Test
@@ -49,16 +49,13 @@ class LeaderChangeTextTest {
         loseQuorum();
         assertThat(rows()).endsWith("none, n2 and n3 were silent: no quorum, -");
         journals.pause(1_239_000).campaigns("n1", 2, false).wins("n1", 2, 2, "n1", "n3");
-        assertThat(rows())
-                .hasSize(3)
-                .endsWith("n1, n3 came back, 20m39s");
+        assertThat(rows()).hasSize(3).endsWith("n1, n3 came back, 20m39s");
     }
 
     @Test
     void isolatedLeaderIsDescribedAsReplacedAfterLosingQuorum() {
         loseQuorum().campaigns("n2", 2, false).wins("n2", 2, 2, "n2", "n3");
-        assertThat(rows())
-                .endsWith("n2, n1 lost its quorum, 2 ms");
+        assertThat(rows()).endsWith("n2, n1 lost its quorum, 2 ms");
     }
 
     @Test
