@@ -399,7 +399,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn verify -Petcd -Detcd.binary=FILE compares raftd with etcd 3.5.16, and skips all other tests. -->
+      <!-- mvn verify -Petcd -Detcd.binary=FILE compares raftd with etcd 3.5.30, and skips all other tests. -->
       <id>etcd</id>
       <properties>
         <unit.tags>etcd</unit.tags>

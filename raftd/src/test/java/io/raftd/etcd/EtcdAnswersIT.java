@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Compares the answers of a raftd follower with those of etcd 3.5.16. The tests that are tagged
+ * Compares the answers of a raftd follower with those of etcd 3.5.30. The tests that are tagged
  * "etcd" start a real etcd, whose path is given by {@code -Detcd.binary}.
  */
 class EtcdAnswersIT {

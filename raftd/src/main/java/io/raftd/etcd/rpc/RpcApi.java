@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface RpcApi {
     /** The version of etcd whose behaviour the API reproduces. */
-    String ETCD_VERSION = "3.5.16";
+    String ETCD_VERSION = "3.5.30";
 
     /** Returns the size of the largest message that reaches a service. */
     int maxRequestBytes();
