@@ -106,6 +106,19 @@ class EtcdHttpIT {
         cluster.tls("client", "probe", "--role", "monitor");
         assertThat(curlAs("app", PUT_JSON)).endsWith("200");
         assertThat(curlAs("viewer", GET_JSON + " --no-alpn")).contains("'value':'aGk='");
+        // curl offers both versions of HTTP, as some gRPC clients do. Only HTTP/2 carries gRPC.
+        assertThat(curlAs("viewer", GET_JSON + " -i")).startsWith("HTTP/2 200").contains("aGk=");
+        assertThat(curlAs("viewer", GET_JSON + " -i --http1.1")).startsWith("HTTP/1.1 200");
+        Files.write(directory.resolve("empty"), new byte[5]);
+        assertThat(curlAs(
+                        "probe",
+                        "/etcdserverpb.Maintenance/Status -i --data-binary @empty"
+                                + " -H Content-Type:application/grpc"))
+                .contains("grpc-status: 0");
+        assertThat(curlAs("app", "/v3/lease/keepalive -d {'ID':1}{'ID':2}").lines())
+                .hasSize(3)
+                .endsWith("200");
+        assertThat(curlAs("probe", "/nothing")).endsWith("not found\n404");
         assertThat(curlAs("viewer", PUT_JSON)).endsWith(DENIED);
         assertThat(curlAs("probe", GET_JSON)).endsWith(DENIED);
         assertThat(curlAs("app", "/v3/kv/put -d {'key':'eA=='}")).endsWith(DENIED);
@@ -129,6 +142,9 @@ class EtcdHttpIT {
                 directory.resolve("large"),
                 "{\"key\":\"YXBwL2s=\",\"value\":\"" + "A".repeat(2_000_000) + "\"}");
         assertThat(curlAs("app", "/v3/kv/put -H Expect: -d @large")).endsWith("200");
+        assertThat(curlAs("app", "/v3/kv/put --http1.1 -H Expect: -d @large")).endsWith("200");
+        assertThat(curlAs("app", GET_JSON)).hasSizeGreaterThan(2_000_000).endsWith("}200");
+        assertThat(curlAs("app", "/v3/kv/nothing -d @large")).endsWith("501");
 
         GrpcClient app = connect(cluster.as("app").reach(BOUND).tls());
         assertThat(put(app, KEY, 1_500_000)).isPositive();

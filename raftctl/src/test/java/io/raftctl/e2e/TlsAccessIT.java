@@ -262,7 +262,12 @@ class TlsAccessIT {
                 "kv del secret",
                 "kv scan",
                 "snapshot save --overwrite " + backup)) {
-            assertDenied(web, command, "'web'", "only keys that start with 'web/'", "next: ");
+            assertDenied(
+                    web,
+                    command,
+                    "'web'",
+                    "only keys that start with 'web/'",
+                    command.startsWith("snapshot") ? "tls client" : " web/");
         }
         try (ClusterClient client = web.client(ProcessCluster.BOUND)) {
             Scan fromOutside = Scan.newBuilder()

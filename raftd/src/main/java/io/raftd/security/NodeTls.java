@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLHandshakeException;
@@ -161,13 +162,14 @@ public final class NodeTls {
      * Starts TLS on an accepted connection. Do not act on any input from the connection until the
      * future has succeeded. The future may never complete if the connection closes.
      *
-     * @param protocols the supported ALPN names, preferred first
+     * @param selector chooses among the offered ALPN names, on the thread for cryptography
      * @param urgent whether this handshake may overtake others
      */
-    public Future<Caller> accept(Channel channel, List<String> protocols, boolean urgent) {
+    public Future<Caller> accept(
+            Channel channel, Function<List<String>, String> selector, boolean urgent) {
         SSLEngine engine = certificate.inUse().server().newUnverifiedEngine(accepted.tlsVersions);
-        engine.setHandshakeApplicationProtocolSelector((unused, offered) ->
-                protocols.stream().filter(offered::contains).findFirst().orElse(""));
+        engine.setHandshakeApplicationProtocolSelector(
+                (unused, offered) -> selector.apply(offered));
         return secure(channel, engine, Side.CLIENT, urgent);
     }
 

@@ -36,8 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs real handshakes with a node's TLS layer, over channels in memory. */
 class NodeTlsTest {
     private static final ReplicaId SELF = new ReplicaId("n1", new UUID(1, 1));
-    private static final List<String> PROTOCOLS =
-            List.of(TlsCredentials.PEER_ALPN, TlsCredentials.ALPN);
 
     private final CertificateAuthority ca = CertificateAuthority.create(Validity.days(9));
     private final Queue<Runnable> tasks = new ArrayDeque<>();
@@ -54,7 +52,7 @@ class NodeTlsTest {
 
         Connection(NodeTls tls, SSLEngine engine) {
             connections.add(this);
-            caller = tls.accept(node, PROTOCOLS, false);
+            caller = tls.accept(node, offered -> offered.get(0), false);
             other.pipeline().addLast(new SslHandler(engine));
             exchange();
         }

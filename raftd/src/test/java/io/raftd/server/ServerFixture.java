@@ -229,7 +229,10 @@ final class ServerFixture {
 
         @Override
         public TlsStatus tls() {
-            return TlsStatus.newBuilder().setValidUntilMs(Long.MAX_VALUE).build();
+            return TlsStatus.newBuilder()
+                    .setValidUntilMs(Long.MAX_VALUE)
+                    .setRenewByMs(Long.MAX_VALUE)
+                    .build();
         }
 
         @Override

@@ -3,7 +3,6 @@ package io.raftd.etcd.grpc;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +42,9 @@ public final class LinkStream {
     private boolean halfClosing;
     private boolean closed;
 
+    /** Whether the response is complete, and the rest of the request is read and dropped. */
+    private boolean draining;
+
     LinkStream(Http2Link link, int id, OutputQueue output, Receiver receiver) {
         this.link = link;
         this.id = id;
@@ -71,6 +73,25 @@ public final class LinkStream {
     void halfClose() {
         halfClosing = true;
         link.schedule(this);
+    }
+
+    /**
+     * Ends a response without trailers after the queued bytes. The stream stays open until the
+     * request ends too, because curl would take a reset for a failure and drop the response.
+     */
+    public void sendEnd() {
+        draining = true;
+        halfClose();
+        drain();
+    }
+
+    /** Asks for the rest of a request that is already answered, or closes the stream after it. */
+    public void drain() {
+        if (draining && inputEnded && !halfClosing) {
+            close();
+        } else if (draining) {
+            acknowledge();
+        }
     }
 
     /** Ends a response after the queued bytes, and then closes the stream. */
@@ -125,6 +146,7 @@ public final class LinkStream {
             credit -= bytes;
             halfClosing &= !last;
         }
+        drain();
         if (trailers != null && output.isEmpty()) {
             link.writer.headers(id, trailers, true);
             if (inputEnded) {

@@ -14,7 +14,6 @@ import io.raftd.etcd.grpc.GrpcFormat;
 import io.raftd.etcd.grpc.Http2Link;
 import io.raftd.etcd.grpc.LinkStream;
 import io.raftd.etcd.rpc.LargeMessage;
-import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcStatus;
 import java.io.IOException;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * responses and the status to that stream.
  */
 final class GrpcCall extends IncomingCall implements LinkStream.Receiver {
-    private static final Http2Headers RESPONSE = responseHeaders(HttpResponseStatus.OK);
+    private static final Http2Headers RESPONSE = responseHeaders();
     private static final Http2Headers SUCCESS =
             GrpcFormat.withStatus(new DefaultHttp2Headers(), RpcStatus.OK);
 
@@ -36,7 +35,6 @@ final class GrpcCall extends IncomingCall implements LinkStream.Receiver {
 
     private final LinkStream stream;
     private final Http2Headers headers;
-    private HttpResponseStatus httpStatus = HttpResponseStatus.OK;
     private boolean responding;
 
     GrpcCall(RpcConnection connection, Http2Link link, int id, Http2Headers headers) {
@@ -45,33 +43,31 @@ final class GrpcCall extends IncomingCall implements LinkStream.Receiver {
         stream = link.open(id, output, this);
     }
 
-    private static Http2Headers responseHeaders(HttpResponseStatus status) {
+    private static Http2Headers responseHeaders() {
         return new DefaultHttp2Headers()
-                .status(status.codeAsText())
+                .status(HttpResponseStatus.OK.codeAsText())
                 .add(HttpHeaderNames.CONTENT_TYPE, GrpcFormat.CONTENT_TYPE);
     }
 
     /** Starts the method that the headers name, or refuses the call. */
     void route() {
-        AsciiString type = AsciiString.of(headers.get(HttpHeaderNames.CONTENT_TYPE, ""));
         AsciiString path = AsciiString.of(Objects.requireNonNullElse(headers.path(), ""));
         RpcMethod called = connection.server.grpcMethods.get(path);
-        if (!type.startsWith(GrpcFormat.CONTENT_TYPE)) {
-            httpStatus = HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE;
-            close(new RpcStatus(
-                    RpcCode.INVALID_ARGUMENT,
-                    "invalid gRPC request content-type \"" + type + "\""));
-        } else if (called == null) {
+        if (called == null) {
             close(connection.server.api.unknownMethod(path.toString()));
         } else {
-            int bytes = 0;
-            for (Map.Entry<CharSequence, CharSequence> header : headers) {
-                bytes += HEADER_OVERHEAD
-                        + header.getKey().length()
-                        + header.getValue().length();
-            }
-            start(connection.service, called, headers.get(GrpcFormat.TIMEOUT), bytes);
+            start(connection.service, called, headers.get(GrpcFormat.TIMEOUT), heapBytes(headers));
         }
+    }
+
+    static int heapBytes(Http2Headers headers) {
+        int bytes = 0;
+        for (Map.Entry<CharSequence, CharSequence> header : headers) {
+            bytes += HEADER_OVERHEAD
+                    + header.getKey().length()
+                    + header.getValue().length();
+        }
+        return bytes;
     }
 
     @Override
@@ -148,7 +144,7 @@ final class GrpcCall extends IncomingCall implements LinkStream.Receiver {
             stream.sendTrailers(SUCCESS);
         } else {
             stream.sendTrailers(GrpcFormat.withStatus(
-                    responding ? new DefaultHttp2Headers() : responseHeaders(httpStatus), status));
+                    responding ? new DefaultHttp2Headers() : responseHeaders(), status));
         }
     }
 }

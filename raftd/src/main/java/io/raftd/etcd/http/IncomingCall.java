@@ -26,8 +26,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class for a call that this node serves, over gRPC or as JSON over HTTP/1. It passes the
- * call's requests to a service, and enforces the deadline and the memory limits.
+ * The base class for a call that this node serves, over gRPC or as JSON. It passes the call's
+ * requests to a service, and enforces the deadline and the memory limits.
  *
  * <p>A call is open until it has a final status. The call keeps its memory until its output has
  * been written or dropped. The call is then released.
@@ -205,7 +205,7 @@ abstract class IncomingCall implements RpcCall {
      * Reserves memory until the call is released. Fails the call if the memory is not available.
      * Returns whether the call is still open.
      */
-    private boolean reserve(int bytes) {
+    final boolean reserve(int bytes) {
         if (open && (bytes == 0 || connection.account.requests.take(bytes))) {
             reserved += bytes;
         } else {

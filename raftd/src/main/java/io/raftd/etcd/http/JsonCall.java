@@ -11,32 +11,30 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObjectDecoder;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpUtil;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.grpc.GrpcFormat;
 import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcStatus;
-import io.raftd.work.Quota;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of etcd's JSON API, which consists of an HTTP/1 request and its response. In a streaming
- * response, each message is one line of JSON in its own HTTP chunk.
+ * One call of etcd's JSON API, which consists of an HTTP request and its response. In a streaming
+ * response, each message is one line of JSON. A subclass frames the response for its HTTP version.
  */
-final class JsonCall extends IncomingCall {
+abstract class JsonCall extends IncomingCall {
     static final String JSON = "application/json";
     static final String TEXT = "text/plain; charset=utf-8";
 
-    private static final String CRLF = "\r\n";
+    /** Stands for the length of a response that is not known yet. */
+    static final int UNSIZED = -1;
 
-    private final JsonConnection http;
-    private final HttpRequest request;
+    final HttpRequest request;
+
     private final JsonSplitter splitter;
     private boolean streaming;
 
@@ -45,21 +43,23 @@ final class JsonCall extends IncomingCall {
 
     private boolean responding;
 
-    JsonCall(JsonConnection http, HttpRequest request) {
-        super(http);
-        this.http = http;
+    JsonCall(RpcConnection connection, HttpRequest request) {
+        super(connection);
         this.request = request;
-        splitter = new JsonSplitter(http.server.api.maxRequestBytes());
-        if (HttpUtil.is100ContinueExpected(request)) {
-            queue("HTTP/1.1 100 Continue" + CRLF + CRLF);
-        }
+        splitter = new JsonSplitter(connection.server.api.maxRequestBytes());
     }
+
+    abstract void sendHead(HttpResponseStatus status, String type, int length);
+
+    abstract void sendBody(ByteBuf piece);
+
+    abstract void sendEnd();
 
     void begin(RpcMethod called) {
         streaming = called.kind() != RpcMethod.Kind.UNARY;
         unsized = streaming;
         start(
-                http.service,
+                connection.service,
                 called,
                 request.headers().get(GrpcFormat.TIMEOUT),
                 HttpObjectDecoder.DEFAULT_MAX_HEADER_SIZE);
@@ -86,7 +86,7 @@ final class JsonCall extends IncomingCall {
             return null;
         }
         Message message = JsonCodec.parse(json, method().request());
-        GrpcFormat.checkSize(message.getSerializedSize(), http.server.api.maxRequestBytes());
+        GrpcFormat.checkSize(message.getSerializedSize(), connection.server.api.maxRequestBytes());
         fields = splitter.fields();
         return message;
     }
@@ -97,13 +97,6 @@ final class JsonCall extends IncomingCall {
             throw new GrpcException(RpcCode.INVALID_ARGUMENT, "unexpected EOF");
         }
         return method().request();
-    }
-
-    @Override
-    void readMore() {
-        if (!http.channel.config().isAutoRead() && http.isInBody()) {
-            http.requestFlush();
-        }
     }
 
     @Override
@@ -120,20 +113,19 @@ final class JsonCall extends IncomingCall {
     @Override
     PieceEncoder encoder(LargeMessage response) {
         unsized = true;
-        return streaming && isChunked()
-                ? new SingleChunk(response)
-                : new JsonEncoder(
-                        response,
-                        prefix(),
-                        suffix(),
-                        piece -> write(HttpResponseStatus.OK, JSON, piece));
+        return new JsonEncoder(
+                response, prefix(), suffix(), piece -> write(HttpResponseStatus.OK, JSON, piece));
     }
 
-    private String prefix() {
+    final boolean isStreaming() {
+        return streaming;
+    }
+
+    final String prefix() {
         return streaming ? "{\"result\":" : "";
     }
 
-    private String suffix() {
+    final String suffix() {
         return streaming ? "}\n" : "";
     }
 
@@ -143,10 +135,7 @@ final class JsonCall extends IncomingCall {
             write(httpStatus(status.code()), JSON, bytes(error(status)));
         }
         writeHead(HttpResponseStatus.OK, JSON, 0);
-        if (isChunked()) {
-            queue("0" + CRLF + CRLF);
-        }
-        http.requestFlush();
+        sendEnd();
     }
 
     /**
@@ -185,106 +174,23 @@ final class JsonCall extends IncomingCall {
         };
     }
 
-    /**
-     * Returns whether the response is sent in chunks. HTTP/1.0 has no chunks, so an HTTP/1.0 stream
-     * ends when the connection closes.
-     */
-    private boolean isChunked() {
-        return unsized && request.protocolVersion().isKeepAliveDefault();
-    }
-
-    private void write(HttpResponseStatus status, String type, ByteBuf body) {
+    final void write(HttpResponseStatus status, String type, ByteBuf body) {
         writeHead(status, type, body.readableBytes());
         if (request.method().equals(HttpMethod.HEAD)) {
             body.release();
-        } else if (isChunked()) {
-            queue(Integer.toHexString(body.readableBytes()) + CRLF);
-            output.add(body);
-            queue(CRLF);
         } else {
-            output.add(body);
-            http.requestFlush();
+            sendBody(body);
         }
     }
 
-    private void writeHead(HttpResponseStatus status, String type, int length) {
-        if (responding) {
-            return;
+    final void writeHead(HttpResponseStatus status, String type, int length) {
+        if (!responding) {
+            responding = true;
+            sendHead(status, type, unsized ? UNSIZED : length);
         }
-        responding = true;
-        StringJoiner head = new StringJoiner(CRLF, "", CRLF + CRLF)
-                .add("HTTP/1.1 " + status)
-                .add("Content-Type: " + type);
-        if (isChunked()) {
-            head.add("Transfer-Encoding: chunked");
-        } else if (!unsized) {
-            head.add("Content-Length: " + length);
-        }
-        if (status.equals(HttpResponseStatus.METHOD_NOT_ALLOWED)) {
-            head.add("Allow: GET");
-        }
-        if (http.isClosing()) {
-            head.add("Connection: close");
-        }
-        queue(head.toString());
     }
 
-    private void queue(String text) {
-        output.add(bytes(text));
-        http.requestFlush();
-    }
-
-    private static ByteBuf bytes(String text) {
+    static ByteBuf bytes(String text) {
         return Unpooled.wrappedBuffer(text.getBytes(UTF_8));
-    }
-
-    /**
-     * Writes a large message of a stream as one chunk, because some clients parse each chunk by
-     * itself. A first pass learns the chunk's length, unless one piece is all there is.
-     */
-    private final class SingleChunk implements PieceEncoder {
-        private final LargeMessage message;
-        private JsonEncoder pass;
-        private @Nullable ByteBuf piece;
-        private long length;
-        private boolean writing;
-
-        SingleChunk(LargeMessage message) {
-            this.message = message;
-            pass = new JsonEncoder(message, prefix(), suffix(), measured -> {
-                length += measured.readableBytes();
-                piece = measured;
-            });
-        }
-
-        @Override
-        public boolean encode(Quota quota) {
-            boolean complete = pass.encode(quota);
-            ByteBuf last = piece;
-            piece = null;
-            if (writing) {
-                http.requestFlush();
-                if (complete) {
-                    queue(CRLF);
-                }
-                return complete;
-            }
-            if (complete && last != null && last.readableBytes() == length) {
-                write(HttpResponseStatus.OK, JSON, last);
-                return true;
-            }
-            if (complete) {
-                writing = true;
-                writeHead(HttpResponseStatus.OK, JSON, 0);
-                queue(Long.toHexString(length) + CRLF);
-                pass = new JsonEncoder(message, prefix(), suffix(), output::add);
-            }
-            return false;
-        }
-
-        @Override
-        public boolean hasBegun() {
-            return writing;
-        }
     }
 }

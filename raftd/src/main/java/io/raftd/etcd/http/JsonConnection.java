@@ -66,7 +66,7 @@ final class JsonConnection extends RpcConnection {
                 closing |= !valid
                         || !HttpUtil.isKeepAlive(request)
                         || !request.protocolVersion().isKeepAliveDefault();
-                call = new JsonCall(this, request);
+                call = new Http1JsonCall(this, request);
                 JsonRouter.route(call, request);
             } else if (!valid) {
                 ctx.close();

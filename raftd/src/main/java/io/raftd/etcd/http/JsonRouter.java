@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Routes an HTTP/1 request to a method of etcd's JSON API, to {@code /version}, to the metrics, to
- * a health check, or to an error page.
+ * Routes an HTTP request to a method of etcd's JSON API, to {@code /version}, to the metrics, to a
+ * health check, or to an error page.
  */
 final class JsonRouter {
     private static final String VERSION = "{\"etcdserver\":\"%s\",\"etcdcluster\":\"%s.0\"}"

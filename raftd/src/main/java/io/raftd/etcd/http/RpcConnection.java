@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The base class for a client's connection to the etcd-compatible API, over gRPC or as JSON over
- * HTTP/1. It tracks the connection's calls, and flushes their output together.
+ * The base class for a client's connection to the etcd-compatible API, over HTTP/1 or HTTP/2. It
+ * tracks the connection's calls, and flushes their output together.
  */
 abstract class RpcConnection extends ChannelInboundHandlerAdapter {
     /**

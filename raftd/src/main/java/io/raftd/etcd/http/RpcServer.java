@@ -64,7 +64,7 @@ final class RpcServer {
     void serve(Channel channel, Caller caller, boolean http2) {
 
         RpcConnection connection = http2
-                ? new GrpcConnection(this, channel, caller)
+                ? new Http2Connection(this, channel, caller)
                 : new JsonConnection(this, channel, caller);
         connections.add(connection);
         channel.pipeline().addLast(connection.decoder(), connection);

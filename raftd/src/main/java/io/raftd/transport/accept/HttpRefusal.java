@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>A gRPC client gets the reason as the error status of its first call. Sending only an HTTP/2
  * GOAWAY frame is not enough, because the client would hide the reason from its user and reconnect
- * at once.
+ * at once. Any other client gets an HTTP status and the reason as text.
  */
 final class HttpRefusal extends ByteToMessageDecoder {
     enum Kind {
@@ -47,6 +47,7 @@ final class HttpRefusal extends ByteToMessageDecoder {
 
     private final Kind kind;
     private final boolean http2;
+    private final boolean offersHttp1;
     private final String reason;
 
     /**
@@ -55,7 +56,8 @@ final class HttpRefusal extends ByteToMessageDecoder {
      */
     private long ignored = Long.MAX_VALUE;
 
-    HttpRefusal(Kind kind, boolean http2, String reason) {
+    HttpRefusal(Kind kind, boolean http2, boolean offersHttp1, String reason) {
+        this.offersHttp1 = offersHttp1;
         this.kind = kind;
         this.http2 = http2;
         this.reason = TerminalText.escape(reason);
@@ -103,12 +105,21 @@ final class HttpRefusal extends ByteToMessageDecoder {
 
     private void failCall(ChannelHandlerContext ctx, int stream) {
         Http2Headers status = new DefaultHttp2Headers()
-                .status("200")
-                .add("content-type", "application/grpc")
+                .status(offersHttp1 ? kind.httpStatus.substring(0, 3) : "200")
+                .add("content-type", offersHttp1 ? "text/plain; charset=utf-8" : "application/grpc")
                 .add("grpc-status", kind.grpcStatus)
                 .add("grpc-message", URLEncoder.encode(reason, UTF_8).replace('+', ' '));
         try (Http2FrameWriter writer = new DefaultHttp2FrameWriter()) {
-            writer.writeHeaders(ctx, stream, status, 0, true, ctx.newPromise());
+            writer.writeHeaders(ctx, stream, status, 0, !offersHttp1, ctx.newPromise());
+            if (offersHttp1) {
+                writer.writeData(
+                        ctx,
+                        stream,
+                        Unpooled.copiedBuffer(reason + "\n", UTF_8),
+                        0,
+                        true,
+                        ctx.newPromise());
+            }
             writer.writeGoAway(
                     ctx,
                     stream,

@@ -30,12 +30,11 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
     private static final byte TLS_HANDSHAKE = 0x16;
 
     /**
-     * The protocols that the node accepts in a TLS handshake, preferred first. HTTP/1.1 comes
-     * before HTTP/2 (h2), because a client that offers both, such as curl, wants the JSON API. gRPC
-     * clients offer only h2, so they still get HTTP/2.
+     * The protocols that the node accepts in a TLS handshake, preferred first. HTTP/2 (h2) carries
+     * both gRPC and JSON, so it suits every client that offers it.
      */
     private static final List<String> ALPN =
-            List.of(TlsCredentials.PEER_ALPN, TlsCredentials.ALPN, "http/1.1", "h2");
+            List.of(TlsCredentials.PEER_ALPN, TlsCredentials.ALPN, "h2", "http/1.1");
 
     private static final String HTTP2_START = "PRI ";
     private static final Set<String> HTTP_STARTS =
@@ -63,6 +62,9 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
     private boolean secured;
     private boolean discarding;
 
+    /** Whether the client is one for any kind of HTTP, such as curl, and not only for gRPC. */
+    private volatile boolean offersHttp1;
+
     /**
      * Creates a detector.
      *
@@ -84,7 +86,7 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
         if (caller == null && in.isReadable()) {
             if (tls != null && in.getByte(in.readerIndex()) == TLS_HANDSHAKE) {
                 secured = true;
-                caller = tls.accept(ctx.channel(), ALPN, urgent);
+                caller = tls.accept(ctx.channel(), this::selectProtocol, urgent);
                 caller.addListener(done -> detect(ctx));
                 ctx.pipeline().fireChannelRead(in);
                 return;
@@ -93,6 +95,11 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
         }
         super.channelRead(ctx, in);
         detect(ctx);
+    }
+
+    private String selectProtocol(List<String> offered) {
+        offersHttp1 = offered.contains("http/1.1");
+        return ALPN.stream().filter(offered::contains).findFirst().orElse("");
     }
 
     private Future<Caller> acceptPlain(ChannelHandlerContext ctx) {
@@ -159,7 +166,7 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
 
     private void refuse(
             ChannelHandlerContext ctx, HttpRefusal.Kind kind, boolean http2, String reason) {
-        ctx.pipeline().replace(this, null, new HttpRefusal(kind, http2, reason));
+        ctx.pipeline().replace(this, null, new HttpRefusal(kind, http2, offersHttp1, reason));
     }
 
     private void startHttp(ChannelHandlerContext ctx, Future<Caller> result, boolean http2) {
