@@ -253,15 +253,17 @@ class DaemonProcessIT {
 
     @Test
     void aNodeThatJoinsWaitsToBeAdmitted() throws Exception {
-        DaemonProcess process = start(
-                        "--id=n4",
-                        "--listen=127.0.0.1:" + port,
-                        "--data=" + directory.resolve("n4"),
-                        "--join=127.0.0.1:1")
-                .awaitReady();
-        assertThat(process.out()).contains("state=waiting cluster=none");
-        process.awaitLog("raftctl member add n4 127.0.0.1:" + port);
-        assertThat(process.stop()).isZero();
+        try (ServerSocket silent = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
+            DaemonProcess process = start(
+                            "--id=n4",
+                            "--listen=127.0.0.1:" + port,
+                            "--data=" + directory.resolve("n4"),
+                            "--join=127.0.0.1:" + silent.getLocalPort())
+                    .awaitReady();
+            assertThat(process.out()).contains("state=waiting cluster=none");
+            process.awaitLog("raftctl member add n4 127.0.0.1:" + port);
+            assertThat(process.stop()).isZero();
+        }
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.FramePrefix;
 import io.raftd.protocol.wire.MemberInfo;
+import io.raftd.protocol.wire.Refused;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Status;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fake raftd node on a loopback port. It performs the client handshake and passes each request to
@@ -53,6 +55,7 @@ public final class FakeNode implements Closeable {
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private volatile UnaryOperator<Message> filter = UnaryOperator.identity();
+    private volatile @Nullable String denial;
 
     /** Starts to listen on {@code port}. Port 0 picks any free port. */
     FakeNode(String id, ByteString disk, int port, FakeCluster cluster) throws IOException {
@@ -66,6 +69,11 @@ public final class FakeNode implements Closeable {
     /** Passes every message through {@code change} before the node sends it. */
     void rewrite(UnaryOperator<Message> change) {
         filter = change;
+    }
+
+    /** Makes the node deny new connections with this message. */
+    public void deny(String message) {
+        denial = message;
     }
 
     public String id() {
@@ -125,6 +133,15 @@ public final class FakeNode implements Closeable {
         try (socket;
                 DataInputStream in = new DataInputStream(socket.getInputStream())) {
             read(in);
+            if (denial != null) {
+                Refused refused = Refused.newBuilder()
+                        .setCode(ErrorCode.DENIED.number())
+                        .setMessage(denial)
+                        .build();
+                socket.getOutputStream()
+                        .write(Frame.encode(FrameKind.REFUSED, 0, refused, Frame.EMPTY));
+                return;
+            }
             Message welcome = filter.apply(cluster.welcome(this));
             socket.getOutputStream()
                     .write(Frame.encode(FrameKind.WELCOME, 0, welcome, Frame.EMPTY));

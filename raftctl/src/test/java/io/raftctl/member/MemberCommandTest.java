@@ -111,4 +111,15 @@ class MemberCommandTest {
         assertThat(cluster.cli().run("member", "can-stop", "n2").err())
                 .contains("next: raftctl doctor");
     }
+
+    @Test
+    void canStopNamesTheMissingCertificateHalfwayToTls() {
+        cluster.node(1).deny("the node requires TLS; next: run again with --tls DIR");
+        cluster.node(2).deny("the node requires TLS; next: run again with --tls DIR");
+        var result = cluster.cli().run("member", "can-stop", "n3");
+        assertThat(result.exit()).isEqualTo(8);
+        assertThat(result.err())
+                .contains("cannot ask n1: the node requires TLS", "--tls DIR")
+                .doesNotContain("no leader");
+    }
 }
