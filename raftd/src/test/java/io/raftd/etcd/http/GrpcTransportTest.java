@@ -216,7 +216,7 @@ class GrpcTransportTest {
     @Test
     void unreadLargeAnswerTakesLittleMemoryAndEndsAtItsDeadline() throws Exception {
         raw.open(1, "/List", "100S");
-        PutRequest gigabyte = message(10_000).toBuilder().setLease(100_000).build();
+        PutRequest gigabyte = message(4000).toBuilder().setLease(250_000).build();
         raw.send(
                 Http2FrameTypes.DATA,
                 Http2Flags.END_STREAM,
