@@ -6,21 +6,26 @@ import io.raftd.etcd.wire.CompactionRequest;
 import io.raftd.etcd.wire.CompactionResponse;
 import io.raftd.etcd.wire.DeleteRangeRequest;
 import io.raftd.etcd.wire.PutRequest;
+import io.raftd.etcd.wire.PutResponse;
 import io.raftd.etcd.wire.RangeRequest;
 import io.raftd.etcd.wire.RangeResponse;
 import io.raftd.etcd.wire.RequestOp;
+import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.etcd.wire.TxnRequest;
 import io.raftd.etcd.wire.TxnResponse;
+import io.raftd.keys.KeyRange;
+import io.raftd.kv.command.Declined;
 import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Request;
+import io.raftd.read.KeySource;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves etcd's KV service. Every call except a compaction is translated to a transaction in
- * raftd's own protocol.
+ * Serves etcd's KV service. Writes become transactions of raftd's own protocol, and reads are
+ * answered from views of this node's store.
  */
 final class KvService {
 
@@ -38,9 +43,29 @@ final class KvService {
     private static void range(
             EtcdCall call, RangeRequest request, @Nullable Consumer<Message> consumer) {
         if (admit(call, KvValidation.check(request))) {
-            new TxnCall(call, only(RequestOp.newBuilder().setRequestRange(request)), true, consumer)
-                    .read(request.getSerializable() && call.backend().allowsStaleRead());
+            call.whenCurrent(
+                    KvTranslation.single(KvTranslation.range(request)),
+                    request.getSerializable() && call.backend().allowsStaleRead(),
+                    () -> EtcdRead.whenDue(call, consumer, read -> select(read, request)));
         }
+    }
+
+    private static EtcdRead.Answer select(EtcdRead read, RangeRequest request) {
+        long newest = read.reader.revision();
+        long revision = request.getRevision() > 0 ? request.getRevision() : newest;
+        Declined declined = revision == newest ? null : read.reader.check(revision);
+        if (declined != null) {
+            return quota -> {
+                read.fail(EtcdErrors.of(declined));
+                return null;
+            };
+        }
+        KeyRange keys = new KeyRange(
+                request.getKey().toByteArray(), request.getRangeEnd().toByteArray());
+        RangeSelection selection =
+                new RangeSelection(read, request, KeySource.at(read.reader, revision, keys), true);
+        ResponseHeader header = read.call.header(newest);
+        return quota -> selection.prepare(quota) ? selection.response(header) : null;
     }
 
     private static TxnRequest only(RequestOp.Builder op) {
@@ -54,8 +79,16 @@ final class KvService {
         EtcdCall putting = request.getIgnoreValue() && request.getLease() != 0
                 ? blamingLeaseFirst(call, request.getLease())
                 : call;
-        new TxnCall(putting, only(RequestOp.newBuilder().setRequestPut(request)), true, null)
-                .write();
+        if (request.getPrevKv()) {
+            new TxnCall(putting, only(RequestOp.newBuilder().setRequestPut(request)), true, null)
+                    .write();
+        } else {
+            putting.ask(
+                    KvTranslation.single(KvTranslation.put(request)),
+                    response -> call.reply(PutResponse.newBuilder()
+                            .setHeader(call.header(response.getTxn().getRevision()))
+                            .build()));
+        }
     }
 
     /**

@@ -12,6 +12,7 @@ import io.raftd.etcd.wire.RequestOp;
 import io.raftd.etcd.wire.TxnRequest;
 import io.raftd.kv.command.Item;
 import io.raftd.protocol.wire.KeySpan;
+import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
 import java.util.List;
 
@@ -84,14 +85,10 @@ final class KvTranslation {
     }
 
     private static Txn.Op.Builder op(RequestOp op) {
-        RangeRequest range = op.getRequestRange();
+
         DeleteRangeRequest delete = op.getRequestDeleteRange();
         return switch (op.getRequestCase()) {
-            case REQUEST_RANGE ->
-                Txn.Op.newBuilder()
-                        .setRange(Txn.Range.newBuilder()
-                                .setKeys(span(range.getKey(), range.getRangeEnd()))
-                                .setRevision(Math.max(0, range.getRevision())));
+            case REQUEST_RANGE -> range(op.getRequestRange());
             case REQUEST_PUT -> put(op.getRequestPut());
             case REQUEST_DELETE_RANGE ->
                 Txn.Op.newBuilder()
@@ -103,7 +100,20 @@ final class KvTranslation {
         };
     }
 
-    private static Txn.Op.Builder put(PutRequest request) {
+    /** Returns the request for a transaction of one operation. */
+    static Request single(Txn.Op.Builder op) {
+        return Request.newBuilder().setTxn(Txn.newBuilder().addThen(op)).build();
+    }
+
+    /** Translates which keys a request reads. Its limit, filters and order are left out. */
+    static Txn.Op.Builder range(RangeRequest request) {
+        return Txn.Op.newBuilder()
+                .setRange(Txn.Range.newBuilder()
+                        .setKeys(span(request.getKey(), request.getRangeEnd()))
+                        .setRevision(Math.max(0, request.getRevision())));
+    }
+
+    static Txn.Op.Builder put(PutRequest request) {
         Txn.Put.Builder put = Txn.Put.newBuilder()
                 .setKey(request.getKey())
                 .setValue(request.getValue())

@@ -48,6 +48,10 @@ final class RangeSelection {
 
     /** Continues as {@link EtcdRead.Answer#prepare} does. Returns whether a response can be had. */
     boolean prepare(Quota quota) {
+        if (request.getRangeEnd().isEmpty() && !request.getCountOnly() && !isFiltered()) {
+            // The most common read needs no second search to count its one key.
+            return pairs.collect(quota);
+        }
         counting = counting == null ? source.count() : counting;
         while (!counting.isDone()) {
             if (quota.isUsedUp()) {
@@ -105,6 +109,7 @@ final class RangeSelection {
                 more = true;
                 return null;
             }
+            count = Math.max(count, seen[0]);
             KeyValuePair.Builder pair = KvTranslation.pair(item.apply(element));
             return (request.getKeysOnly() ? pair.clearValue() : pair).build();
         });
@@ -112,16 +117,19 @@ final class RangeSelection {
 
     /** Without a filter or a sort order, etcd sorts only the first {@code limit + 1} keys. */
     private Walk<KeyCursor> matching() {
-        boolean filters = request.getMinModRevision() != 0
-                || request.getMaxModRevision() != 0
-                || request.getMinCreateRevision() != 0
-                || request.getMaxCreateRevision() != 0;
-        if (filters) {
+        if (isFiltered()) {
             return source.keys().map(key -> matches(key) ? key : null);
         }
         return request.getSortOrder() == SortOrder.NONE
                 ? source.keys().limit(limit + 1)
                 : source.keys();
+    }
+
+    private boolean isFiltered() {
+        return request.getMinModRevision() != 0
+                || request.getMaxModRevision() != 0
+                || request.getMinCreateRevision() != 0
+                || request.getMaxCreateRevision() != 0;
     }
 
     private boolean matches(KeyCursor key) {
