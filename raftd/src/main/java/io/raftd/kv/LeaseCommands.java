@@ -133,7 +133,10 @@ record LeaseCommands(KeySpace keys) {
                 return keys.endRevision(quota);
             }
             quota.spend(Quota.KEY + key.length);
-            keys.delete(key);
+            if (!keys.delete(key)) {
+                throw new IllegalStateException(
+                        "lease " + Long.toHexString(lease) + " lists a key that does not exist");
+            }
         }
         return false;
     }
