@@ -48,7 +48,7 @@ public final class DaemonProcess implements AutoCloseable {
                 JAVA,
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
-                "-Xmx128m",
+                "-Xmx" + System.getProperty("daemon.heap", "128m"),
                 "-Xshare:auto",
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",

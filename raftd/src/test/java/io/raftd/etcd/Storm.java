@@ -1,0 +1,183 @@
+package io.raftd.etcd;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+import static io.raftd.etcd.EtcdTestClient.BOUND;
+import static io.raftd.etcd.EtcdTestClient.prefix;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.raftd.client.ClientOptions;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.Outcome;
+import io.raftd.etcd.grpc.GrpcException;
+import io.raftd.etcd.wire.DeleteRangeRequest;
+import io.raftd.etcd.wire.PutRequest;
+import io.raftd.etcd.wire.RangeRequest;
+import io.raftd.etcd.wire.RangeResponse;
+import io.raftd.etcd.wire.TxnRequest;
+import io.raftd.etcd.wire.TxnResponse;
+import io.raftd.etcd.wire.WatchCreateRequest;
+import io.raftd.etcd.wire.WatchRequest;
+import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Scan;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+
+/**
+ * One client of {@link StormIT}. Each step makes a random heavy request, which may be refused.
+ *
+ * @param outcomes counts how the steps have ended
+ */
+record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes) {
+    private static final int LARGEST_VALUE = (1536 << 10) - 128;
+    private static final int OPERATIONS = 128;
+
+    /** The errors that name a limit, or that a paused node explains. */
+    private static final List<String> EXPECTED = List.of(
+            "too many",
+            "space exceeded",
+            "compacted",
+            "timed out",
+            "no leader",
+            "deadline",
+            "no answer within",
+            "connection");
+
+    private enum Step {
+        LARGEST_PUT,
+        QUEUED_TRANSACTIONS,
+        LIST_ALL,
+        COUNT_ALL,
+        DELETE_WITH_VALUES,
+        REVOKE_MANY_KEYS,
+        CROWD_OF_WATCHES,
+        STALLED_JSON_READER,
+        NATIVE_PUT_AND_SCAN
+    }
+
+    void step() throws Exception {
+        Step step = Step.values()[random.nextInt(Step.values().length)];
+        Endpoint node = nodes.get(random.nextInt(nodes.size()));
+        String outcome = "ok";
+        try (EtcdTestClient client = EtcdTestClient.connect(node)) {
+            client.grpc().limitResponses(Integer.MAX_VALUE);
+            run(step, node, client);
+        } catch (GrpcException e) {
+            outcome = String.valueOf(e.getMessage());
+            assertThat(outcome).as("%s", step).containsAnyOf(EXPECTED.toArray(String[]::new));
+        } catch (IOException paused) {
+            outcome = "no connection";
+        }
+        outcomes.merge(step + ": " + outcome.replaceAll("[0-9]+", "N"), 1, Integer::sum);
+    }
+
+    private void run(Step step, Endpoint node, EtcdTestClient client) throws Exception {
+        String area = "storm/" + random.nextInt(4) + "/";
+        switch (step) {
+            case LARGEST_PUT -> client.put(area + "large", LARGEST_VALUE);
+            case QUEUED_TRANSACTIONS -> write(client, area, 0, 2000);
+            case LIST_ALL ->
+                client.range(prefix("data/").setKeysOnly(random.nextBoolean()).build());
+            case COUNT_ALL -> {
+                RangeRequest count = prefix("").setCountOnly(true).build();
+                List<CompletableFuture<?>> calls = new ArrayList<>();
+                for (int i = 0; i < 500; i++) {
+                    calls.add(client.grpc()
+                            .callAsync("/etcdserverpb.KV/Range", count, RangeResponse.parser()));
+                }
+                await(calls);
+            }
+            case DELETE_WITH_VALUES ->
+                client.delete(DeleteRangeRequest.newBuilder()
+                        .setKey(copyFromUtf8(area))
+                        .setRangeEnd(prefix(area).getRangeEnd())
+                        .setPrevKv(true)
+                        .build());
+            case REVOKE_MANY_KEYS -> {
+                long lease = client.grant(0, 30).getID();
+                write(client, area, lease, 50);
+                client.revoke(lease);
+            }
+            case CROWD_OF_WATCHES -> watch(client, area);
+            case STALLED_JSON_READER -> stall(node, client, area);
+            case NATIVE_PUT_AND_SCAN -> useOwnProtocol(area);
+        }
+    }
+
+    /** Starts all transactions at once. They write at most 6,400 different keys. */
+    private static void write(EtcdTestClient client, String area, long lease, int transactions)
+            throws Exception {
+        List<CompletableFuture<?>> calls = new ArrayList<>();
+        for (int t = 0; t < transactions; t++) {
+            TxnRequest.Builder txn = TxnRequest.newBuilder();
+            for (int i = 0; i < OPERATIONS; i++) {
+                txn.addSuccessBuilder()
+                        .setRequestPut(PutRequest.newBuilder()
+                                .setKey(copyFromUtf8(area + t % 50 + "/" + i))
+                                .setLease(lease));
+            }
+            calls.add(client.grpc()
+                    .callAsync("/etcdserverpb.KV/Txn", txn.build(), TxnResponse.parser()));
+        }
+        await(calls);
+    }
+
+    private static void await(List<CompletableFuture<?>> calls) throws Exception {
+        try {
+            CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new)).get(300, SECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof GrpcException refused ? refused : e;
+        }
+    }
+
+    /** Writes under watches that start in the past, and whose events nobody reads. */
+    private static void watch(EtcdTestClient client, String area) throws Exception {
+        WatchRequest create = WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder()
+                        .setKey(copyFromUtf8("storm/"))
+                        .setRangeEnd(prefix("storm/").getRangeEnd())
+                        .setPrevKv(true)
+                        .setStartRevision(
+                                Math.max(1, client.status().getHeader().getRevision() - 20)))
+                .build();
+        try (var stream = client.watches()) {
+            for (int i = 0; i < 3000; i++) {
+                stream.send(create);
+            }
+            write(client, area, 0, 20);
+        }
+    }
+
+    /** Asks for every key as JSON, and overwrites keys instead of reading the answer. */
+    private static void stall(Endpoint node, EtcdTestClient client, String area) throws Exception {
+        String body = "{\"key\":\"AA==\",\"range_end\":\"AA==\"}";
+        String request = "POST /v3/kv/range HTTP/1.1\r\nContent-Length: " + body.length()
+                + "\r\n\r\n" + body;
+        try (Socket socket = new Socket(node.host(), node.port());
+                OutputStream out = socket.getOutputStream()) {
+            out.write(request.getBytes(StandardCharsets.US_ASCII));
+            write(client, area, 0, 200);
+        }
+    }
+
+    private void useOwnProtocol(String area) {
+        try (ClusterClient own = new ClusterClient(new ClientOptions(nodes, BOUND, BOUND))) {
+            Outcome put = own.put(
+                    copyFromUtf8(area + "large"), ByteString.copyFrom(new byte[LARGEST_VALUE]));
+            assertThat(put.code()).as(put.message()).isIn(ErrorCode.OK, ErrorCode.STATE_FULL);
+            Outcome scan =
+                    own.scan(Scan.newBuilder().setPrefix(copyFromUtf8("data/")).build());
+            assertThat(scan.code()).as(scan.message()).isEqualTo(ErrorCode.OK);
+        }
+    }
+}

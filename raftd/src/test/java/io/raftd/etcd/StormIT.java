@@ -1,0 +1,169 @@
+package io.raftd.etcd;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+import static io.raftd.etcd.EtcdTestClient.BOUND;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.raftd.DaemonProcess;
+import io.raftd.client.ClientOptions;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.Outcome;
+import io.raftd.etcd.wire.LockRequest;
+import io.raftd.etcd.wire.LockResponse;
+import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Status;
+import io.raftd.protocol.wire.StatusQuery;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Throws heavy requests at three nodes whose store is 95 % full, and pauses a follower now and
+ * then. No node may end, the leader must stay, a plain client must be served, and a lock must stay
+ * with its holder.
+ */
+@Tag("storm")
+class StormIT {
+    private static final long SECONDS = Long.getLong("storm.seconds", 900);
+    private static final long SEED = Long.getLong("storm.seed", 1);
+    private static final String ELECTION_TIMEOUT =
+            System.getProperty("storm.electionTimeout", "1s");
+    private static final String LOCK = "/v3lockpb.Lock/Lock";
+    private static final int CLIENTS = 4;
+    private static final int VALUE_BYTES = 64 << 10;
+    private static final long ROUNDS_PER_PAUSE = 20;
+    private static final Duration ROUND = Duration.ofMillis(500);
+    private static final Request STATUS =
+            Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
+
+    @TempDir
+    private Path directory;
+
+    private final List<Endpoint> nodes = new ArrayList<>();
+    private final List<DaemonProcess> daemons = new ArrayList<>();
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Map<String, Integer> outcomes = new ConcurrentSkipListMap<>();
+
+    @AfterEach
+    void stop() {
+        threads.shutdownNow();
+        outcomes.forEach((outcome, count) -> System.out.println(count + " x " + outcome));
+        daemons.stream()
+                .filter(d -> !d.isAlive())
+                .forEach(d -> System.out.println(d.out() + d.err()));
+        daemons.forEach(DaemonProcess::close);
+    }
+
+    @Test
+    void noRequestHurtsTheCluster() throws Exception {
+        start();
+        try (ClusterClient plain = new ClusterClient(new ClientOptions(nodes, BOUND, BOUND))) {
+            assertThat(plain.put(copyFromUtf8("plain"), copyFromUtf8("x")).ok()).isTrue();
+            Status before = status(plain);
+            int leader = Integer.parseInt(before.getLeader().substring(1));
+            try (EtcdTestClient client = EtcdTestClient.connect(nodes.get(leader))) {
+                for (long i = 0; i < before.getStateLimit() * 0.95 / (VALUE_BYTES + 140); i++) {
+                    client.put("data/" + i, VALUE_BYTES);
+                }
+                client.grant(1, 60);
+                client.grant(2, 60);
+                LockResponse held = client.grpc().call(LOCK, lock(1), LockResponse.parser());
+                var rival = client.grpc().stream(LOCK, LockResponse.parser());
+                rival.send(lock(2));
+                rival.halfClose();
+                List<Future<?>> storms = startStorms();
+                for (long round = 1; !storms.stream().allMatch(Future::isDone); round++) {
+                    Outcome put = plain.put(copyFromUtf8("plain"), copyFromUtf8("x"));
+                    assertThat(put.code()).as(put.message()).isEqualTo(ErrorCode.OK);
+                    assertThat(client.keepAlive(1).getTTL()).isPositive();
+                    assertThat(client.keepAlive(2).getTTL()).isPositive();
+                    assertThatThrownBy(
+                                    () -> rival.next(Duration.ZERO), "the second Lock call waits")
+                            .hasMessageStartingWith("no answer");
+                    assertThat(daemons).allMatch(DaemonProcess::isAlive);
+                    rest(round, daemons.get((leader + 1) % nodes.size()));
+                }
+                for (Future<?> storm : storms) {
+                    storm.get();
+                }
+                assertThat(plain.get(held.getKey(), false).ok()).isTrue();
+            }
+            assertThat(status(plain).getTerm()).isEqualTo(before.getTerm());
+            assertThat(daemons).allMatch(DaemonProcess::isAlive);
+        }
+    }
+
+    private static Status status(ClusterClient client) {
+        return client.call(STATUS, copyFromUtf8("")).response().getStatus();
+    }
+
+    /** Paces the plain client. Sometimes a follower stands still meanwhile. */
+    private static void rest(long round, DaemonProcess follower) throws Exception {
+        boolean pause = round % ROUNDS_PER_PAUSE == 0;
+        if (pause) {
+            follower.signal("STOP");
+        }
+        Thread.sleep(ROUND.toMillis() * (pause ? 6 : 1));
+        if (pause) {
+            follower.signal("CONT");
+        }
+    }
+
+    private void start() throws Exception {
+        for (int i = 0; i < 3; i++) {
+            nodes.add(new Endpoint("127.0.0.1", DaemonProcess.freePort()));
+        }
+        String members = IntStream.range(0, 3)
+                .mapToObj(i -> "n" + i + "=" + nodes.get(i))
+                .collect(joining(","));
+        for (int i = 0; i < 3; i++) {
+            daemons.add(new DaemonProcess(
+                    directory,
+                    "n" + i,
+                    "--id=n" + i,
+                    "--listen=" + nodes.get(i),
+                    "--data=" + directory.resolve("n" + i),
+                    "--election-timeout=" + ELECTION_TIMEOUT,
+                    "--bootstrap=" + members));
+        }
+        daemons.forEach(DaemonProcess::awaitReady);
+    }
+
+    private static LockRequest lock(long lease) {
+        return LockRequest.newBuilder()
+                .setName(copyFromUtf8("job"))
+                .setLease(lease)
+                .build();
+    }
+
+    private List<Future<?>> startStorms() {
+        long end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
+        List<Future<?>> storms = new ArrayList<>();
+        for (int i = 0; i < CLIENTS; i++) {
+            Storm storm = new Storm(nodes, new Random(SEED + i), outcomes);
+            storms.add(threads.submit(() -> {
+                while (System.nanoTime() - end < 0) {
+                    storm.step();
+                }
+                return null;
+            }));
+        }
+        return storms;
+    }
+}
