@@ -3,6 +3,7 @@ package io.raftctl.offline;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.StateCodec;
+import io.raftd.node.ClusterIds;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.storage.file.DiskFiles;
@@ -113,7 +114,7 @@ public record NewCluster(String id, String disk) {
             throws IOException {
         SnapshotHeader header = new SnapshotReader(file.rewind()).header();
         ReplicaId self = new ReplicaId(node, UUID.randomUUID());
-        UUID cluster = UUID.randomUUID();
+        UUID cluster = ClusterIds.successor(UUID.randomUUID(), header.cluster());
         new RestoredCluster(self, address, cluster, header.cluster(), header.point())
                 .write(into, out -> copy(file, verified, bump, out), UUID::randomUUID);
         return new NewCluster(cluster.toString(), self.disk().toString());

@@ -9,6 +9,7 @@ import io.raftctl.offline.InputFile;
 import io.raftctl.output.OutputFormat;
 import io.raftctl.output.TextPage;
 import io.raftctl.output.TextStyle;
+import io.raftd.node.ClusterIds;
 import io.raftd.text.Phrases;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -122,12 +123,24 @@ final class RecoverPlanCommand extends Verb implements Callable<Integer>, Parser
                 .toList();
     }
 
+    private static UUID clusterId(Survivor survivor) {
+        String id = survivor.replica().cluster();
+        try {
+            return UUID.fromString(id);
+        } catch (IllegalArgumentException e) {
+            throw Failure.usage("the survey of " + survivor.node() + " has the invalid clusterId '"
+                            + id + "'")
+                    .withNext("raftctl recover survey --help");
+        }
+    }
+
     @Override
     public Integer call() {
         Path file = planFile();
         Path target = InputFile.isStream(file) ? null : AtomicFile.target(file, overwrite);
         RecoveryPlan plan = RecoveryPlan.of(surveys());
-        String cluster = UUID.randomUUID().toString();
+        UUID parent = clusterId(plan.chosen());
+        String cluster = ClusterIds.successor(UUID.randomUUID(), parent).toString();
         byte[] bytes = PlanFile.of(plan, cluster).getBytes(StandardCharsets.UTF_8);
         PlanDocument document = new PlanDocument(plan, cluster, file);
         if (target == null) {

@@ -23,6 +23,13 @@ public final class ClusterIds {
         return new UUID(high | featureLevel, random.getLeastSignificantBits());
     }
 
+    /** Returns the id for a cluster that is restored from {@code parent}. It keeps the level. */
+    public static UUID successor(UUID random, UUID parent) {
+        return parent.version() == CUSTOM_VERSION
+                ? founded(random, automaticLevel(parent))
+                : random;
+    }
+
     /** Returns the highest feature level to which the cluster rises without an operator. */
     public static int automaticLevel(UUID cluster) {
         int marked = (int) (cluster.getMostSignificantBits() & LEVEL_BITS);

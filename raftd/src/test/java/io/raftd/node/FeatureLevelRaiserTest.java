@@ -51,6 +51,14 @@ class FeatureLevelRaiserTest {
     }
 
     @Test
+    void aRestoredClusterRisesAsFarAsItsParent() {
+        UUID parent = ClusterIds.founded(new UUID(1, 1), 3);
+        assertThat(usableLevel(ClusterIds.successor(RANDOM, parent), 2, 3)).isEqualTo(3);
+        assertThat(usableLevel(ClusterIds.successor(RANDOM, new UUID(1, 1)), 2, 3))
+                .isEqualTo(2);
+    }
+
+    @Test
     void anUpgradedClusterWaitsForTheOperator() {
         assertThat(usableLevel(RANDOM, 1, 3)).isEqualTo(2);
         assertThat(usableLevel(RANDOM, 2, 3)).isEqualTo(2);
