@@ -114,7 +114,12 @@ final class LeasesRevokeCommand extends Verb implements Callable<Integer> {
                 if (failed != null) {
                     throw revoked.isEmpty() ? Failure.of(failed) : partlyDone(revoked, failed);
                 }
-                progress.show(from + batch.size(), leases.size(), "Revoking leases");
+                if (from + AT_ONCE < leases.size()) {
+                    progress.show(
+                            from + AT_ONCE,
+                            leases.size(),
+                            "Revoked " + revoked.size() + " of " + leases.size() + " leases");
+                }
             }
         }
         return revoked;
