@@ -89,7 +89,7 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
             case LIST_ALL ->
                 client.range(prefix("data/").setKeysOnly(random.nextBoolean()).build());
             case COUNT_ALL -> {
-                RangeRequest count = prefix("").setCountOnly(true).build();
+                RangeRequest count = prefix("data/").setCountOnly(true).build();
                 List<CompletableFuture<?>> calls = new ArrayList<>();
                 for (int i = 0; i < 500; i++) {
                     calls.add(client.grpc()
