@@ -9,7 +9,6 @@ import io.raftctl.offline.InputFile;
 import io.raftctl.output.OutputFormat;
 import io.raftctl.output.TextPage;
 import io.raftctl.output.TextStyle;
-import io.raftd.node.ClusterIds;
 import io.raftd.text.Phrases;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -17,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -123,24 +121,12 @@ final class RecoverPlanCommand extends Verb implements Callable<Integer>, Parser
                 .toList();
     }
 
-    private static UUID clusterId(Survivor survivor) {
-        String id = survivor.replica().cluster();
-        try {
-            return UUID.fromString(id);
-        } catch (IllegalArgumentException e) {
-            throw Failure.usage("the survey of " + survivor.node() + " has the invalid clusterId '"
-                            + id + "'")
-                    .withNext("raftctl recover survey --help");
-        }
-    }
-
     @Override
     public Integer call() {
         Path file = planFile();
         Path target = InputFile.isStream(file) ? null : AtomicFile.target(file, overwrite);
         RecoveryPlan plan = RecoveryPlan.of(surveys());
-        UUID parent = clusterId(plan.chosen());
-        String cluster = ClusterIds.successor(UUID.randomUUID(), parent).toString();
+        String cluster = plan.newClusterId();
         byte[] bytes = PlanFile.of(plan, cluster).getBytes(StandardCharsets.UTF_8);
         PlanDocument document = new PlanDocument(plan, cluster, file);
         if (target == null) {

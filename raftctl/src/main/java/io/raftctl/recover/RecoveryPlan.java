@@ -2,6 +2,7 @@ package io.raftctl.recover;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.recover.Survivor.MemberInfo;
+import io.raftd.node.ClusterIds;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * Chooses the surviving node from which a new cluster starts after a loss of quorum, and determines
@@ -223,5 +225,18 @@ record RecoveryPlan(
         all.addAll(chosen.membership().learners());
         all.remove(chosen.member());
         return all;
+    }
+
+    /** Draws the id of the recovered cluster. */
+    String newClusterId() {
+        String parent = chosen().replica().cluster();
+        try {
+            return ClusterIds.successor(UUID.randomUUID(), UUID.fromString(parent))
+                    .toString();
+        } catch (IllegalArgumentException e) {
+            throw Failure.usage("the survey of " + chosen().node() + " has the invalid clusterId '"
+                            + parent + "'")
+                    .withNext("raftctl recover survey --help");
+        }
     }
 }

@@ -24,9 +24,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +50,7 @@ class StormIT {
     private static final int CLIENTS = 4;
     private static final int VALUE_BYTES = 64 << 10;
     private static final long ROUNDS_PER_PAUSE = 20;
+    private static final long PAUSED_ROUNDS = 6;
     private static final Duration ROUND = Duration.ofMillis(500);
     private static final Request STATUS =
             Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
@@ -57,6 +60,7 @@ class StormIT {
 
     private final List<Endpoint> nodes = new ArrayList<>();
     private final List<DaemonProcess> daemons = new ArrayList<>();
+    private final CountDownLatch calm = new CountDownLatch(CLIENTS);
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<String, Integer> outcomes = new ConcurrentSkipListMap<>();
 
@@ -88,7 +92,9 @@ class StormIT {
                 rival.send(lock(2));
                 rival.halfClose();
                 List<Future<?>> storms = startStorms();
-                for (long round = 1; !storms.stream().allMatch(Future::isDone); round++) {
+                for (long round = 1;
+                        !calm.await(ROUND.toMillis(), TimeUnit.MILLISECONDS);
+                        round++) {
                     Outcome put = plain.put(copyFromUtf8("plain"), copyFromUtf8("x"));
                     assertThat(put.code()).as(put.message()).isEqualTo(ErrorCode.OK);
                     assertThat(client.keepAlive(1).getTTL()).isPositive();
@@ -97,8 +103,9 @@ class StormIT {
                                     () -> rival.next(Duration.ZERO), "the second Lock call waits")
                             .hasMessageStartingWith("no answer");
                     assertThat(daemons).allMatch(DaemonProcess::isAlive);
-                    rest(round, daemons.get((leader + 1) % nodes.size()));
+                    pauseOrResume(round, daemons.get((leader + 1) % nodes.size()));
                 }
+                daemons.get((leader + 1) % nodes.size()).signal("CONT");
                 for (Future<?> storm : storms) {
                     storm.get();
                 }
@@ -113,15 +120,12 @@ class StormIT {
         return client.call(STATUS, copyFromUtf8("")).response().getStatus();
     }
 
-    /** Paces the plain client. Sometimes a follower stands still meanwhile. */
-    private static void rest(long round, DaemonProcess follower) throws Exception {
-        boolean pause = round % ROUNDS_PER_PAUSE == 0;
-        if (pause) {
-            follower.signal("STOP");
-        }
-        Thread.sleep(ROUND.toMillis() * (pause ? 6 : 1));
-        if (pause) {
+    /** Lets the follower stand still for the last rounds of each cycle. */
+    private static void pauseOrResume(long round, DaemonProcess follower) throws Exception {
+        if (round % ROUNDS_PER_PAUSE == 0) {
             follower.signal("CONT");
+        } else if ((round + PAUSED_ROUNDS) % ROUNDS_PER_PAUSE == 0) {
+            follower.signal("STOP");
         }
     }
 
@@ -158,8 +162,12 @@ class StormIT {
         for (int i = 0; i < CLIENTS; i++) {
             Storm storm = new Storm(nodes, new Random(SEED + i), outcomes);
             storms.add(threads.submit(() -> {
-                while (System.nanoTime() - end < 0) {
-                    storm.step();
+                try {
+                    while (System.nanoTime() - end < 0) {
+                        storm.step();
+                    }
+                } finally {
+                    calm.countDown();
                 }
                 return null;
             }));
