@@ -27,7 +27,7 @@ class ContainerImageIT {
         Bash host = Bash.in(directory);
         Path image = buildImage(host);
         String commands =
-                PageScript.of("containers.md", "Kubernetes").replaceAll(".*kubectl.*", "");
+                PageScript.of("install.md", "Kubernetes").replaceAll(".*kubectl.*", "");
         host.run("export PATH=" + image + "/opt/raftd/bin:$PATH RAFTCTL_JAVA_OPTS=-Xshare:auto\n"
                 + commands);
         // Use the owners and modes that Kubernetes gives volumes and secrets if fsGroup is set.

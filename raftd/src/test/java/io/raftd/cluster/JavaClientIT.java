@@ -117,7 +117,7 @@ class JavaClientIT {
     @Tag("smoke")
     void documentedProgramRunsWithOnlyTheLibraryAndProtobuf(@TempDir Path outside)
             throws Exception {
-        String page = Files.readString(Path.of("../raftctl/docs/java.md"));
+        String page = Files.readString(Path.of("../raftctl/docs/clients.md"));
         Files.writeString(outside.resolve("Deploy.java"), block(page, "java"));
         Set<String> classPath = new LinkedHashSet<>();
         for (Class<?> type : List.of(RaftdClient.class, Request.class, ByteString.class)) {
