@@ -37,9 +37,14 @@ record JetcdClient(Client client) {
         var kv = client.getKVClient();
         var key = bytes("key");
         var values = new LinkedBlockingQueue<ByteSequence>();
-        var fromStart = WatchOption.builder().withRevision(2).withRequireLeader(true).build();
-        client.getWatchClient().watch(key, fromStart, response ->
-                response.getEvents().forEach(event -> values.add(event.getKeyValue().getValue())));
+        var fromStart =
+                WatchOption.builder().withRevision(2).withRequireLeader(true).build();
+        client.getWatchClient()
+                .watch(
+                        key,
+                        fromStart,
+                        response -> response.getEvents()
+                                .forEach(event -> values.add(event.getKeyValue().getValue())));
         expect(kv.put(key, bytes("1")).get().getHeader().getRevision(), 2L);
         var large = ByteSequence.from(new byte[1_500_000]);
         for (boolean first : List.of(true, false)) {
@@ -64,7 +69,9 @@ record JetcdClient(Client client) {
         var leases = client.getLeaseClient();
         long id = lease(6);
         var key = bytes("leased");
-        client.getKVClient().put(key, key, PutOption.builder().withLeaseId(id).build()).get();
+        client.getKVClient()
+                .put(key, key, PutOption.builder().withLeaseId(id).build())
+                .get();
         var ttls = new LinkedBlockingQueue<Long>();
         try (var keeper = leases.keepAlive(id, Observers.observer(r -> ttls.add(r.getTTL())))) {
             // jetcd renews after a third of the ttl, so five renewals outlast it.

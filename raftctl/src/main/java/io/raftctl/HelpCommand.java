@@ -9,6 +9,7 @@ import io.raftctl.output.Json;
 import io.raftctl.output.Output;
 import io.raftctl.output.TextPage;
 import io.raftd.protocol.ErrorCode;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,7 @@
 package io.raftctl;
 
 import io.raftd.text.RawBytes;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

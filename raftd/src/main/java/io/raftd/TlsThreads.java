@@ -8,6 +8,7 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.security.AuditTrail;
 import io.raftd.security.NodeTls;
 import io.raftd.security.PeerAdmission;
+
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

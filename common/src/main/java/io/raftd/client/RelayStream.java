@@ -1,6 +1,7 @@
 package io.raftd.client;
 
 import com.google.protobuf.ByteString;
+
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -8,6 +9,7 @@ import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Refused;
+
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;

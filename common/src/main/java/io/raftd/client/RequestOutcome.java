@@ -1,6 +1,7 @@
 package io.raftd.client;
 
 import io.raftd.protocol.ErrorCode;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,10 +5,12 @@ import io.raftd.protocol.FramePrefix;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsException;
+
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
+
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;

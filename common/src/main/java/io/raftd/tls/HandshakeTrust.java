@@ -3,6 +3,7 @@ package io.raftd.tls;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+
 import javax.net.ssl.X509TrustManager;
 
 /** Tells the JDK's TLS engine whether a handshake may continue with the presented certificates. */

@@ -1,6 +1,7 @@
 package io.raftd.tls;
 
 import java.util.List;
+
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 

@@ -2,6 +2,7 @@ package io.raftctl.cli;
 
 import io.raftd.protocol.ErrorCode;
 import io.raftd.signals.Signals;
+
 import java.io.Closeable;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.raftctl.context;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
+
 import org.jspecify.annotations.Nullable;
 
 /**

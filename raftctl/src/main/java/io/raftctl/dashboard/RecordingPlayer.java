@@ -4,6 +4,7 @@ import io.raftctl.dashboard.model.Playback;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.UiEventQueue;
+
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -3,6 +3,7 @@ package io.raftctl.doctor;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.protocol.wire.PoolUsage;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,6 +3,7 @@ package io.raftctl.doctor;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

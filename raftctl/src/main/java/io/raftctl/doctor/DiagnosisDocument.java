@@ -10,6 +10,7 @@ import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Verdict;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.raftctl.doctor;
 
 import io.raftctl.cluster.FeatureLevelStatus;
-import io.raftctl.doctor.ClusterFacts.Answer;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

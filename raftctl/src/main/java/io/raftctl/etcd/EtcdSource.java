@@ -1,6 +1,7 @@
 package io.raftctl.etcd;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.rpc.RpcCode;
@@ -15,6 +16,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.KeyValue;
+
 import java.util.HashMap;
 import java.util.Map;
 

@@ -3,6 +3,7 @@ package io.raftctl.events;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
+
 import org.jspecify.annotations.Nullable;
 
 /**

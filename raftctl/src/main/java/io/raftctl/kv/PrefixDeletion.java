@@ -8,6 +8,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Phrases;
+
 import java.util.function.Consumer;
 
 /**

@@ -7,6 +7,7 @@ import io.raftctl.cli.VerbGroup;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
+
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl leader} groups the commands that show the leader or transfer leadership. */

@@ -6,6 +6,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
+
 import java.time.Duration;
 import java.util.concurrent.Callable;
 

@@ -2,6 +2,7 @@ package io.raftctl.leader;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+
 import java.util.concurrent.Callable;
 
 /** {@code raftctl leader step-down} transfers leadership to the best follower. */

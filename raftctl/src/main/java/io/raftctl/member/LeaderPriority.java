@@ -2,6 +2,7 @@ package io.raftctl.member;
 
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.wire.Status;
+
 import org.jspecify.annotations.Nullable;
 
 /** Reads a node's {@code --leader-priority} from its status. */

@@ -13,6 +13,7 @@ import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;

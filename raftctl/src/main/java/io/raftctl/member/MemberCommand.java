@@ -3,6 +3,7 @@ package io.raftctl.member;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
+
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl member} groups the commands that list and change the cluster's members. */

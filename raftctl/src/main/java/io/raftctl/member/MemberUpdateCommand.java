@@ -8,6 +8,7 @@ import io.raftd.client.view.NodeView;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
+
 import java.util.List;
 import java.util.concurrent.Callable;
 

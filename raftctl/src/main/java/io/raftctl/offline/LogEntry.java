@@ -7,6 +7,7 @@ import io.raftd.raft.model.ElectionResult;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
+
 import java.util.List;
 import java.util.stream.Collectors;
 

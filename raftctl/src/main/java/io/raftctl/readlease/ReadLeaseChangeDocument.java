@@ -6,6 +6,7 @@ import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import io.raftd.client.view.Lease;
 import io.raftd.protocol.wire.MembersChanged;
+
 import org.jspecify.annotations.Nullable;
 
 /** Prints the result of {@code raftctl read-lease on} or {@code off}, including dry runs. */

@@ -5,6 +5,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.member.ChangeOptions;
 import io.raftctl.member.ChangeRequester;
 import io.raftd.protocol.wire.ChangeMembers;
+
 import java.util.concurrent.Callable;
 
 /** {@code raftctl read-lease off} makes the leader contact a quorum for every linearizable read. */

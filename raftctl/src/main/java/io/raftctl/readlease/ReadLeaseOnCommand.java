@@ -7,6 +7,7 @@ import io.raftctl.member.ChangeRequester;
 import io.raftd.client.view.Lease;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.text.Phrases;
+
 import java.time.Duration;
 import java.util.concurrent.Callable;
 

@@ -7,6 +7,7 @@ import io.raftctl.output.JsonFields;
 import io.raftd.files.TextFile;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.InvalidInputException;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

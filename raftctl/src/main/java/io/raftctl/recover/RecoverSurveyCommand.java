@@ -4,6 +4,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.ErrorCode;
+
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 

@@ -7,6 +7,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.NodeId;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.ShellWord;
+
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;

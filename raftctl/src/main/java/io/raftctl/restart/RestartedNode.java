@@ -2,6 +2,7 @@ package io.raftctl.restart;
 
 import io.raftctl.output.Json;
 import io.raftd.text.Phrases;
+
 import org.jspecify.annotations.Nullable;
 
 /**

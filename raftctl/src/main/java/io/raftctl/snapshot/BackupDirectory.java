@@ -3,6 +3,7 @@ package io.raftctl.snapshot;
 import io.raftctl.cli.Failure;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

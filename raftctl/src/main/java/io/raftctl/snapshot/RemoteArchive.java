@@ -1,6 +1,7 @@
 package io.raftctl.snapshot;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.offline.ArchiveSource;
 import io.raftd.client.Outcome;
@@ -10,6 +11,7 @@ import io.raftd.protocol.wire.ArchiveRead;
 import io.raftd.protocol.wire.LogRead;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.SnapshotRead;
+
 import org.jspecify.annotations.Nullable;
 
 /** Reads the snapshots and the committed entries of a running node. */

@@ -6,6 +6,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.RewindableFile;
 import io.raftctl.offline.SnapshotFile;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 

@@ -4,6 +4,7 @@ import io.raftctl.cli.Syntax;
 import io.raftd.protocol.Endpoint;
 import io.raftd.text.Phrases;
 import io.raftd.text.ShellWord;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

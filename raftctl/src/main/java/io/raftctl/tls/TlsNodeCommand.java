@@ -3,6 +3,7 @@ package io.raftctl.tls;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftd.protocol.Endpoint;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

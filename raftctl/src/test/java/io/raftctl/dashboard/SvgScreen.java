@@ -5,7 +5,9 @@ import com.googlecode.lanterna.TextColor;
 import com.googlecode.lanterna.TextColor.ANSI;
 import com.googlecode.lanterna.graphics.BasicTextImage;
 import com.googlecode.lanterna.graphics.TextImage;
+
 import io.raftctl.dashboard.ui.Dashboard;
+
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,6 +1,7 @@
 package io.raftctl.e2e;
 
 import io.raftctl.cli.Cli;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

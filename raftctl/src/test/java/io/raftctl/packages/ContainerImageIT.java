@@ -26,8 +26,7 @@ class ContainerImageIT {
     void threePodsFormASecuredCluster() throws Exception {
         Bash host = Bash.in(directory);
         Path image = buildImage(host);
-        String commands =
-                PageScript.of("install.md", "Kubernetes").replaceAll(".*kubectl.*", "");
+        String commands = PageScript.of("install.md", "Kubernetes").replaceAll(".*kubectl.*", "");
         host.run("export PATH=" + image + "/opt/raftd/bin:$PATH RAFTCTL_JAVA_OPTS=-Xshare:auto\n"
                 + commands);
         // Use the owners and modes that Kubernetes gives volumes and secrets if fsGroup is set.

@@ -13,6 +13,7 @@ import io.raftd.raft.model.Message.VoteReply;
 import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.StoredState;
 import io.raftd.raft.model.VoteReason;
+
 import java.util.List;
 import java.util.SplittableRandom;
 

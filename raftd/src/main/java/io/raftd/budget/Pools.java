@@ -2,6 +2,7 @@ package io.raftd.budget;
 
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.PoolUsage;
+
 import java.util.List;
 
 /**

@@ -3,6 +3,7 @@ package io.raftd.config;
 import io.raftd.node.StateBudget;
 import io.raftd.protocol.wire.Status.Warning;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.List;
 

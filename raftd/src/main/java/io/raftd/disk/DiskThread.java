@@ -1,6 +1,7 @@
 package io.raftd.disk;
 
 import io.raftd.logging.DaemonThreads;
+
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingDeque;

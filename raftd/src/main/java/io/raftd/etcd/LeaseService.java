@@ -9,6 +9,7 @@ import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
+
 import java.util.function.Consumer;
 
 /** Grants and revokes leases for etcd's Lease service. */

@@ -1,6 +1,7 @@
 package io.raftd.etcd;
 
 import com.google.protobuf.ByteString;
+
 import io.raftd.etcd.wire.Compare;
 import io.raftd.etcd.wire.DeleteRangeRequest;
 import io.raftd.etcd.wire.LeaderKey;

@@ -2,6 +2,7 @@ package io.raftd.host;
 
 import io.raftd.config.ExitException;
 import io.raftd.files.FileProblem;
+
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

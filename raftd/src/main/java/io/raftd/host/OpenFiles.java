@@ -1,6 +1,7 @@
 package io.raftd.host;
 
 import io.raftd.transport.Listener;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

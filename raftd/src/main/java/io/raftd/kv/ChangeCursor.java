@@ -3,6 +3,7 @@ package io.raftd.kv;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Item;
+
 import org.jspecify.annotations.Nullable;
 
 /** Walks the changes of the history in order. The cursor starts before its first change. */

@@ -2,6 +2,7 @@ package io.raftd.kv;
 
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Item;
+
 import org.jspecify.annotations.Nullable;
 
 /**

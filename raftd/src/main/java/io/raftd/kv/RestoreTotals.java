@@ -1,6 +1,7 @@
 package io.raftd.kv;
 
 import io.raftd.kv.command.RestoreStep;
+
 import java.util.UUID;
 
 /**

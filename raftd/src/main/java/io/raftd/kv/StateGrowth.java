@@ -10,6 +10,7 @@ import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Pair;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
+
 import java.util.List;
 import java.util.function.ToLongFunction;
 

@@ -5,6 +5,7 @@ import io.raftd.kv.command.Comparison;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.work.Quota;
+
 import java.util.List;
 
 /**

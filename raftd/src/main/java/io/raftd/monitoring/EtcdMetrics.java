@@ -3,6 +3,7 @@ package io.raftd.monitoring;
 import io.raftd.metrics.RequestType;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Status;
+
 import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;

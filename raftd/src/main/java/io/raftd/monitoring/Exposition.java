@@ -1,6 +1,7 @@
 package io.raftd.monitoring;
 
 import io.raftd.metrics.DurationBuckets;
+
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.EnumMap;

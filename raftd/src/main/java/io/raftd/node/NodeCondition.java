@@ -5,6 +5,7 @@ import io.raftd.raft.PeerView;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,6 +2,7 @@ package io.raftd.node;
 
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.raft.Settings;
+
 import java.util.List;
 
 /**

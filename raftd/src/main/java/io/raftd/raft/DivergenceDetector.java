@@ -8,6 +8,7 @@ import io.raftd.raft.model.Message.AppendReply;
 import io.raftd.raft.model.Message.InstallSnapshot;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.SnapshotPoint;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,6 +3,7 @@ package io.raftd.raft;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
+
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;

@@ -5,6 +5,7 @@ import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Message.LogEnd;
 import io.raftd.raft.model.Message.LogLost;
 import io.raftd.raft.model.ReplicaId;
+
 import java.util.function.LongUnaryOperator;
 
 /**

@@ -12,6 +12,7 @@ import io.raftd.raft.model.Message.InstallSnapshot;
 import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
+
 import java.util.List;
 
 /**

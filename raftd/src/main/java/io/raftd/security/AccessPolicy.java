@@ -6,6 +6,7 @@ import io.raftd.tls.CertificateAuthority;
 import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsException;
+
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.Comparator;

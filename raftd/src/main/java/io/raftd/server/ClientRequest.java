@@ -5,6 +5,7 @@ import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
 import io.raftd.protocol.ErrorCode;
+
 import java.util.function.Function;
 
 /**

@@ -4,6 +4,7 @@ import io.raftd.keys.KeyRange;
 import io.raftd.keys.LockKeys;
 import io.raftd.kv.LeaseView;
 import io.raftd.protocol.wire.Txn;
+
 import java.util.stream.Stream;
 
 /**

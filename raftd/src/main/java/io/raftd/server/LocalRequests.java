@@ -9,6 +9,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.security.Caller;
 import io.raftd.security.Permissions;
+
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;

@@ -11,6 +11,7 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.raft.model.Entry;
 import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.server.ClientRequest.Kind;
+
 import java.util.List;
 import java.util.function.BiConsumer;
 

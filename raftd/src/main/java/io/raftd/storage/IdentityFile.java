@@ -2,6 +2,7 @@ package io.raftd.storage;
 
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.snapshot.FormatGuard;
+
 import java.util.function.UnaryOperator;
 
 /**

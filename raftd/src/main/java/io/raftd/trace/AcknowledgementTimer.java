@@ -1,6 +1,7 @@
 package io.raftd.trace;
 
 import io.raftd.raft.model.Message;
+
 import org.jspecify.annotations.Nullable;
 
 /**

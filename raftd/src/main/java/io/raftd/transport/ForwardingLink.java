@@ -1,6 +1,7 @@
 package io.raftd.transport;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameLimits;
 

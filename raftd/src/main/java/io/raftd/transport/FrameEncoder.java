@@ -6,6 +6,7 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.raftd.protocol.Frame;
 import io.raftd.raft.model.Message;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,7 @@
 package io.raftd.transport;
 
 import com.google.protobuf.ByteString;
+
 import io.raftd.protocol.NodeId;
 import io.raftd.protocol.Uuids;
 import io.raftd.raft.model.ReplicaId;

@@ -2,11 +2,13 @@ package io.raftd.transport;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.transport.wire.InstallSnapshot;
+
 import java.util.HexFormat;
 
 /** Converts a snapshot's metadata to and from the fields of an InstallSnapshot message. */

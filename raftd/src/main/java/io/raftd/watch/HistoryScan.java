@@ -3,6 +3,7 @@ package io.raftd.watch;
 import io.raftd.kv.ChangeCursor;
 import io.raftd.kv.HistoryView;
 import io.raftd.work.Quota;
+
 import java.util.LinkedHashMap;
 import java.util.Map;
 

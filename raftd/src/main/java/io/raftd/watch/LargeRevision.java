@@ -1,6 +1,7 @@
 package io.raftd.watch;
 
 import io.raftd.work.Quota;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,6 +3,7 @@ package io.raftd.watch;
 import io.raftd.keys.KeyRange;
 import io.raftd.work.Job;
 import io.raftd.work.Quota;
+
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;

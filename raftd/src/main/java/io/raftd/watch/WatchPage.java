@@ -5,6 +5,7 @@ import io.raftd.kv.ChangeCursor;
 import io.raftd.kv.HistoryView;
 import io.raftd.kv.command.Change;
 import io.raftd.work.Quota;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

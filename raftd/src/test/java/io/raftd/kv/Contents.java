@@ -4,6 +4,7 @@ import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.QueryResult.LeaseInfo;
+
 import java.util.ArrayList;
 import java.util.List;
 

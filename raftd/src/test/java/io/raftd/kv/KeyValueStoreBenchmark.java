@@ -3,6 +3,7 @@ package io.raftd.kv;
 import io.raftd.kv.command.Command.Put;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.raft.model.Entry;
+
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.SplittableRandom;

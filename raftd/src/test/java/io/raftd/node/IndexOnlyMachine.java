@@ -2,6 +2,7 @@ package io.raftd.node;
 
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Entry;
+
 import java.io.InputStream;
 
 /** A state machine for tests. Its only state is the index of the last applied entry. */

@@ -8,6 +8,7 @@ import io.raftd.raft.model.LogSummary;
 import io.raftd.raft.model.LogSummary.TermStart;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
+
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package io.raftd.raft;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.ReplicaId;
+
 import java.util.ArrayList;
 import java.util.List;
 

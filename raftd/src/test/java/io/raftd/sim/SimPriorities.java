@@ -1,6 +1,7 @@
 package io.raftd.sim;
 
 import io.raftd.raft.Priorities;
+
 import java.util.ArrayList;
 import java.util.List;
 

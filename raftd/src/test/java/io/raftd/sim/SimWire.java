@@ -7,6 +7,7 @@ import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.transport.Packet;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,6 +2,7 @@ package io.raftd.storage;
 
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Entry;
+
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package io.raftd.storage;
 
 import io.raftd.storage.file.DataFiles;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;

@@ -5,6 +5,7 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Message;
+
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 

@@ -3,6 +3,7 @@ package io.raftd.client.view;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -4,6 +4,7 @@ import io.raftd.files.FileProblem;
 import io.raftd.files.TextFile;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.TerminalText;
+
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.raftctl.dashboard.canvas;
 import com.googlecode.lanterna.SGR;
 import com.googlecode.lanterna.TextCharacter;
 import com.googlecode.lanterna.graphics.TextGraphics;
+
 import java.util.List;
 import java.util.function.Function;
 

@@ -3,6 +3,7 @@ package io.raftctl.dashboard.canvas;
 import com.googlecode.lanterna.SGR;
 import com.googlecode.lanterna.TextCharacter;
 import com.googlecode.lanterna.TextColor.ANSI;
+
 import io.raftctl.output.Tone;
 
 /**

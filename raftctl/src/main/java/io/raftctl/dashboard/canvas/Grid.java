@@ -1,6 +1,7 @@
 package io.raftctl.dashboard.canvas;
 
 import io.raftctl.dashboard.canvas.GridColumn.Align;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -2,8 +2,10 @@ package io.raftctl.dashboard.popup;
 
 import com.googlecode.lanterna.input.KeyStroke;
 import com.googlecode.lanterna.input.KeyType;
+
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
+
 import java.util.List;
 
 /**

@@ -6,6 +6,7 @@ import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.dashboard.view.Pane;
 import io.raftd.client.view.ClusterView;
+
 import java.util.List;
 
 /**

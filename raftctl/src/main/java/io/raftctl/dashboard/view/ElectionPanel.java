@@ -11,6 +11,7 @@ import io.raftctl.events.timeline.Campaign;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

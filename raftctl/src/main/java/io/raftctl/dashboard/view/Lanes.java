@@ -12,6 +12,7 @@ import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.dashboard.model.Role;
 import io.raftctl.dashboard.model.RoleHistory;
 import io.raftctl.events.timeline.LeaderChange;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -14,6 +14,7 @@ import io.raftctl.lock.LockQueue;
 import io.raftctl.lock.LockSurvey;
 import io.raftctl.output.Text;
 import io.raftd.text.ShellWord;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

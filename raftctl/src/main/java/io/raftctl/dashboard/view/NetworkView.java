@@ -15,6 +15,7 @@ import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.Quorum;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -11,6 +11,7 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.StateSize;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -7,6 +7,7 @@ import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftd.client.view.NodeView;
+
 import java.util.List;
 
 /**

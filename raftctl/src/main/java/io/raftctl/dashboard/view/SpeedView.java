@@ -9,6 +9,7 @@ import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.canvas.Sparkline;
 import io.raftctl.dashboard.model.DashboardState;
+
 import java.util.List;
 
 /** The dashboard's Speed view: the cluster's throughput and latency, and each node's disk. */

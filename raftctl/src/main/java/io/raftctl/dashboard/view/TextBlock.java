@@ -3,6 +3,7 @@ package io.raftctl.dashboard.view;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Spans;
+
 import java.util.ArrayList;
 import java.util.List;
 

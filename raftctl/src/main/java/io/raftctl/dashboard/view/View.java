@@ -2,6 +2,7 @@ package io.raftctl.dashboard.view;
 
 import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.model.DashboardState;
+
 import java.util.List;
 
 /**

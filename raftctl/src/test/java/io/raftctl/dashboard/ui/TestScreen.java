@@ -4,9 +4,11 @@ import com.googlecode.lanterna.TextCharacter;
 import com.googlecode.lanterna.graphics.BasicTextImage;
 import com.googlecode.lanterna.input.KeyStroke;
 import com.googlecode.lanterna.input.KeyType;
+
 import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.UiEvent;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,11 +1,13 @@
 package io.raftd.etcd.grpc;
 
 import com.google.protobuf.Parser;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcStatus;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,9 @@
 package io.raftd.etcd.rpc;
 
 import com.google.protobuf.Message;
+
 import io.raftd.work.Job;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,7 @@
 package io.raftd.kv.command;
 
 import io.raftd.node.port.StateMachine;
+
 import java.util.List;
 
 /** The result of applying a command to the key-value store. */

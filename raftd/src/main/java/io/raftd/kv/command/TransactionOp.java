@@ -1,6 +1,7 @@
 package io.raftd.kv.command;
 
 import io.raftd.keys.KeyRange;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,7 @@
 package io.raftd.node.port;
 
 import io.raftd.raft.model.Entry;
+
 import java.io.IOException;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package io.raftd.node.port;
 
 import io.raftd.raft.model.Member;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,6 +2,7 @@ package io.raftd.node.port;
 
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
+
 import java.util.List;
 
 /**

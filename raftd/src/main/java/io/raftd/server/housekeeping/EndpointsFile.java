@@ -3,6 +3,7 @@ package io.raftd.server.housekeeping;
 import io.raftd.node.NodeStatus;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
+
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;

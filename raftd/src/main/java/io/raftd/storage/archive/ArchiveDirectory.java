@@ -8,6 +8,7 @@ import io.raftd.storage.archive.Inventory.StateFile;
 import io.raftd.storage.file.ArchivedFiles;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.log.SegmentReader;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;

@@ -1,6 +1,7 @@
 package io.raftd.storage.archive;
 
 import io.raftd.node.port.Archive;
+
 import java.util.List;
 
 /**

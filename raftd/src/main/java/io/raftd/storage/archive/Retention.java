@@ -1,6 +1,7 @@
 package io.raftd.storage.archive;
 
 import io.raftd.storage.archive.Inventory.StateFile;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,7 @@ import io.raftd.node.port.JournalPage;
 import io.raftd.node.port.JournalPage.Item;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.journal.JournalFormat.Contents;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;

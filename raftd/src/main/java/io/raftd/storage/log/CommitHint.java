@@ -2,6 +2,7 @@ package io.raftd.storage.log;
 
 import io.raftd.raft.model.Entry;
 import io.raftd.storage.file.FailStopFiles;
+
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 

@@ -1,6 +1,7 @@
 package io.raftd.storage.log;
 
 import io.raftd.raft.model.Entry;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,6 +3,7 @@ package io.raftd.storage.snapshot;
 import io.raftd.files.Sha256;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

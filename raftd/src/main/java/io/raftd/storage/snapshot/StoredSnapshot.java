@@ -2,6 +2,7 @@ package io.raftd.storage.snapshot;
 
 import io.raftd.raft.model.Snapshot;
 import io.raftd.storage.file.Defect;
+
 import org.jspecify.annotations.Nullable;
 
 /**
