@@ -75,7 +75,7 @@ public final class CommandRunner {
     public String help(Globals globals, List<String> words) {
         TypedLine line = new TypedLine(parser(globals, words).getCommandSpec(), words);
         if (line.arguments().isEmpty()) {
-            return HelpText.of(line.verb());
+            return HelpText.brief(line.verb());
         }
         TypedLine translated = ForeignCommands.translate(line);
         if (translated == null) {

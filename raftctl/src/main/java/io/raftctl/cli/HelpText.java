@@ -18,6 +18,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 /** Lays out the help of a verb (a raftctl command) for a terminal of 80 columns. */
 public final class HelpText {
     private static final int WIDTH = 80;
+    private static final String GLOBAL_OPTIONS = "Options of every verb:";
 
     private final StringBuilder text = new StringBuilder();
     private final CommandSpec spec;
@@ -26,11 +27,21 @@ public final class HelpText {
         this.spec = spec;
     }
 
+    /** Returns what {@code --help} prints, which lists all options of the command. */
     static String of(CommandSpec spec) {
+        return of(spec, true);
+    }
+
+    /** Returns the same, but for raftctl itself without the options, so that it fits a screen. */
+    static String brief(CommandSpec spec) {
+        return of(spec, false);
+    }
+
+    private static String of(CommandSpec spec, boolean globalOptions) {
         HelpText help = new HelpText(spec);
         help.wrap("Usage: ", synopsis(spec));
         if (spec.parent() == null) {
-            help.overview();
+            help.overview(globalOptions);
         } else {
             help.verb();
         }
@@ -39,7 +50,7 @@ public final class HelpText {
 
     static String ofOptions(CommandSpec root) {
         HelpText help = new HelpText(root);
-        help.options("Options of every verb:", root.options());
+        help.options(GLOBAL_OPTIONS, root.options());
         return help.text.toString().stripLeading();
     }
 
@@ -128,7 +139,7 @@ public final class HelpText {
     }
 
     /** Lists the verbs under the first heading with their summaries, and only names the others. */
-    private void overview() {
+    private void overview(boolean globalOptions) {
         VerbGroup root = (VerbGroup) spec.userObject();
         Map<String, List<String>> sections = new LinkedHashMap<>();
         root.headings().forEach((name, heading) -> {
@@ -145,6 +156,9 @@ public final class HelpText {
         text.append('\n');
         sections.forEach((heading, names) ->
                 wrap(heading + " ".repeat(width - heading.length()), String.join(", ", names)));
+        if (globalOptions) {
+            options(GLOBAL_OPTIONS, spec.options());
+        }
         paragraph(List.of("More: raftctl help VERB, help options, help exit-codes, help recovery"));
         wrap("Examples: ", String.join(", ", examples(spec)));
     }

@@ -129,7 +129,7 @@ final class VerbExecution {
         // The help must work even if RAFTCTL_OUTPUT is invalid.
         Output output = new Output(
                 globals.console().out(), OutputFormat.TABLE, new TextStyle(false, true, false));
-        output.write(HelpText.of(verb));
+        output.write(args.isEmpty() ? HelpText.brief(verb) : HelpText.of(verb));
         output.flush();
         return 0;
     }

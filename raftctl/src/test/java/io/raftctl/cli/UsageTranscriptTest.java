@@ -15,6 +15,7 @@ class UsageTranscriptTest {
             --help
             kv --help
             kv help cas
+            help
             help options
             help exit-codes
             help recovery
