@@ -53,8 +53,8 @@ class ReadLeaseCommandTest {
         assertThat(cluster.cli().run("lease").exit()).isEqualTo(2);
         assertThat(cluster.cli().run("help", "lease").out()).contains("raftctl lease");
         assertThat(cluster.cli().run("--help").out())
-                .contains("  read-lease ")
-                .doesNotContain("  lease ");
+                .contains(" read-lease,")
+                .doesNotContainPattern(" lease\\b");
     }
 
     @Test
