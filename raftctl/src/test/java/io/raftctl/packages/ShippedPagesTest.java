@@ -15,7 +15,12 @@ import org.junit.jupiter.api.Test;
 class ShippedPagesTest {
     private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?!https?:)([^)#\\s]+)");
     private static final List<Path> SHIPPED = Stream.of(
-                    "README.md", "CONTRIBUTING.md", "LICENSE", "raftctl/docs", "raftctl/licenses", "raftd/docs")
+                    "README.md",
+                    "CONTRIBUTING.md",
+                    "LICENSE",
+                    "raftctl/docs",
+                    "raftctl/licenses",
+                    "raftd/docs")
             .map(Launchers.ROOT::resolve)
             .toList();
 
