@@ -15,7 +15,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
 /**
- * Compiles a test program against the previous release's client library. Then runs the program as a
+ * Compiles a test program against a released client library. Then runs the program as a
  * process, with the library of a chosen release.
  */
 final class ClientProgram implements AutoCloseable {
@@ -27,10 +27,17 @@ final class ClientProgram implements AutoCloseable {
     private final Path out;
     private final Path err;
 
+    /** Runs a program that needs only what every release offers. */
     ClientProgram(Release library, Class<?> main, Path directory, String... arguments)
             throws IOException {
+        this(Release.FIRST, library, main, directory, arguments);
+    }
+
+    ClientProgram(
+            Release compiledFor, Release library, Class<?> main, Path directory, String... arguments)
+            throws IOException {
         name = main.getSimpleName() + " with the client of " + library;
-        Path classes = compile(main, directory.resolve(main.getSimpleName()));
+        Path classes = compile(compiledFor, main, Files.createTempDirectory(directory, "classes"));
         out = Files.createTempFile(directory, library.name(), ".out");
         err = Files.createTempFile(directory, library.name(), ".err");
         List<String> command = Stream.concat(
@@ -50,16 +57,15 @@ final class ClientProgram implements AutoCloseable {
                 .start();
     }
 
-    private static Path compile(Class<?> main, Path classes) throws IOException {
+    private static Path compile(Release library, Class<?> main, Path classes) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        Files.createDirectories(classes);
         int result = compiler.run(
                 null,
                 null,
                 null,
                 "-proc:none",
                 "-cp",
-                Release.FIRST.classPath(),
+                library.classPath(),
                 "-d",
                 classes.toString(),
                 SOURCES.resolve(main.getSimpleName() + ".java").toString());
