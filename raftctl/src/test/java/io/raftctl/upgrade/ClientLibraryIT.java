@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the compatibility of the client library between releases. A program is compiled against the
- * previous release's library. It then runs with the previous and the current library, each against
+ * oldest release's library. It then runs with the oldest and the current library, each against
  * nodes of both releases. All four runs must give the same results.
  */
 @Tag("upgrade")

@@ -15,8 +15,8 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
 /**
- * Compiles a test program against a released client library. Then runs the program as a
- * process, with the library of a chosen release.
+ * Compiles a test program against a released client library. Then runs the program as a process,
+ * with the library of a chosen release.
  */
 final class ClientProgram implements AutoCloseable {
     private static final Path SOURCES =
@@ -34,7 +34,11 @@ final class ClientProgram implements AutoCloseable {
     }
 
     ClientProgram(
-            Release compiledFor, Release library, Class<?> main, Path directory, String... arguments)
+            Release compiledFor,
+            Release library,
+            Class<?> main,
+            Path directory,
+            String... arguments)
             throws IOException {
         name = main.getSimpleName() + " with the client of " + library;
         Path classes = compile(compiledFor, main, Files.createTempDirectory(directory, "classes"));

@@ -37,7 +37,8 @@ public final class CoordinationLoad {
             while (System.in.available() == 0) {
                 printThrough(watch, takeTurn(client, Path.of(args[3])));
                 if (!own.isHeld()) {
-                    throw new IllegalStateException("lost its lock: " + own.lost().join());
+                    throw new IllegalStateException(
+                            "lost its lock: " + own.lost().join());
                 }
             }
             printThrough(watch, client.fenced(own).put(args[0], "done"));

@@ -39,7 +39,9 @@ class CoordinationUpgradeIT {
     @TempDir
     private Path directory;
 
-    /** Frequent snapshots make each release start from leases and a history that the other saved. */
+    /**
+     * Frequent snapshots make each release start from leases and a history that the other saved.
+     */
     @RegisterExtension
     final LaunchedDaemons daemons = new LaunchedDaemons(
             Release.PREVIOUS.checkout(), "--snapshot-entries=500", "--segment-size=64KiB");
@@ -70,8 +72,7 @@ class CoordinationUpgradeIT {
                     daemons.look("leader", "transfer", id);
                     awaitWork(client);
                     assertEqualDigests();
-                    assertThat(daemons.status().get("featureLevel").getAsInt())
-                            .isEqualTo(2);
+                    assertThat(daemons.status().get("featureLevel").getAsInt()).isEqualTo(2);
                 }
             }
             checkOutputs(client);
@@ -124,7 +125,9 @@ class CoordinationUpgradeIT {
                 JsonElement index = node.get("digestIndex");
                 if (!index.isJsonNull() && index.getAsLong() > committed) {
                     digests.computeIfAbsent(index.getAsLong(), at -> new HashMap<>())
-                            .put(node.get("id").getAsString(), node.get("stateDigest").getAsString());
+                            .put(
+                                    node.get("id").getAsString(),
+                                    node.get("stateDigest").getAsString());
                 }
             }
             return digests.values().stream().anyMatch(at -> at.size() == NODES.size());

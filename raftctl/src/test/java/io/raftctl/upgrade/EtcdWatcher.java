@@ -76,7 +76,8 @@ final class EtcdWatcher implements AutoCloseable {
             assertThat(event.getKv().getModRevision())
                     .as("the next revision at %s, where each one changes one key", node)
                     .isEqualTo(next);
-            changes.add(next++ + " " + event.getType() + " " + event.getKv().getKey().toStringUtf8());
+            changes.add(next++ + " " + event.getType() + " "
+                    + event.getKv().getKey().toStringUtf8());
         }
     }
 

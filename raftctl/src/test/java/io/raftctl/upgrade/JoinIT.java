@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests that a node of the current release can join a cluster of the previous release, and vice
+ * Tests that a node of the current release can join a cluster of the oldest release, and vice
  * versa. The cluster's log has been compacted, so the joining node must install a snapshot. That
  * node then becomes leader and sends a snapshot to a third node. Finally the test removes the new
  * leader from the cluster.

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrades a cluster whose certificates and rules have the faults that only today's raftd sees. */
+/** Upgrades a cluster whose certificates and rules have the faults that only this release sees. */
 @Tag("upgrade")
 class OwnCaUpgradeIT {
     @TempDir

@@ -3,7 +3,6 @@ package io.raftctl.upgrade;
 import io.raftctl.e2e.Launchers;
 import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.e2e.ProcessCluster;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,7 +17,7 @@ import java.util.stream.Stream;
  * client library from the checkout.
  */
 record Release(String name, Path checkout) {
-    static final Release CURRENT = new Release("today", Launchers.ROOT);
+    static final Release CURRENT = new Release("current", Launchers.ROOT);
 
     /** Commit dac5d5c, of feature level 1. The Maven profile {@code upgrade} builds it. */
     static final Release FIRST = built("dac5d5c", "upgrade.first");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests rolling upgrades and downgrades between the previous and the current release. The nodes
+ * Tests rolling upgrades and downgrades between the oldest and the current release. The nodes
  * switch release one at a time, while clients of both releases use the cluster. No request may fail
  * and no write may be lost.
  */

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrades a cluster of the previous release one node at a time, and then secures it with TLS. */
+/** Upgrades a cluster of the oldest release one node at a time, and then secures it with TLS. */
 @Tag("upgrade")
 class SecuringIT {
     @RegisterExtension

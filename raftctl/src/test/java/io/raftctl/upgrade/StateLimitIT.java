@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests the size limit of the key-value state. The first release had no such limit, so these tests
+ * Tests the size limit of the key-value state. The oldest release has no such limit, so these tests
  * use data and clients from that release.
  */
 @Tag("upgrade")

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the previous release's raftctl against current nodes, and the current raftctl against nodes
- * of the previous release. Exit codes, errors and JSON keys must match a baseline, in which both
- * raftctl and the nodes are from the previous release.
+ * Tests the oldest release's raftctl against current nodes, and the current raftctl against nodes
+ * of the oldest release. Exit codes, errors and JSON keys must match a baseline, in which both
+ * raftctl and the nodes are from the oldest release.
  */
 @Tag("upgrade")
 class VerbsIT {
