@@ -27,7 +27,6 @@ final class EtcdErrors {
     static final RpcStatus NO_AUTHENTICATION =
             error(RpcCode.FAILED_PRECONDITION, "authentication is not enabled");
     static final RpcStatus NO_LEADER = error(RpcCode.UNAVAILABLE, "no leader");
-    static final RpcStatus BUSY = error(RpcCode.RESOURCE_EXHAUSTED, "too many requests");
     static final RpcStatus REVISION_GONE = new RpcStatus(
             RpcCode.UNAVAILABLE, "raftd: this node no longer has the revision of the answer");
     static final RpcStatus OUTCOME_LOST = new RpcStatus(
@@ -77,8 +76,8 @@ final class EtcdErrors {
             case NOT_LEADER -> error(RpcCode.UNAVAILABLE, "leader changed");
             case NO_QUORUM, UNKNOWN_OUTCOME -> error(RpcCode.UNAVAILABLE, "request timed out");
             case NO_SPACE, STATE_FULL ->
-                error(RpcCode.RESOURCE_EXHAUSTED, "mvcc: database space exceeded");
-            case BUSY -> BUSY;
+                error(RpcCode.RESOURCE_EXHAUSTED, "mvcc: database space exceeded").because(response.getMessage());
+            case BUSY -> RpcStatus.BUSY.because(response.getMessage());
             case DENIED -> DENIED;
             case TOO_LARGE -> REQUEST_TOO_LARGE;
             case INVALID -> new RpcStatus(RpcCode.INVALID_ARGUMENT, own);

@@ -1,5 +1,6 @@
 package io.raftd.etcd;
 
+import io.raftd.text.Phrases;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.netty.channel.EventLoop;
 import io.raftd.protocol.ErrorCode;
@@ -84,7 +85,7 @@ final class LeaderConnection implements ForwardingLink.Receiver {
         } else if (size > limits.maxHeader()) {
             fail(receiver, ErrorCode.TOO_LARGE);
         } else if (bytes + size > MAX_BYTES) {
-            fail(receiver, ErrorCode.BUSY);
+            fail(receiver, ErrorCode.BUSY, "too many forwarded writes: " + Phrases.size(MAX_BYTES) + " are waiting for the leader");
         } else {
             bytes += size;
             unanswered.put(++lastId, new Sent(receiver, size, System.nanoTime()));
@@ -132,10 +133,14 @@ final class LeaderConnection implements ForwardingLink.Receiver {
     }
 
     static void fail(LocalRequests.Receiver receiver, ErrorCode code) {
+        fail(receiver, code, code.meaning());
+    }
+
+    private static void fail(LocalRequests.Receiver receiver, ErrorCode code, String message) {
         receiver.receive(
                 Response.newBuilder()
                         .setCode(code.number())
-                        .setMessage(code.meaning())
+                        .setMessage(message)
                         .build(),
                 Frame.EMPTY);
     }

@@ -48,7 +48,7 @@ final class SnapshotStream implements RpcListener {
 
     private void take(long index) {
         EtcdCall patient = call.catching(error -> {
-            if (error.equals(EtcdErrors.BUSY) && call.rpc().isOpen()) {
+            if (error.isBusy() && call.rpc().isOpen()) {
                 take(index);
             } else {
                 call.fail(error);

@@ -1,5 +1,6 @@
 package io.raftd.server;
 
+import io.raftd.node.port.Refusal;
 import io.raftd.files.FileProblem;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Archive;
@@ -74,7 +75,7 @@ public final class ArchiveRequests {
             return;
         }
         if (reads >= MAX_READS) {
-            pending.refused(RequestDispatcher.BUSY);
+            pending.refused(new Refusal(Refusal.Reason.BUSY, reads + " reads of the archive are already in progress"));
             return;
         }
         reads++;

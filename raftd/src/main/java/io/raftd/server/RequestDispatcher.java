@@ -57,8 +57,8 @@ public final class RequestDispatcher {
      */
     private static final int TRANSACTION_OVERHEAD = 64 << 10;
 
-    static final Refusal BUSY =
-            new Refusal(Refusal.Reason.BUSY, "too many requests in progress; nothing changed");
+    static final Refusal INBOX_FULL =
+            new Refusal(Refusal.Reason.BUSY, "too many writes are waiting for the log; nothing changed");
 
     private final Inbox inbox;
     private final StatusReport report;
@@ -422,7 +422,7 @@ public final class RequestDispatcher {
 
     private void submit(ClientRequest<?> pending, Input input) {
         if (pending.await() && !inbox.offer(input)) {
-            pending.refused(BUSY);
+            pending.refused(INBOX_FULL);
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.raftd.etcd;
 
+import java.util.regex.Pattern;
+import io.raftd.etcd.rpc.RpcCode;
 import static com.google.protobuf.ByteString.copyFromUtf8;
 import static io.raftd.etcd.EtcdTestClient.BOUND;
 import static io.raftd.etcd.EtcdTestClient.prefix;
@@ -42,10 +44,15 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
     private static final int LARGEST_VALUE = (1536 << 10) - 128;
     private static final int OPERATIONS = 128;
 
-    /** The errors that name a limit, or that a paused node explains. */
+    /** What the cause of a refusal for lack of a resource must say: which one. */
+    private static final Pattern LIMIT = Pattern.compile(
+            "too many (requests|watches): .+ of .+ are in use|too many (forwarded )?writes"
+                    + "|too many answers|waited too long for its turn|state is full|max-state"
+                    + "|disk of the leader|still applying its log|being handed over");
+
+    /** The other errors that name a limit, or that a paused node explains. */
     private static final List<String> EXPECTED = List.of(
-            "too many",
-            "space exceeded",
+            "too many answers",
             "compacted",
             "timed out",
             "no leader",
@@ -74,11 +81,16 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
             run(step, node, client);
         } catch (GrpcException e) {
             outcome = String.valueOf(e.getMessage());
-            assertThat(outcome).as("%s", step).containsAnyOf(EXPECTED.toArray(String[]::new));
+            if (e.status().code() == RpcCode.RESOURCE_EXHAUSTED) {
+                outcome += " (" + e.status().cause() + ")";
+                assertThat(e.status().cause()).as("%s: %s", step, outcome).containsPattern(LIMIT);
+            } else {
+                assertThat(outcome).as("%s", step).containsAnyOf(EXPECTED.toArray(String[]::new));
+            }
         } catch (IOException paused) {
             outcome = "no connection";
         }
-        outcomes.merge(step + ": " + outcome.replaceAll("[0-9]+", "N"), 1, Integer::sum);
+        outcomes.merge(step + ": " + outcome.replaceAll("[0-9][0-9.]*", "N"), 1, Integer::sum);
     }
 
     private void run(Step step, Endpoint node, EtcdTestClient client) throws Exception {

@@ -333,7 +333,7 @@ public final class GrpcClient implements AutoCloseable {
         @Override
         void onEnd(RpcStatus status) {
             if (!status.isOk()) {
-                result.completeExceptionally(new GrpcException(status.code(), status.message()));
+                result.completeExceptionally(new GrpcException(status));
             } else if (response == null) {
                 result.completeExceptionally(
                         new GrpcException(RpcCode.INTERNAL, "the answer has no message"));

@@ -10,13 +10,19 @@ public final class GrpcException extends IOException {
     private static final long serialVersionUID = 1;
 
     private final RpcCode code;
+    private final String statusCause;
 
     public GrpcException(RpcCode code, String message) {
-        super(message);
-        this.code = code;
+        this(new RpcStatus(code, message));
+    }
+
+    public GrpcException(RpcStatus status) {
+        super(status.message());
+        code = status.code();
+        statusCause = status.cause();
     }
 
     public RpcStatus status() {
-        return new RpcStatus(code, String.valueOf(getMessage()));
+        return new RpcStatus(code, String.valueOf(getMessage()), statusCause);
     }
 }

@@ -25,6 +25,7 @@ public final class GrpcFormat {
 
     private static final AsciiString STATUS = AsciiString.cached("grpc-status");
     private static final AsciiString MESSAGE = AsciiString.cached("grpc-message");
+    private static final AsciiString CAUSE = AsciiString.cached("raftd-cause");
 
     /** A message starts with a compression flag and its length. */
     private static final int PREFIX_BYTES = 5;
@@ -32,8 +33,10 @@ public final class GrpcFormat {
     /** A message above this size is encoded into an off-heap buffer. */
     private static final int MAX_HEAP_BYTES = 4 << 10;
 
-    /** Keeps the trailers below the 8 KiB that clients accept, even if each byte is escaped. */
+    /** With the cause, keeps the escaped trailers below the 8 KiB that clients accept. */
     private static final int MAX_STATUS_BYTES = 2000;
+
+    private static final int MAX_CAUSE_BYTES = 500;
 
     private static final int MAX_TIMEOUT_DIGITS = 8;
 
@@ -99,16 +102,25 @@ public final class GrpcFormat {
     /** Adds a status to the trailers (a response's last headers), and returns the trailers. */
     public static Http2Headers withStatus(Http2Headers trailers, RpcStatus status) {
         trailers.add(STATUS, AsciiString.of(Integer.toString(status.code().number())));
-        byte[] text = status.message().getBytes(UTF_8);
+        addEscaped(trailers, MESSAGE, status.message(), MAX_STATUS_BYTES);
+        addEscaped(trailers, CAUSE, status.cause(), MAX_CAUSE_BYTES);
+        return trailers;
+    }
+
+    private static void addEscaped(
+            Http2Headers trailers, AsciiString name, String value, int maxBytes) {
+        byte[] text = value.getBytes(UTF_8);
         StringBuilder escaped = new StringBuilder();
-        for (int i = 0; i < Math.min(text.length, MAX_STATUS_BYTES); i++) {
+        for (int i = 0; i < Math.min(text.length, maxBytes); i++) {
             if (text[i] < ' ' || text[i] > '~' || text[i] == '%') {
                 escaped.append('%').append(HexFormat.of().withUpperCase().toHexDigits(text[i]));
             } else {
                 escaped.append((char) text[i]);
             }
         }
-        return escaped.isEmpty() ? trailers : trailers.add(MESSAGE, escaped.toString());
+        if (!escaped.isEmpty()) {
+            trailers.add(name, escaped.toString());
+        }
     }
 
     /** Returns the status in a response's last headers. */
@@ -117,13 +129,17 @@ public final class GrpcFormat {
         if (number == 0) {
             return RpcStatus.OK;
         }
-        String text = trailers.get(MESSAGE, number < 0 ? "the answer is not gRPC" : "")
-                .toString();
+        return new RpcStatus(
+                RpcCode.of(number),
+                unescape(trailers.get(MESSAGE, number < 0 ? "the answer is not gRPC" : "")),
+                unescape(trailers.get(CAUSE, "")));
+    }
+
+    private static String unescape(CharSequence text) {
         try {
-            return new RpcStatus(
-                    RpcCode.of(number), URLDecoder.decode(text.replace("+", "%2B"), UTF_8));
+            return URLDecoder.decode(text.toString().replace("+", "%2B"), UTF_8);
         } catch (IllegalArgumentException badEscape) {
-            return new RpcStatus(RpcCode.of(number), text);
+            return text.toString();
         }
     }
 

@@ -82,7 +82,7 @@ public final class GrpcStream<R> implements AutoCloseable {
         if (next.isEmpty()) {
             responses.add(next);
             if (!status.isOk()) {
-                throw new GrpcException(status.code(), status.message());
+                throw new GrpcException(status);
             }
         } else if (responses.isEmpty()) {
             client.onLoop(call::acknowledge);

@@ -33,8 +33,6 @@ import org.jspecify.annotations.Nullable;
  * been written or dropped. The call is then released.
  */
 abstract class IncomingCall implements RpcCall {
-    private static final RpcStatus TOO_MANY =
-            new RpcStatus(RpcCode.RESOURCE_EXHAUSTED, "etcdserver: too many requests");
     private static final RpcStatus LATE =
             new RpcStatus(RpcCode.DEADLINE_EXCEEDED, "context deadline exceeded");
     private static final RpcStatus UNFINISHED =
@@ -209,7 +207,7 @@ abstract class IncomingCall implements RpcCall {
         if (open && (bytes == 0 || connection.account.requests.take(bytes))) {
             reserved += bytes;
         } else {
-            abort(TOO_MANY);
+            abort(RpcStatus.BUSY.because(connection.account.requests.refusal()));
         }
         return open;
     }

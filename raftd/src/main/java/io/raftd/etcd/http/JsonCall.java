@@ -153,6 +153,9 @@ abstract class JsonCall extends IncomingCall {
         }
         error.addProperty("code", status.code().number());
         error.addProperty("message", status.message());
+        if (!status.cause().isEmpty()) {
+            error.addProperty("cause", status.cause());
+        }
         return streaming ? "{\"error\":" + error + "}\n" : error.toString();
     }
 

@@ -237,7 +237,9 @@ class GrpcTransportTest {
         for (int i = 0; i < MEMORY / 5000; i++) {
             raw.call(2 * i + 1, "/Hold", 4000);
         }
-        assertThat(raw.nextStatus().message()).isEqualTo("etcdserver: too many requests");
+        RpcStatus refused = raw.nextStatus();
+        assertThat(refused.message()).isEqualTo("etcdserver: too many requests");
+        assertThat(refused.cause()).matches("too many requests: .+ of .+ are in use, .+ by .+");
         assertThat(server.used()).isLessThanOrEqualTo(MEMORY);
         assertEchoes(10_000);
     }
