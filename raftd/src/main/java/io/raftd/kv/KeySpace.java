@@ -35,8 +35,6 @@ final class KeySpace {
     /** The cluster time of that entry. */
     private long nowMs;
 
-    private @Nullable Consumer<Change> listener;
-
     /** Whether a key has changed since the last {@link #endRevision}. */
     private boolean changing;
 
@@ -95,15 +93,6 @@ final class KeySpace {
 
     long nowMs() {
         return nowMs;
-    }
-
-    @Nullable
-    Consumer<Change> listener() {
-        return listener;
-    }
-
-    void listen(@Nullable Consumer<Change> changes) {
-        listener = changes;
     }
 
     /** Returns whether the store keeps leases and a history, as it does from feature level 2 on. */
@@ -231,13 +220,6 @@ final class KeySpace {
             }
         }
         history.add(key, revision, nowMs, before, after);
-        if (listener != null) {
-            listener.accept(new Change(
-                    key,
-                    revision,
-                    after == null ? null : after.item(key, base),
-                    before == null ? null : before.item(key, base)));
-        }
         return after;
     }
 

@@ -68,16 +68,6 @@ public final class KeyValueStore implements StateMachine {
     }
 
     /**
-     * Sets a listener and returns this store. The listener is called for each change to a key,
-     * while the change is being applied. The listener must not use the store. A store that
-     * {@link #read} returns has the same listener.
-     */
-    public KeyValueStore listen(Consumer<Change> listener) {
-        keys.listen(listener);
-        return this;
-    }
-
-    /**
      * Sets how much history to ask for as the leader, and returns this store. A store that
      * {@link #read} returns has the same policy.
      */
@@ -319,9 +309,7 @@ public final class KeyValueStore implements StateMachine {
 
     @Override
     public StateMachine read(InputStream in) throws IOException {
-        KeyValueStore loaded = StateCodec.read(in).keeping(policy);
-        loaded.keys.listen(keys.listener());
-        return loaded;
+        return StateCodec.read(in).keeping(policy);
     }
 
     @Override

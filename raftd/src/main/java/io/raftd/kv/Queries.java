@@ -10,11 +10,6 @@ record Queries(KeySpace keys, HistoryPolicy policy) {
         if (query instanceof Query.Get get) {
             return new QueryResult.Got(keys.get(get.key()), keys.revision());
         }
-
-        if (query instanceof Query.ReadOnly read) {
-            return (QueryResult) new TransactionRun(keys, read.transaction()).finish();
-        }
-
         if (query instanceof Query.Cost cost) {
             return new QueryResult.Cost(
                     TransactionCost.isExcessive(cost.transaction(), keys), keys.revision());

@@ -11,9 +11,4 @@ interface Task<R> {
     /** Returns the result, or null if the task has paused and must be run again. */
     @Nullable
     R run(Quota quota);
-
-    /** Runs the task to its end. */
-    default R finish() {
-        return requireNonNull(run(new Quota(Long.MAX_VALUE)));
-    }
 }

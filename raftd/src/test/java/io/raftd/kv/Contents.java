@@ -1,5 +1,8 @@
 package io.raftd.kv;
 
+import io.raftd.kv.command.CommandResult;
+import io.raftd.raft.model.Entry;
+import java.util.function.Consumer;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Item;
@@ -36,6 +39,19 @@ public record Contents(List<Item> items, long revision) {
             leases.add(new LeaseInfo(lease.id(), lease.ttlMs(), lease.remainingMs(), keys));
         }
         return leases;
+    }
+
+    /** Applies an entry, and passes each change that it has made to a listener. */
+    public static CommandResult apply(KeyValueStore store, Entry entry, Consumer<Change> listener) {
+        long next = store.reader().revision() + 1;
+        store.reader().retainFrom(next);
+        CommandResult result = store.apply(entry);
+        StoreReader after = store.reader();
+        long from = Math.max(next, after.oldestRetained());
+        if (from <= after.revision()) {
+            changes(after, KeyRange.prefix(new byte[0]), from).forEach(listener);
+        }
+        return result;
     }
 
     /** Returns the changes in a range of keys, from a revision on that the history has. */

@@ -1,5 +1,6 @@
 package io.raftd.kv;
 
+import io.raftd.work.Quota;
 import static io.raftd.kv.RecordContents.assertSame;
 import static io.raftd.kv.TestLog.snapshot;
 import static java.util.Objects.requireNonNull;
@@ -50,7 +51,7 @@ class CoordinationModelTest {
     private final List<Change> reported = new ArrayList<>();
     private final List<Answered> answered = new ArrayList<>();
     private final Set<Cause> causes = EnumSet.noneOf(Cause.class);
-    private KeyValueStore store = new KeyValueStore().listen(reported::add);
+    private KeyValueStore store = new KeyValueStore();
 
     /** A replica that never loads a snapshot. */
     private KeyValueStore replica = new KeyValueStore();
@@ -108,7 +109,7 @@ class CoordinationModelTest {
     }
 
     private void apply(Entry entry) {
-        last = store.apply(entry);
+        last = Contents.apply(store, entry, reported::add);
         assertSame(replica.apply(entry), last);
         assertThat(replica.digest()).isEqualTo(store.digest());
     }
@@ -208,7 +209,7 @@ class CoordinationModelTest {
 
     private void compareReads(RandomCoordination draw) {
         Transaction read = Transaction.of(draw.read());
-        assertSame(store.query(new Query.ReadOnly(read)), model.apply(read));
+        assertSame(requireNonNull(new TransactionRun(store.keys(), read).run(new Quota(Long.MAX_VALUE))), model.apply(read));
         KeyRange keys = draw.keys();
         long from = draw.revision();
         List<Change> changes = model.history().stream()

@@ -1,5 +1,6 @@
 package io.raftd.sim;
 
+import io.raftd.kv.Contents;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftd.keys.KeyRange;
@@ -32,12 +33,13 @@ final class CommittedChanges {
      */
     private final TreeSet<Long> restores = new TreeSet<>();
 
+    private final Consumer<Change> listener;
     private long applied;
 
     CommittedChanges(Consumer<Change> listener) {
-        store.listen(listener.andThen(change -> byRevision
+        this.listener = listener.andThen(change -> byRevision
                 .computeIfAbsent(change.revision(), r -> new ArrayList<>())
-                .add(change)));
+                .add(change));
     }
 
     QueryResult.Totals totals() {
@@ -60,7 +62,7 @@ final class CommittedChanges {
         }
         applied = entry.index();
         QueryResult.Totals before = totals();
-        store.apply(entry);
+        Contents.apply(store, entry, listener);
         long revision = totals().revision();
         if (before.keepsHistory()
                 && revision > before.revision()

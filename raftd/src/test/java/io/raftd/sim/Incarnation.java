@@ -1,5 +1,14 @@
 package io.raftd.sim;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.Optional;
+import io.raftd.keys.KeyRange;
+import io.raftd.kv.KeyCursor;
+import io.raftd.kv.command.Item;
+import io.raftd.work.Quota;
+import io.raftd.read.Reader;
+import io.raftd.read.KeySource;
+import io.raftd.read.Walk;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.node.Node;
 import io.raftd.node.NodeOptions;
@@ -134,6 +143,20 @@ final class Incarnation {
 
     StoreServices services() {
         return services;
+    }
+
+    /** Reads the few keys under a prefix at once, from a view of the newest revision. */
+    List<Item> scan(String prefix) {
+        List<Item> items = new ArrayList<>();
+        try (Reader reader = services.readers().open(loss -> {})) {
+            KeyRange range = KeyRange.prefix(prefix.getBytes(UTF_8));
+            Walk<Item> walk = KeySource.at(reader, reader.revision(), range).keys().map(KeyCursor::item);
+            Quota unlimited = new Quota(Long.MAX_VALUE);
+            while (!walk.isDone()) {
+                Optional.ofNullable(walk.next(unlimited)).ifPresent(items::add);
+            }
+        }
+        return items;
     }
 
     private long localNow() {

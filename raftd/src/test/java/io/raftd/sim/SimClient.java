@@ -1,5 +1,8 @@
 package io.raftd.sim;
 
+import io.raftd.kv.StoreReader;
+import io.raftd.kv.command.Item;
+import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftd.history.Call;
@@ -168,9 +171,9 @@ final class SimClient {
 
         private void ask(SimNode node, int attempt) {
             if (command == null) {
-                Query query = call.kind() == Call.Kind.GET
+                StateMachine.Query query = call.kind() == Call.Kind.GET
                         ? new Query.Get(call.key().getBytes(UTF_8))
-                        : SimTransactions.scan(call.key());
+                        : StoreReader.QUERY;
                 node.offer(new Input.Read(query, false, node.atEndOfTurn(got(node, attempt))));
             } else if (!node.offer(new Input.Propose(
                     command, featureLevel, node.atEndOfTurn(written(node, attempt))))) {
@@ -195,7 +198,8 @@ final class SimClient {
                             node.id(),
                             status.log().appliedIndex(),
                             floor);
-                    if (value instanceof TransactionResult scanned) {
+                    if (value instanceof StoreReader) {
+                        List<Item> scanned = Objects.requireNonNull(node.process()).scan(call.key());
                         answer(node, () -> settle(SimTransactions.page(scanned)));
                         return;
                     }

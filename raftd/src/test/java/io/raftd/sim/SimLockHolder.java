@@ -1,5 +1,7 @@
 package io.raftd.sim;
 
+import io.raftd.kv.StoreReader;
+import static java.util.Objects.requireNonNull;
 import static io.raftd.sim.SimPlan.MILLISECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -48,11 +50,12 @@ record SimLockHolder(Simulator world, int endpoint, SeededRandom random, LockInv
      * Sends a request once. If the request is lost or refused, the client's next step sends it
      * again.
      */
-    private <T> void send(SimNode node, Function<Reply<T>, Input> request, Consumer<T> answered) {
+    private <T, A> void send(SimNode node, Function<Reply<T>, Input> request, Function<T, A> serve, Consumer<A> answered) {
         Reply<T> reply = new Reply<>() {
             @Override
             public void done(T value) {
-                world.network().send(node.endpoint(), endpoint, () -> answered.accept(value));
+                A answer = serve.apply(value);
+                world.network().send(node.endpoint(), endpoint, () -> answered.accept(answer));
             }
 
             @Override
@@ -69,10 +72,10 @@ record SimLockHolder(Simulator world, int endpoint, SeededRandom random, LockInv
         byte[] encoded = CommandCodec.encode(new Proposal(stamp, command));
         world.releases().needs(encoded, MvccCommand.LEVEL);
         SimNode leader = random.withProbability(0.9) ? world.leader() : null;
-        this.<StateMachine.Result>send(
+        send(
                 leader == null ? world.anyNode(random) : leader,
                 reply -> new Input.Propose(encoded, MvccCommand.LEVEL, reply),
-                result -> answered.accept((CommandResult) result));
+                (StateMachine.Result result) -> (CommandResult) result, answered);
     }
 
     /** One attempt to hold the lock, with its own lease and session. */
@@ -159,15 +162,11 @@ record SimLockHolder(Simulator world, int endpoint, SeededRandom random, LockInv
         }
 
         private void readQueue() {
-            Query queue = SimTransactions.scan(LockKeys.queue(LockInvariants.LOCK));
-            send(
-                    world.anyNode(random),
-                    reply -> new Input.Read(queue, false, reply),
-                    this::sawQueue);
+            SimNode node = world.anyNode(random);
+            send(node, reply -> new Input.Read(StoreReader.QUERY, false, reply), (StateMachine.Answer confirmed) -> requireNonNull(node.process()).scan(LockKeys.queue(LockInvariants.LOCK)), this::sawQueue);
         }
 
-        private void sawQueue(StateMachine.Answer answer) {
-            List<Item> queue = ((TransactionResult) answer).results().get(0).items();
+        private void sawQueue(List<Item> queue) {
             if (!holding && queue.stream().noneMatch(item -> item.createRevision() < token)) {
                 holding = locks.acquire(lease, token);
             }

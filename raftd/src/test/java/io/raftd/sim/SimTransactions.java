@@ -1,5 +1,6 @@
 package io.raftd.sim;
 
+import io.raftd.kv.command.Item;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftd.history.Call;
@@ -48,19 +49,12 @@ final class SimTransactions {
         return new TransactionOp.Delete(KeyRange.of(key.getBytes(UTF_8)), false);
     }
 
-    static Query scan(String prefix) {
-        return new Query.ReadOnly(Transaction.of(
-                new Range(KeyRange.prefix(prefix.getBytes(UTF_8)), 0, 0, Detail.FULL, false)));
-    }
-
-    /** Converts the result of a {@link #scan}. */
-    static CallResult page(TransactionResult result) {
-        OpResult range = result.results().get(0);
+    static CallResult page(List<Item> items) {
         return new CallResult.Page(
-                range.items().stream()
+                items.stream()
                         .map(item -> new CallResult.Pair(
                                 new String(item.key(), UTF_8), new String(item.value(), UTF_8)))
                         .toList(),
-                range.more());
+                false);
     }
 }

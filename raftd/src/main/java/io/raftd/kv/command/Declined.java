@@ -7,7 +7,7 @@ package io.raftd.kv.command;
  * @param revision normally the store's current revision (its counter of writes). If the cause is
  *     COMPACTED, this is the oldest revision that can still be read.
  */
-public record Declined(Cause cause, long revision) implements CommandResult, QueryResult {
+public record Declined(Cause cause, long revision) implements CommandResult {
     /** The possible causes. Their order is part of the snapshot format. */
     public enum Cause {
         /** The requested revision is too old for the store's history of changes. */

@@ -7,18 +7,6 @@ public sealed interface Query extends StateMachine.Query {
     /** Reads one key. The result is a {@link QueryResult.Got}. */
     record Get(byte[] key) implements Query {}
 
-    /**
-     * Runs a transaction that cannot write. The result is a {@link TransactionResult} or
-     * {@link Declined}.
-     */
-    record ReadOnly(Transaction transaction) implements Query {
-        public ReadOnly {
-            if (!transaction.isReadOnly()) {
-                throw new IllegalArgumentException("a query must not write");
-            }
-        }
-    }
-
     /** Estimates the work of a transaction. The result is a {@link QueryResult.Cost}. */
     record Cost(Transaction transaction) implements Query {}
 

@@ -8,8 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The result of a {@link Query} to the key-value store. The byte arrays in a result are shared with
  * the store and must not be modified. Later writes to the store do not change these arrays.
  */
-public sealed interface QueryResult extends StateMachine.Answer
-        permits QueryResult.Got, QueryResult.Cost, QueryResult.Totals, TransactionResult, Declined {
+public sealed interface QueryResult extends StateMachine.Answer {
 
     /** Returns the store's revision (its counter of writes) at the time of the query. */
     long revision();

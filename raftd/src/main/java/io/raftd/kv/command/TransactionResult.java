@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param results one result for each operation that ran
  */
 public record TransactionResult(CommandResult.Executed summary, List<OpResult> results)
-        implements CommandResult, QueryResult {
+        implements CommandResult {
     /**
      * The size limit for the items in one result, as a sum of {@link Item#bytes}. Items are added
      * until the sum reaches this limit, so the last item may take the sum over the limit.
@@ -34,7 +34,6 @@ public record TransactionResult(CommandResult.Executed summary, List<OpResult> r
             boolean more,
             @Nullable TransactionResult nested) {}
 
-    @Override
     public long revision() {
         return summary.revision();
     }
