@@ -76,7 +76,8 @@ final class EtcdErrors {
             case NOT_LEADER -> error(RpcCode.UNAVAILABLE, "leader changed");
             case NO_QUORUM, UNKNOWN_OUTCOME -> error(RpcCode.UNAVAILABLE, "request timed out");
             case NO_SPACE, STATE_FULL ->
-                error(RpcCode.RESOURCE_EXHAUSTED, "mvcc: database space exceeded").because(response.getMessage());
+                error(RpcCode.RESOURCE_EXHAUSTED, "mvcc: database space exceeded")
+                        .because(response.getMessage());
             case BUSY -> RpcStatus.BUSY.because(response.getMessage());
             case DENIED -> DENIED;
             case TOO_LARGE -> REQUEST_TOO_LARGE;

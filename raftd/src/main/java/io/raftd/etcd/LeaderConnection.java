@@ -1,6 +1,5 @@
 package io.raftd.etcd;
 
-import io.raftd.text.Phrases;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.netty.channel.EventLoop;
 import io.raftd.protocol.ErrorCode;
@@ -11,6 +10,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.server.LocalRequests;
+import io.raftd.text.Phrases;
 import io.raftd.transport.ForwardingLink;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,7 +85,11 @@ final class LeaderConnection implements ForwardingLink.Receiver {
         } else if (size > limits.maxHeader()) {
             fail(receiver, ErrorCode.TOO_LARGE);
         } else if (bytes + size > MAX_BYTES) {
-            fail(receiver, ErrorCode.BUSY, "too many forwarded writes: " + Phrases.size(MAX_BYTES) + " are waiting for the leader");
+            fail(
+                    receiver,
+                    ErrorCode.BUSY,
+                    "too many forwarded writes: " + Phrases.size(MAX_BYTES)
+                            + " are waiting for the leader");
         } else {
             bytes += size;
             unanswered.put(++lastId, new Sent(receiver, size, System.nanoTime()));
@@ -138,10 +142,7 @@ final class LeaderConnection implements ForwardingLink.Receiver {
 
     private static void fail(LocalRequests.Receiver receiver, ErrorCode code, String message) {
         receiver.receive(
-                Response.newBuilder()
-                        .setCode(code.number())
-                        .setMessage(message)
-                        .build(),
+                Response.newBuilder().setCode(code.number()).setMessage(message).build(),
                 Frame.EMPTY);
     }
 }

@@ -14,7 +14,7 @@ import io.raftd.read.Walk;
 import io.raftd.work.Quota;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the filters, the sort order and the limit of a Range request to the keys of a source. */
@@ -98,19 +98,19 @@ final class RangeSelection {
                                 request.getSortOrder() == SortOrder.DESCEND,
                                 limit + 1,
                                 read.sortBytes()),
-                        entry -> source.get(entry.key()))
-                : limited(matching(), KeyCursor::item);
+                        (entry, quota) -> source.get(entry.key(), quota))
+                : limited(matching(), (key, quota) -> key.item());
     }
 
-    private <T> Walk<KeyValuePair> limited(Walk<T> selected, Function<T, Item> item) {
+    private <T> Walk<KeyValuePair> limited(Walk<T> selected, BiFunction<T, Quota, Item> item) {
         long[] seen = {0};
-        return selected.limit(limit + 1).map(element -> {
+        return selected.limit(limit + 1).mapCharging((element, quota) -> {
             if (++seen[0] > limit) {
                 more = true;
                 return null;
             }
             count = Math.max(count, seen[0]);
-            KeyValuePair.Builder pair = KvTranslation.pair(item.apply(element));
+            KeyValuePair.Builder pair = KvTranslation.pair(item.apply(element, quota));
             return (request.getKeysOnly() ? pair.clearValue() : pair).build();
         });
     }

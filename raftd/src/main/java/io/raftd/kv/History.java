@@ -2,6 +2,7 @@ package io.raftd.kv;
 
 import io.raftd.kv.HistoryChunk.Field;
 import io.raftd.work.Quota;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -242,9 +243,10 @@ final class History {
      * Returns a key's cell as it was before position {@code since}, or null if the key was absent.
      *
      * @param newest the position of the key's last change, at least {@code since}
+     * @param searched is told the work of each change that the search passes
      */
     @Nullable
-    PackedCell cellBefore(byte[] key, long newest, long since) {
+    PackedCell cellBefore(byte[] key, long newest, long since, LongConsumer searched) {
         // Wanted is the key's first change from `since` on. A busy key has a long chain, but then
         // that change is usually close to `since`, so the search runs from both ends.
         long back = newest;
@@ -253,6 +255,7 @@ final class History {
                 return chunk(forth).before(forth);
             }
             back = get(back, Field.PREVIOUS);
+            searched.accept(Quota.KEY / 4);
         }
         return chunk(back).before(back);
     }

@@ -1,5 +1,6 @@
 package io.raftd.kv;
 
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,9 +17,9 @@ public final class KeyCount {
         this.changed = changed;
     }
 
-    /** Takes one step. Returns false once {@link #value} is final. */
-    public boolean advance() {
-        if (changed == null || !changed.advance()) {
+    /** Takes one step, as a cursor does. Returns false once {@link #value} is final. */
+    public boolean advance(LongConsumer searched) {
+        if (changed == null || !changed.advance(searched)) {
             return false;
         }
         value += (changed.exists() ? 1 : 0) - (changed.existsNow() ? 1 : 0);

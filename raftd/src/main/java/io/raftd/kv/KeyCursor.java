@@ -3,6 +3,7 @@ package io.raftd.kv;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.kv.command.Item;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,14 @@ public final class KeyCursor {
 
     /** Moves to the next key. Returns false at the end of the range. */
     public boolean advance() {
+        return advance(work -> {});
+    }
+
+    /**
+     * Like {@link #advance()}, and reports the work of finding an old value. That work grows with
+     * the key's later changes, so a job that reads the past must charge it to its quota.
+     */
+    public boolean advance(LongConsumer searched) {
         if (current != null) {
             current.next();
         }
@@ -40,14 +49,14 @@ public final class KeyCursor {
                 && (current == null || live.compareTo(past.deleted.key()) > 0)) {
             current = past.deleted;
         }
-        cell = current == null ? null : cellAt(current);
+        cell = current == null ? null : cellAt(current, searched);
         return current != null;
     }
 
-    private @Nullable PackedCell cellAt(TreeCursor at) {
+    private @Nullable PackedCell cellAt(TreeCursor at, LongConsumer searched) {
         PackedCell newest = at.cell();
         if (past != null && newest.position() >= past.since) {
-            return past.history.cellBefore(at.key(), newest.position(), past.since);
+            return past.history.cellBefore(at.key(), newest.position(), past.since, searched);
         }
         return existsNow() ? newest : null;
     }

@@ -1,12 +1,10 @@
 package io.raftd.kv;
 
-import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Declined.Cause;
 import io.raftd.kv.command.Item;
 import io.raftd.work.Quota;
 import java.util.ArrayDeque;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,6 @@ package io.raftd.kv;
 
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
@@ -19,7 +18,6 @@ import io.raftd.raft.model.EntryType;
 import io.raftd.work.Quota;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,5 @@
 package io.raftd.kv;
 
-import static java.util.Objects.requireNonNull;
-
 import io.raftd.work.Quota;
 import org.jspecify.annotations.Nullable;
 

@@ -54,6 +54,10 @@ final class TransactionRun implements Task<CommandResult> {
     private @Nullable Declined badRange;
     private long resultBytes;
     private long deleted;
+
+    /** The work that the current step has spent on finding old values. */
+    private long searched;
+
     private @Nullable CommandResult result;
 
     /** A short piece of work. It may push steps, which run before the older ones. */
@@ -79,7 +83,8 @@ final class TransactionRun implements Task<CommandResult> {
             if (keys.mustPause(quota)) {
                 return null;
             }
-            quota.spend(Quota.KEY + steps.pop().take());
+            quota.spend(Quota.KEY + steps.pop().take() + searched);
+            searched = 0;
         }
         return result;
     }
@@ -251,7 +256,7 @@ final class TransactionRun implements Task<CommandResult> {
 
     private void count(KeyCount total) {
         then(() -> {
-            if (total.advance()) {
+            if (total.advance(work -> searched += work)) {
                 count(total);
             }
         });
@@ -259,7 +264,8 @@ final class TransactionRun implements Task<CommandResult> {
 
     private void collect(KeyCursor cursor, Collected found) {
         then(() -> {
-            if (cursor.advance() && (!cursor.exists() || found.offer(cursor::item))) {
+            if (cursor.advance(work -> searched += work)
+                    && (!cursor.exists() || found.offer(cursor::item))) {
                 collect(cursor, found);
             }
         });

@@ -49,12 +49,14 @@ public final class KeySource {
     }
 
     /** Returns the item of a key that {@link #keys} has found. */
-    public Item get(byte[] key) {
+    public Item get(byte[] key, Quota quota) {
         reader.touch();
         boolean put = writes.stream()
                 .anyMatch(op ->
                         op instanceof TransactionOp.Put write && Arrays.equals(write.key(), key));
-        return requireNonNull((put ? after : before).get(key));
+        KeyCursor cursor = (put ? after : before).cursor(KeyRange.of(key));
+        cursor.advance(quota::spend);
+        return cursor.item();
     }
 
     /** Walks the keys in ascending order. An element is valid until the next step. */
@@ -75,7 +77,7 @@ public final class KeySource {
                 if (quick != null) {
                     reader.touch();
                     quota.spend(Quota.KEY);
-                    done = !quick.advance();
+                    done = !quick.advance(quota::spend);
                     seen = quick.value();
                 } else {
                     seen += requireNonNull(keys).next(quota) == null ? 0 : 1;
@@ -116,7 +118,7 @@ public final class KeySource {
             reader.touch();
             quota.spend(Quota.KEY + (long) deleted.size() * Quota.KEY / 8);
             if (!pending && !exhausted) {
-                pending = old.advance();
+                pending = old.advance(quota::spend);
                 exhausted = !pending;
             }
             int order = put.isEmpty()
@@ -125,7 +127,7 @@ public final class KeySource {
             if (order <= 0) {
                 pending &= order < 0;
                 KeyCursor written = after.cursor(KeyRange.of(put.remove()));
-                return written.advance() && written.exists() ? written : null;
+                return written.advance(quota::spend) && written.exists() ? written : null;
             }
             boolean found = pending && old.exists() && !isDeleted();
             pending = false;

@@ -1,9 +1,9 @@
 package io.raftd.server;
 
-import io.raftd.node.port.Refusal;
 import io.raftd.files.FileProblem;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Archive;
+import io.raftd.node.port.Refusal;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ArchiveListed;
@@ -75,7 +75,8 @@ public final class ArchiveRequests {
             return;
         }
         if (reads >= MAX_READS) {
-            pending.refused(new Refusal(Refusal.Reason.BUSY, reads + " reads of the archive are already in progress"));
+            pending.refused(new Refusal(
+                    Refusal.Reason.BUSY, reads + " reads of the archive are already in progress"));
             return;
         }
         reads++;

@@ -11,7 +11,6 @@ import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
 import io.raftd.node.port.StateMachine.Result;
-import io.raftd.protocol.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

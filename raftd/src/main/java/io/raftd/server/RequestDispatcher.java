@@ -57,8 +57,8 @@ public final class RequestDispatcher {
      */
     private static final int TRANSACTION_OVERHEAD = 64 << 10;
 
-    static final Refusal INBOX_FULL =
-            new Refusal(Refusal.Reason.BUSY, "too many writes are waiting for the log; nothing changed");
+    static final Refusal INBOX_FULL = new Refusal(
+            Refusal.Reason.BUSY, "too many writes are waiting for the log; nothing changed");
 
     private final Inbox inbox;
     private final StatusReport report;

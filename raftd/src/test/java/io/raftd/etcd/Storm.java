@@ -1,7 +1,5 @@
 package io.raftd.etcd;
 
-import java.util.regex.Pattern;
-import io.raftd.etcd.rpc.RpcCode;
 import static com.google.protobuf.ByteString.copyFromUtf8;
 import static io.raftd.etcd.EtcdTestClient.BOUND;
 import static io.raftd.etcd.EtcdTestClient.prefix;
@@ -13,6 +11,7 @@ import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.etcd.grpc.GrpcException;
+import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.wire.DeleteRangeRequest;
 import io.raftd.etcd.wire.PutRequest;
 import io.raftd.etcd.wire.RangeRequest;
@@ -34,6 +33,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.regex.Pattern;
 
 /**
  * One client of {@link StormIT}. Each step makes a random heavy request, which may be refused.

@@ -1,15 +1,14 @@
 package io.raftd.kv;
 
-import io.raftd.kv.command.CommandResult;
-import io.raftd.raft.model.Entry;
-import java.util.function.Consumer;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
+import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.QueryResult.LeaseInfo;
-
+import io.raftd.raft.model.Entry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** All keys of a store at its newest revision, for tests whose stores are small. */
 public record Contents(List<Item> items, long revision) {

@@ -1,6 +1,5 @@
 package io.raftd.kv;
 
-import io.raftd.work.Quota;
 import static io.raftd.kv.RecordContents.assertSame;
 import static io.raftd.kv.TestLog.snapshot;
 import static java.util.Objects.requireNonNull;
@@ -27,6 +26,7 @@ import io.raftd.kv.command.TransactionResult;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
+import io.raftd.work.Quota;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -209,7 +209,10 @@ class CoordinationModelTest {
 
     private void compareReads(RandomCoordination draw) {
         Transaction read = Transaction.of(draw.read());
-        assertSame(requireNonNull(new TransactionRun(store.keys(), read).run(new Quota(Long.MAX_VALUE))), model.apply(read));
+        assertSame(
+                requireNonNull(
+                        new TransactionRun(store.keys(), read).run(new Quota(Long.MAX_VALUE))),
+                model.apply(read));
         KeyRange keys = draw.keys();
         long from = draw.revision();
         List<Change> changes = model.history().stream()

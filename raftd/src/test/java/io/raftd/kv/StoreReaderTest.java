@@ -59,7 +59,7 @@ class StoreReaderTest {
             }
         }
         KeyCount count = view.count(ALL);
-        while (count.advance()) {}
+        while (count.advance(work -> {})) {}
         assertThat(count.value()).isEqualTo(keys);
         return hash.end();
     }
@@ -240,7 +240,7 @@ class StoreReaderTest {
         try (KeyView view = store.reader().keys(revision)) {
             KeyCount count = view.count(ALL);
             int steps = 0;
-            while (count.advance()) {
+            while (count.advance(work -> {})) {
                 steps++;
             }
             assertThat(count.value()).isEqualTo(KEYS);

@@ -1,6 +1,7 @@
 package io.raftd.read;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.keys.KeyRange;
@@ -67,6 +68,24 @@ class ReadersTest {
         readers.review(0, 3 * oneCopy / 2);
         assertThat(losses).containsExactly("old OUTDATED");
         assertThat(readers.retainedBytes()).isGreaterThan(oneCopy / 2);
+    }
+
+    @Test
+    void searchForAnOldValueIsChargedToTheQuota() {
+        long revision = store.put(1, "busy");
+        for (String key : List.of("other", "busy")) {
+            for (int i = 0; i < 1000; i++) {
+                store.put(2, key);
+            }
+        }
+        byte[] key = "busy".getBytes(UTF_8);
+        KeySource source = KeySource.at(open("past"), revision, KeyRange.of(key));
+        Quota walking = new Quota(100 * Quota.KEY);
+        assertThat(requireNonNull(source.keys().next(walking)).valueLength()).isOne();
+        assertThat(walking.isUsedUp()).isTrue();
+        Quota getting = new Quota(100 * Quota.KEY);
+        assertThat(source.get(key, getting).value()).hasSize(1);
+        assertThat(getting.isUsedUp()).isTrue();
     }
 
     /** The oracle is the store, which collects the keys while it runs the transaction. */
@@ -143,7 +162,7 @@ class ReadersTest {
             KeyCursor key = keys.next(new Quota(1));
             if (key != null) {
                 items.add(text(key.item()));
-                assertThat(text(source.get(key.key()))).isEqualTo(text(key.item()));
+                assertThat(text(source.get(key.key(), new Quota(1)))).isEqualTo(text(key.item()));
             }
         }
         Walk<Long> count = source.count();

@@ -1,9 +1,9 @@
 package io.raftd.sim;
 
-import io.raftd.kv.Contents;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftd.keys.KeyRange;
+import io.raftd.kv.Contents;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.RecordContents;
 import io.raftd.kv.command.Change;

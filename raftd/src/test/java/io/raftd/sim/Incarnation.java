@@ -1,15 +1,11 @@
 package io.raftd.sim;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.Optional;
+
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.KeyCursor;
-import io.raftd.kv.command.Item;
-import io.raftd.work.Quota;
-import io.raftd.read.Reader;
-import io.raftd.read.KeySource;
-import io.raftd.read.Walk;
 import io.raftd.kv.KeyValueStore;
+import io.raftd.kv.command.Item;
 import io.raftd.node.Node;
 import io.raftd.node.NodeOptions;
 import io.raftd.node.NodeStatus;
@@ -26,12 +22,17 @@ import io.raftd.raft.model.HandoverCause;
 import io.raftd.raft.model.LogSummary;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.read.KeySource;
+import io.raftd.read.Reader;
+import io.raftd.read.Walk;
 import io.raftd.server.StoreServices;
 import io.raftd.storage.DataDirectory;
+import io.raftd.work.Quota;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -150,7 +151,8 @@ final class Incarnation {
         List<Item> items = new ArrayList<>();
         try (Reader reader = services.readers().open(loss -> {})) {
             KeyRange range = KeyRange.prefix(prefix.getBytes(UTF_8));
-            Walk<Item> walk = KeySource.at(reader, reader.revision(), range).keys().map(KeyCursor::item);
+            Walk<Item> walk =
+                    KeySource.at(reader, reader.revision(), range).keys().map(KeyCursor::item);
             Quota unlimited = new Quota(Long.MAX_VALUE);
             while (!walk.isDone()) {
                 Optional.ofNullable(walk.next(unlimited)).ifPresent(items::add);

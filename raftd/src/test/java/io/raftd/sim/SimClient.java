@@ -1,28 +1,27 @@
 package io.raftd.sim;
 
-import io.raftd.kv.StoreReader;
-import io.raftd.kv.command.Item;
-import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftd.history.Call;
 import io.raftd.history.CallResult;
 import io.raftd.history.Operation;
+import io.raftd.kv.StoreReader;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
+import io.raftd.kv.command.Item;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.SessionStamp;
-import io.raftd.kv.command.TransactionResult;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.Reply;
 import io.raftd.node.port.StateMachine;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -199,7 +198,8 @@ final class SimClient {
                             status.log().appliedIndex(),
                             floor);
                     if (value instanceof StoreReader) {
-                        List<Item> scanned = Objects.requireNonNull(node.process()).scan(call.key());
+                        List<Item> scanned =
+                                Objects.requireNonNull(node.process()).scan(call.key());
                         answer(node, () -> settle(SimTransactions.page(scanned)));
                         return;
                     }

@@ -1,11 +1,11 @@
 package io.raftd.sim;
 
-import io.raftd.kv.StoreReader;
-import static java.util.Objects.requireNonNull;
 import static io.raftd.sim.SimPlan.MILLISECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.raftd.keys.LockKeys;
+import io.raftd.kv.StoreReader;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
@@ -19,11 +19,9 @@ import io.raftd.kv.command.MvccCommand.Grant;
 import io.raftd.kv.command.MvccCommand.Renew;
 import io.raftd.kv.command.MvccCommand.Revoke;
 import io.raftd.kv.command.Proposal;
-import io.raftd.kv.command.Query;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp.Expiry;
-import io.raftd.kv.command.TransactionResult;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
@@ -50,7 +48,11 @@ record SimLockHolder(Simulator world, int endpoint, SeededRandom random, LockInv
      * Sends a request once. If the request is lost or refused, the client's next step sends it
      * again.
      */
-    private <T, A> void send(SimNode node, Function<Reply<T>, Input> request, Function<T, A> serve, Consumer<A> answered) {
+    private <T, A> void send(
+            SimNode node,
+            Function<Reply<T>, Input> request,
+            Function<T, A> serve,
+            Consumer<A> answered) {
         Reply<T> reply = new Reply<>() {
             @Override
             public void done(T value) {
@@ -75,7 +77,8 @@ record SimLockHolder(Simulator world, int endpoint, SeededRandom random, LockInv
         send(
                 leader == null ? world.anyNode(random) : leader,
                 reply -> new Input.Propose(encoded, MvccCommand.LEVEL, reply),
-                (StateMachine.Result result) -> (CommandResult) result, answered);
+                (StateMachine.Result result) -> (CommandResult) result,
+                answered);
     }
 
     /** One attempt to hold the lock, with its own lease and session. */
@@ -163,7 +166,12 @@ record SimLockHolder(Simulator world, int endpoint, SeededRandom random, LockInv
 
         private void readQueue() {
             SimNode node = world.anyNode(random);
-            send(node, reply -> new Input.Read(StoreReader.QUERY, false, reply), (StateMachine.Answer confirmed) -> requireNonNull(node.process()).scan(LockKeys.queue(LockInvariants.LOCK)), this::sawQueue);
+            send(
+                    node,
+                    reply -> new Input.Read(StoreReader.QUERY, false, reply),
+                    (StateMachine.Answer confirmed) -> requireNonNull(node.process())
+                            .scan(LockKeys.queue(LockInvariants.LOCK)),
+                    this::sawQueue);
         }
 
         private void sawQueue(List<Item> queue) {

@@ -1,6 +1,5 @@
 package io.raftd.sim;
 
-import io.raftd.kv.command.Item;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftd.history.Call;
@@ -9,14 +8,10 @@ import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Comparison;
 import io.raftd.kv.command.Comparison.Relation;
 import io.raftd.kv.command.Comparison.Target;
-import io.raftd.kv.command.Query;
+import io.raftd.kv.command.Item;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
-import io.raftd.kv.command.TransactionOp.Detail;
 import io.raftd.kv.command.TransactionOp.Expiry;
-import io.raftd.kv.command.TransactionOp.Range;
-import io.raftd.kv.command.TransactionResult;
-import io.raftd.kv.command.TransactionResult.OpResult;
 import java.util.List;
 
 /** Builds the transactions of simulated clients. */
