@@ -1,5 +1,6 @@
 package io.raftd;
 
+import io.raftd.storage.DirectoryInspection;
 import io.raftd.config.DaemonConfig;
 import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
@@ -144,7 +145,7 @@ final class StartupCheck {
     }
 
     private void inspect(DiskFiles files) {
-        Identity identity = DataDirectory.inspect(files, new DefectReporter()).identity();
+        Identity identity = DirectoryInspection.of(files, new DefectReporter()).identity();
         if (identity != null && !identity.node().equals(config.id())) {
             String owner = identity.node();
             bad(

@@ -1,10 +1,10 @@
 package io.raftctl.offline;
 
+import io.raftd.storage.DirectoryInspection;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.storage.DataDirectory;
-import io.raftd.storage.DataDirectory.Inspected;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.log.FsyncMark;
@@ -91,7 +91,7 @@ public final class StoppedNode {
         StoppedDirectory.checkIsDataDirectory(directory);
         try (DiskFiles files = DiskFiles.openToRead(directory)) {
             Collector collector = new Collector(entries);
-            Inspected inspected = DataDirectory.inspect(files, collector);
+            DirectoryInspection inspected = DirectoryInspection.of(files, collector);
             return collector.contents(directory, inspected);
         } catch (NoSuchFileException e) {
             throw StoppedDirectory.missing(e);
@@ -151,7 +151,7 @@ public final class StoppedNode {
             }
         }
 
-        Contents contents(Path directory, Inspected inspected) {
+        Contents contents(Path directory, DirectoryInspection inspected) {
             endSegment();
             String node =
                     inspected.identity() == null ? null : inspected.identity().node();

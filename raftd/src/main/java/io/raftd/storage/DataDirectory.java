@@ -47,8 +47,8 @@ import org.jspecify.annotations.Nullable;
  * data is damaged. The package documentation describes the disk format.
  */
 public final class DataDirectory implements Storage {
-    private static final String ROOT = "";
-    private static final String NO_CLUSTER = "names no cluster, although a snapshot exists";
+    static final String ROOT = "";
+    static final String NO_CLUSTER = "names no cluster, although a snapshot exists";
     private static final long MARKS = 32 * FsyncMark.BYTES;
     private static final String IDENTITY_TEMP = Identity.FILE + SegmentedLog.TEMP_SUFFIX;
 
@@ -115,16 +115,6 @@ public final class DataDirectory implements Storage {
                     : new SnapshotScan(storage.disk, recovered.cluster()).load(snapshot, empty);
         }
     }
-
-    /**
-     * The result of inspecting a directory. A component is null if its file is missing or invalid.
-     *
-     * @param snapshots all snapshots, oldest first
-     */
-    public record Inspected(
-            @Nullable Identity identity,
-            @Nullable HardState hardState,
-            List<StoredSnapshot> snapshots) {}
 
     private DataDirectory(
             DataFiles files,
@@ -395,55 +385,6 @@ public final class DataDirectory implements Storage {
             left.forEach(disk::delete);
             notes.add("the bootstrap was interrupted; removed " + String.join(", ", left));
         }
-    }
-
-    /**
-     * Reports the whole log and every defect to the visitor, without changing the directory.
-     * Damaged data causes no exception.
-     *
-     * @throws StorageFailure if the disk cannot be read
-     */
-    public static Inspected inspect(DataFiles files, LogVisitor visitor) {
-        FailStopFiles disk = new FailStopFiles(files);
-        List<String> names = disk.list(ROOT);
-        Identity identity = null;
-        HardState hardState = null;
-        if (names.contains(Identity.FILE)) {
-            try {
-                identity = Identity.decode(disk.readAll(Identity.FILE, Identity.MAX_BYTES));
-            } catch (IllegalArgumentException e) {
-                visitor.defect(Defect.damage(Identity.FILE, 0, String.valueOf(e.getMessage())));
-            }
-        } else {
-            visitor.defect(Defect.damage(Identity.FILE, 0, "missing"));
-        }
-        if (identity != null && identity.cluster() != null) {
-            byte[] bytes = names.contains(HardStateFile.NAME)
-                    ? disk.readAll(HardStateFile.NAME, 2 * HardStateFile.COPY)
-                    : new byte[0];
-            hardState = HardStateFile.decode(identity, bytes);
-            if (hardState == null) {
-                visitor.defect(Defect.damage(HardStateFile.NAME, 0, HardStateFile.NO_VALID_COPY));
-            }
-        }
-        UUID cluster = identity == null ? null : identity.cluster();
-        List<StoredSnapshot> snapshots = new SnapshotScan(disk, cluster).inspect(visitor);
-        if (identity != null && cluster == null && !snapshots.isEmpty()) {
-            visitor.defect(Defect.damage(Identity.FILE, 0, NO_CLUSTER));
-        }
-        LogScan.run(disk, logStart(cluster, snapshots), visitor);
-        return new Inspected(identity, hardState, snapshots);
-    }
-
-    private static LogStart logStart(@Nullable UUID cluster, List<StoredSnapshot> snapshots) {
-        if (cluster == null) {
-            return LogStart.unknown(null);
-        }
-        if (snapshots.isEmpty()) {
-            return LogStart.of(cluster, null);
-        }
-        Snapshot newest = snapshots.get(snapshots.size() - 1).snapshot();
-        return newest == null ? LogStart.unknown(cluster) : LogStart.of(cluster, newest.point());
     }
 
     @Override

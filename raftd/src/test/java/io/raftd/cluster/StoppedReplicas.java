@@ -1,5 +1,6 @@
 package io.raftd.cluster;
 
+import io.raftd.storage.DirectoryInspection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.raft.model.Entry;
@@ -46,7 +47,7 @@ final class StoppedReplicas {
     private static List<StoredEntry> read(Path data) {
         Reading reading = new Reading();
         try (DiskFiles files = DiskFiles.openToRead(data)) {
-            DataDirectory.inspect(files, reading);
+            DirectoryInspection.of(files, reading);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,5 +1,6 @@
 package io.raftd.sim;
 
+import io.raftd.storage.DirectoryInspection;
 import io.raftd.raft.model.Entry;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.file.Defect;
@@ -20,7 +21,7 @@ import io.raftd.storage.log.SegmentHeader;
 record SegmentExtent(String newest, int fsyncedTo, int end, long lastIndex) {
     static SegmentExtent of(SimFiles files) {
         Reader reader = new Reader();
-        DataDirectory.inspect(files, reader);
+        DirectoryInspection.of(files, reader);
         return new SegmentExtent(reader.newest, reader.fsyncedTo, reader.end, reader.lastIndex);
     }
 

@@ -25,7 +25,6 @@ import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.LogSummary;
 import io.raftd.raft.model.LogSummary.TermStart;
 import io.raftd.raft.model.Write;
-import io.raftd.storage.DataDirectory.Inspected;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.DataDirectory.Options;
 import io.raftd.storage.file.Defect;
@@ -288,7 +287,7 @@ class DataDirectoryTest {
     @Test
     void inspectionOfEmptyDirectoryReportsMissingIdentity() {
         Inspection all = new Inspection(new CrashableFiles());
-        assertThat(all.inspected).isEqualTo(new Inspected(null, null, List.of()));
+        assertThat(all.inspected).isEqualTo(new DirectoryInspection(null, null, List.of()));
         assertThat(all.defects)
                 .extracting(Defect::toString)
                 .containsExactly("identity: offset 0: missing");

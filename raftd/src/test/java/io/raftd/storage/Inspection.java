@@ -1,7 +1,6 @@
 package io.raftd.storage;
 
 import io.raftd.raft.model.Entry;
-import io.raftd.storage.DataDirectory.Inspected;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.log.FsyncMark;
@@ -19,10 +18,10 @@ final class Inspection implements LogVisitor {
     final List<String> seen = new ArrayList<>();
     final List<Long> indexes = new ArrayList<>();
     final List<Defect> defects = new ArrayList<>();
-    final Inspected inspected;
+    final DirectoryInspection inspected;
 
     Inspection(DataFiles files) {
-        inspected = DataDirectory.inspect(files, this);
+        inspected = DirectoryInspection.of(files, this);
     }
 
     @Override

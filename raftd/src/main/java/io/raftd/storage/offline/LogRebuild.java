@@ -1,10 +1,10 @@
 package io.raftd.storage.offline;
 
+import io.raftd.storage.DirectoryInspection;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.storage.DataDirectory;
-import io.raftd.storage.DataDirectory.Inspected;
 import io.raftd.storage.HardStateFile;
 import io.raftd.storage.Identity;
 import io.raftd.storage.LogReplacement;
@@ -53,7 +53,7 @@ public record LogRebuild(
     /** Plans a rebuild and changes nothing. Throws StorageFailure if the disk is unreadable. */
     public static LogRebuild find(DataFiles files) {
         LogDiagnosis diagnosis = new LogDiagnosis();
-        Inspected found = DataDirectory.inspect(files, diagnosis);
+        DirectoryInspection found = DirectoryInspection.of(files, diagnosis);
         List<Defect> damage = diagnosis.refusals();
         Snapshot basis = null;
         List<String> damagedSnapshots = new ArrayList<>();

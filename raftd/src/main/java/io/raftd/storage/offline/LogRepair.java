@@ -1,5 +1,6 @@
 package io.raftd.storage.offline;
 
+import io.raftd.storage.DirectoryInspection;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.Identity;
 import io.raftd.storage.file.DataFiles;
@@ -28,7 +29,7 @@ public record LogRepair(
     /** Plans a repair and changes nothing. Throws StorageFailure if the disk is unreadable. */
     public static LogRepair find(DataFiles files) {
         LogDiagnosis diagnosis = new LogDiagnosis();
-        Identity identity = DataDirectory.inspect(files, diagnosis).identity();
+        Identity identity = DirectoryInspection.of(files, diagnosis).identity();
         List<Defect> damage = diagnosis.refusals();
         return new LogRepair(
                 identity == null ? null : identity.node(),

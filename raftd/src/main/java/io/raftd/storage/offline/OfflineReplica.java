@@ -1,5 +1,6 @@
 package io.raftd.storage.offline;
 
+import io.raftd.storage.DirectoryInspection;
 import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Configuration;
@@ -12,7 +13,6 @@ import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.DataDirectory;
-import io.raftd.storage.DataDirectory.Inspected;
 import io.raftd.storage.Identity;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;
@@ -61,7 +61,7 @@ public record OfflineReplica(
      */
     public static OfflineReplica read(DataFiles files) {
         RangeCollector collector = new RangeCollector(CommitHint.open(new FailStopFiles(files)));
-        Inspected inspected = DataDirectory.inspect(files, collector);
+        DirectoryInspection inspected = DirectoryInspection.of(files, collector);
         Identity identity = inspected.identity();
         if (identity == null) {
             throw collector.damage.get(0).failure();
