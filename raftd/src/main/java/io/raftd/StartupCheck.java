@@ -1,6 +1,5 @@
 package io.raftd;
 
-import io.raftd.storage.DirectoryInspection;
 import io.raftd.config.DaemonConfig;
 import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
@@ -15,6 +14,7 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.raft.model.Entry;
 import io.raftd.storage.DataDirectory;
+import io.raftd.storage.DirectoryInspection;
 import io.raftd.storage.Identity;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.DiskFiles;
@@ -24,7 +24,6 @@ import io.raftd.storage.log.SegmentHeader;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import io.raftd.text.TerminalText;
-
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;

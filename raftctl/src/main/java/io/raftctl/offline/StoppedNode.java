@@ -1,10 +1,9 @@
 package io.raftctl.offline;
 
-import io.raftd.storage.DirectoryInspection;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Snapshot;
-import io.raftd.storage.DataDirectory;
+import io.raftd.storage.DirectoryInspection;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.log.FsyncMark;

@@ -17,7 +17,8 @@
  *
  * Every part can be copied in O(1), because it is copy-on-write (see Generations). Sessions and
  * leases are objects in OrderedMaps. A command is a Task, which pauses when the quota of a turn is
- * used up; readers never see half of a revision.
+ * used up; readers never see half of a revision. The store calls nobody: reads and watches
+ * ({@code io.raftd.read}, {@code io.raftd.watch}) take views of the keys and of the history.
  *
  * <h2>Determinism</h2>
  *
@@ -113,7 +114,11 @@
  * <p>All changes of one command share a revision. The exception is a command that expires leases:
  * it deletes the keys of each lease in a separate revision. {@link io.raftd.kv.History} records
  * every change, for watches and for reads at an old revision. The history's size limit is part of
- * the replicated state, so every replica drops the same changes.
+ * the replicated state, so every replica drops the same changes. The leader adapts that limit to
+ * the time that the history should cover ({@link io.raftd.kv.HistoryPolicy}). A node may keep more
+ * for its own watches, but no result of a command depends on that.
+ *
+ * <p>Feature level 3 adds a limit above 64 MiB, and leases that belong to a key prefix.
  *
  * <p>A lease is a timer that deletes its keys when it expires. Leases are renewed and expired by
  * commands in the log. The leader proposes an expiry command when

@@ -1,44 +1,18 @@
 package io.raftd.storage;
 
-import io.raftd.node.port.Archive;
-import io.raftd.node.port.RecoveredState;
-import io.raftd.node.port.SnapshotStore;
-import io.raftd.node.port.StateMachine;
-import io.raftd.node.port.Storage;
 import io.raftd.node.port.StorageFailure;
-import io.raftd.raft.model.Configuration;
-import io.raftd.raft.model.ConfigurationCodec;
-import io.raftd.raft.model.Entry;
-import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.HardState;
-import io.raftd.raft.model.LogSummary;
-import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
-import io.raftd.raft.model.SnapshotPoint;
-import io.raftd.raft.model.Write;
-import io.raftd.storage.archive.ArchiveDirectory;
-import io.raftd.storage.archive.Retention;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;
-import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.FailStopFiles;
-import io.raftd.storage.log.CommitHint;
-import io.raftd.storage.log.FsyncMark;
-import io.raftd.storage.log.LogRecovery;
 import io.raftd.storage.log.LogScan;
 import io.raftd.storage.log.LogStart;
-import io.raftd.storage.log.LogUsage;
 import io.raftd.storage.log.LogVisitor;
-import io.raftd.storage.log.SegmentedLog;
-import io.raftd.storage.snapshot.SnapshotDirectory;
 import io.raftd.storage.snapshot.SnapshotScan;
 import io.raftd.storage.snapshot.StoredSnapshot;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param snapshots all snapshots, oldest first
  */
 public record DirectoryInspection(
-        @Nullable Identity identity, @Nullable HardState hardState, List<StoredSnapshot> snapshots) {
+        @Nullable Identity identity,
+        @Nullable HardState hardState,
+        List<StoredSnapshot> snapshots) {
     /**
      * Reports the whole log and every defect to the visitor, without changing the directory.
      * Damaged data causes no exception.

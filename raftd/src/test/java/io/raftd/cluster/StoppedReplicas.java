@@ -1,10 +1,9 @@
 package io.raftd.cluster;
 
-import io.raftd.storage.DirectoryInspection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.raft.model.Entry;
-import io.raftd.storage.DataDirectory;
+import io.raftd.storage.DirectoryInspection;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.log.FsyncMark;

@@ -1,8 +1,7 @@
 package io.raftd.sim;
 
-import io.raftd.storage.DirectoryInspection;
 import io.raftd.raft.model.Entry;
-import io.raftd.storage.DataDirectory;
+import io.raftd.storage.DirectoryInspection;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.log.FsyncMark;
 import io.raftd.storage.log.LogVisitor;

@@ -1,10 +1,10 @@
 package io.raftd.storage.offline;
 
-import io.raftd.storage.DirectoryInspection;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.storage.DataDirectory;
+import io.raftd.storage.DirectoryInspection;
 import io.raftd.storage.HardStateFile;
 import io.raftd.storage.Identity;
 import io.raftd.storage.LogReplacement;

@@ -1,7 +1,6 @@
 package io.raftd.storage.offline;
 
 import io.raftd.storage.DirectoryInspection;
-import io.raftd.storage.DataDirectory;
 import io.raftd.storage.Identity;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;

@@ -1,6 +1,5 @@
 package io.raftd.storage.offline;
 
-import io.raftd.storage.DirectoryInspection;
 import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Configuration;
@@ -12,7 +11,7 @@ import io.raftd.raft.model.LogSummary.TermStart;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
-import io.raftd.storage.DataDirectory;
+import io.raftd.storage.DirectoryInspection;
 import io.raftd.storage.Identity;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;
