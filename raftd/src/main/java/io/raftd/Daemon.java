@@ -287,6 +287,7 @@ final class Daemon {
         return new StoreServices(
                 query -> node.query(query),
                 input -> nodeLoop.offer(input),
+                Runtime.getRuntime().maxMemory(),
                 this::unusedState,
                 () -> nodeLoop.requestAfterSockets());
     }

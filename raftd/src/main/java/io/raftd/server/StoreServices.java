@@ -9,7 +9,6 @@ import io.raftd.read.Readers;
 import io.raftd.watch.Watches;
 import io.raftd.work.MemoryPool;
 import io.raftd.work.Scheduler;
-
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
@@ -21,11 +20,10 @@ public final class StoreServices {
     /** The time between two reviews of what reads and watches keep alive, in ns. */
     private static final long REVIEW_NS = 100_000_000;
 
-    private static final long HEAP = Runtime.getRuntime().maxMemory();
-
     private final LocalStore store;
     private final Readers readers;
-    private final MemoryPool sorting = new MemoryPool(HEAP / 16);
+    private final MemoryPool sorting;
+    private final long heapBytes;
     private final LongSupplier unusedState;
 
     /** The revisions from which calls have asked to keep the history, and how many calls did. */
@@ -39,12 +37,19 @@ public final class StoreServices {
     /**
      * Creates the services.
      *
+     * @param heapBytes the size of the heap, of which reads and watches get their shares
      * @param unusedState how many bytes the state may still grow. Reads and watches may borrow
      *     them.
      */
     public StoreServices(
-            LocalStore store, Inbox inbox, LongSupplier unusedState, Runnable requestTurn) {
+            LocalStore store,
+            Inbox inbox,
+            long heapBytes,
+            LongSupplier unusedState,
+            Runnable requestTurn) {
         this.store = store;
+        this.heapBytes = heapBytes;
+        sorting = new MemoryPool(heapBytes / 16);
         this.unusedState = unusedState;
         scheduler = new Scheduler(requestTurn);
         readers = new Readers(store);
@@ -58,10 +63,10 @@ public final class StoreServices {
         scheduler.runTurn();
         if (Math.abs(now - reviewedAt) >= REVIEW_NS) {
             reviewedAt = now;
-            long spare = HEAP / 8 + Math.max(0, unusedState.getAsLong());
+            long spare = heapBytes / 8 + Math.max(0, unusedState.getAsLong());
             long overflow = store.reader().overflowBytes();
             watches.review(now, overflow > spare);
-            readers.review(now, Math.max(HEAP / 8, spare - overflow));
+            readers.review(now, Math.max(heapBytes / 8, spare - overflow));
         }
         StoreReader reader = store.reader();
         long needed = Math.min(watches.oldestNeeded(), reader.revision() + 1);

@@ -47,7 +47,7 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
     /** What the cause of a refusal for lack of a resource must say: which one. */
     private static final Pattern LIMIT = Pattern.compile(
             "too many (requests|watches): .+ of .+ are in use|too many (forwarded )?writes"
-                    + "|too many answers|waited too long for its turn|state is full|max-state"
+                    + "|too many answers|waited too long for its turn|state is full"
                     + "|disk of the leader|still applying its log|being handed over");
 
     /** The other errors that name a limit, or that a paused node explains. */

@@ -110,7 +110,7 @@ final class ServerFixture {
     final KeyValueStore store = new KeyValueStore();
 
     final StoreServices services = new StoreServices(
-            store::query, input -> !inboxFull && inputs.add(input), () -> 0, () -> {});
+            store::query, input -> !inboxFull && inputs.add(input), 448 << 20, () -> 0, () -> {});
 
     final Pools pools = Pools.of(448 << 20, 100);
 

@@ -56,7 +56,7 @@ final class Incarnation {
     private final RecoveredState recovered;
     private final Node node;
     private final StoreServices services =
-            new StoreServices(this::query, this::offer, () -> 0, this::scheduleTurn);
+            new StoreServices(this::query, this::offer, 4 << 20, () -> 0, this::scheduleTurn);
     private final List<Runnable> answers = new ArrayList<>();
 
     /**

@@ -28,7 +28,7 @@ class WatchesTest {
 
     private final DrivenStore store = new DrivenStore(new KeyValueStore());
     private final StoreServices services =
-            new StoreServices(store.local(), input -> false, () -> 0, () -> {});
+            new StoreServices(store.local(), input -> false, 512 << 20, () -> 0, () -> {});
     private final Watches watches = services.watches();
     private long now = SECOND;
 
