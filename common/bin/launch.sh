@@ -131,7 +131,7 @@ class_path() {
 # Sets $name to the name of the JVM flag $1, such as NewRatio for -XX:NewRatio=4.
 name_of() { name=${1%%=*} && name=${name#-XX:} && name=${name#[+-]}; }
 
-# The serial collector needs no background threads. G1 and the parallel collector were no faster.
+# The serial collector needs no background threads, and wastes no part of a small heap.
 collector=-XX:+UseSerialGC
 # Make the young generation a fifth of the heap. In a small one, short-lived values are promoted,
 # and the old generation then grows to its limit.
@@ -195,11 +195,10 @@ size_heap() {
     heap="$heap -Xmx$heap_size -Xms$((mib < 512 ? mib : 512))m"
 }
 
-# Keeps the collector's pauses well below an election timeout in a large heap. A
-# pause grows with the young generation, so a heap of 1 GiB or more gets a young generation of fixed
-# size. Above 2 GiB, G1 replaces the serial collector, whose full collection would take seconds. G1
-# gets large regions, because an object of half a region or more occupies whole regions. When
-# the node is idle, G1 returns unused memory every five minutes.
+# From 1 GiB on, G1 replaces the serial collector, whose full collection would come close to an
+# election timeout. A small young generation bounds the other pauses, even while a snapshot makes
+# every write copy a page. The regions are large, because an object of half a region or more
+# occupies whole regions. An idle node returns unused memory every five minutes.
 raftd_collector=$collector
 fit_collector_to_heap() {
     case ${heap_size%[gGmM]} in '' | 0* | *[!0-9]*) return 0 ;; esac
@@ -209,12 +208,9 @@ fit_collector_to_heap() {
     *) mib=$((heap_size >> 20)) ;;
     esac
     case $operator_names in *' Xmn'* | *'NewRatio '* | *'NewSize '*) return 0 ;; esac
-    if [ "$mib" -gt 2048 ]; then
-        raftd_collector="-XX:+UseG1GC -XX:G1HeapRegionSize=16m -XX:G1PeriodicGCInterval=300000"
-        generations="-XX:MaxNewSize=96m -XX:+UseTransparentHugePages"
-    elif [ "$mib" -ge 1024 ]; then
-        generations="$generations -XX:MaxNewSize=96m"
-    fi
+    [ "$mib" -ge 1024 ] || return 0
+    raftd_collector="-XX:+UseG1GC -XX:G1HeapRegionSize=8m -XX:G1PeriodicGCInterval=300000"
+    generations=-XX:MaxNewSize=48m
 }
 [ -z "${starts_node-}" ] || size_heap
 [ -z "$collector" ] || fit_collector_to_heap

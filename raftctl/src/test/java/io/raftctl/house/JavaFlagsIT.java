@@ -154,9 +154,8 @@ class JavaFlagsIT {
     @CsvSource({
         "-Xmx128m, Serial, false",
         "-Xmx1023M, Serial, false",
-        "-Xmx1g, Serial, true",
-        "-Xmx2147483648, Serial, true",
-        "-Xmx2049m, G1, true",
+        "-Xmx1g, G1, true",
+        "-Xmx1073741824, G1, true",
         "-XX:MaxHeapSize=6G, G1, true",
         "-Xmx6g -Xmx256m, Serial, false",
         "-Xmx6g -Xmn1g, Serial, false",
@@ -171,7 +170,7 @@ class JavaFlagsIT {
         assertThat(flags)
                 .filteredOn(flag -> flag.endsWith("GC"))
                 .containsExactly("-XX:+Use" + collector + "GC");
-        assertThat(flags.contains("-XX:MaxNewSize=96m")).isEqualTo(capped);
+        assertThat(flags.contains("-XX:MaxNewSize=48m")).isEqualTo(capped);
     }
 
     /**
