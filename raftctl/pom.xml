@@ -61,6 +61,13 @@
       <artifactId>lanterna</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.raftd</groupId>
+      <artifactId>raftd</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
       <scope>test</scope>

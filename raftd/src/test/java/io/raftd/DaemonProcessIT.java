@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
+import io.raftd.fixture.DaemonProcess;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
+import io.raftd.fixture.DaemonProcess;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.raftd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.fixture.DaemonProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

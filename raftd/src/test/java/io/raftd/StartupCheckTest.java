@@ -7,6 +7,7 @@ import io.raftd.config.DaemonConfig;
 import io.raftd.config.ExitCode;
 import io.raftd.config.Flags;
 import io.raftd.config.SettingValues;
+import io.raftd.fixture.DaemonProcess;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Member;

@@ -7,7 +7,7 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.Failure;
 import io.raftctl.dashboard.model.Poll;
-import io.raftctl.e2e.LaunchedDaemons;
+import io.raftctl.e2e.OperatedCluster;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Health;
@@ -53,7 +53,7 @@ class SceneRecorderIT {
     private static final int CLIENTS = 8;
 
     @RegisterExtension
-    final LaunchedDaemons cluster = new LaunchedDaemons("--enable-fault-injection");
+    final OperatedCluster cluster = new OperatedCluster("--enable-fault-injection");
 
     private final RecordedScenes index = new RecordedScenes(new LinkedHashMap<>(), Map.of());
     private final List<Poll> polls = new ArrayList<>();

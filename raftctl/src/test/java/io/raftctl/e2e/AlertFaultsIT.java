@@ -44,7 +44,7 @@ class AlertFaultsIT {
     private static final Executable NOTHING = () -> {};
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons();
+    final OperatedCluster daemons = new OperatedCluster();
 
     @TempDir
     Path directory;
@@ -139,7 +139,7 @@ class AlertFaultsIT {
         record(
                 "RaftdPeerBehind",
                 () -> {
-                    cluster.delayFsyncs(60_000, List.of("n3"));
+                    daemons.delayFsyncs(60_000, List.of("n3"));
                     try (var writer = new BackgroundWriter(daemons)) {
                         writer.awaitMore(10_100);
                     }
@@ -187,8 +187,8 @@ class AlertFaultsIT {
         cluster.start(daemons, "--election-timeout=4s");
         record(
                 alert,
-                () -> cluster.delayFsyncs(ms, MonitoredCluster.IDS),
-                () -> cluster.delayFsyncs(0, MonitoredCluster.IDS));
+                () -> daemons.delayFsyncs(ms, MonitoredCluster.IDS),
+                () -> daemons.delayFsyncs(0, MonitoredCluster.IDS));
     }
 
     @Test

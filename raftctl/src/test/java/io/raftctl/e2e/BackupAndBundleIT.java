@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.house.RequiredPrograms;
+import io.raftd.fixture.LiveNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ class BackupAndBundleIT {
     private static final String SECRET = "swordfish";
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons();
+    final OperatedCluster daemons = new OperatedCluster();
 
     @TempDir
     private Path dir;
@@ -84,8 +85,7 @@ class BackupAndBundleIT {
         assertThat(raftctl(server, "health").out()).contains("leader n1").doesNotContain("backup");
 
         daemons.get("n1").kill();
-        LaunchedDaemon restored = daemons.add("n2");
-        Files.createDirectories(daemons.directory("n2"));
+        LiveNode restored = daemons.add("n2");
         Ended restore = run(
                 "sh",
                 "-c",
@@ -125,9 +125,9 @@ class BackupAndBundleIT {
     @Test
     void bundleWaitsForASlowHandshake() throws IOException {
         SecuredCluster cluster = SecuredCluster.start(daemons, dir);
-        daemons.get("n3").signal("STOP");
+        daemons.get("n3").pause();
         CompletableFuture<Void> resumed = CompletableFuture.runAsync(
-                () -> daemons.get("n3").signal("CONT"),
+                () -> daemons.get("n3").resume(),
                 CompletableFuture.delayedExecutor(4, TimeUnit.SECONDS));
 
         Ended saved = cluster.inside("debug", "bundle", dir + "/b.tar.gz", "--timeout=3s");
@@ -157,7 +157,7 @@ class BackupAndBundleIT {
                         .exit())
                 .isEqualTo(8);
         daemons.get("n2").kill();
-        daemons.get("n3").signal("STOP");
+        daemons.get("n3").pause();
 
         Ended saved = cluster.inside("debug", "bundle", dir + "/b.tar.gz", "--timeout=3s");
 

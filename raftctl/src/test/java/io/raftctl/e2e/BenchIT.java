@@ -28,7 +28,7 @@ class BenchIT {
 
     @Test
     void loadsAreServedAndVerified() {
-        try (RealCluster cluster = new RealCluster(temp.resolve("playground"))) {
+        try (OperatedCluster cluster = OperatedCluster.ofThree(temp.resolve("cluster"))) {
             checkLoad(cluster.json("bench", "put", "--duration", "500ms", "--keys", "500"), true);
             checkLoad(
                     cluster.json("bench", "get", "--stale", "--duration", "300ms", "--keys", "50"),

@@ -9,6 +9,7 @@ import io.raftd.client.api.HeldLock;
 import io.raftd.client.api.KeyItem;
 import io.raftd.client.api.Keys;
 import io.raftd.client.api.RaftdClient;
+import io.raftd.fixture.LiveNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ class CoordinationBackupIT {
     private static final Duration TTL = Duration.ofHours(1);
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons();
+    final OperatedCluster daemons = new OperatedCluster();
 
     @TempDir
     Path temp;
@@ -60,12 +61,12 @@ class CoordinationBackupIT {
         daemons.look("snapshot", "save", file("backup"));
         restoreIntoRunningCluster();
 
-        LaunchedDaemon node = daemons.get("n1");
+        LiveNode node = daemons.get("n1");
         String data = node.data().toString();
         assertThat(restoreAsNewCluster(node)).isEqualTo(saved + SKIPPED);
         assertNewCluster(node, saved);
 
-        LaunchedDaemon lost = daemons.join("n2");
+        LiveNode lost = daemons.join("n2");
         daemons.look("member", "add", "n2", lost.address(), "-y");
         ageLease();
         long last = revision();
@@ -85,9 +86,9 @@ class CoordinationBackupIT {
     }
 
     /** Replaces the node's data with the backup, and returns the reported start revision. */
-    private long restoreAsNewCluster(LaunchedDaemon node, String... options) throws IOException {
+    private long restoreAsNewCluster(LiveNode node, String... options) throws IOException {
         node.kill();
-        LaunchedDaemons.delete(node.data());
+        OperatedCluster.delete(node.data());
         List<String> words = new ArrayList<>(List.of("snapshot", "restore", file("backup"), "-y"));
         words.addAll(List.of("--data-dir=" + node.data(), "--id=n1", "--listen", node.address()));
         words.addAll(List.of(options));
@@ -131,7 +132,7 @@ class CoordinationBackupIT {
         }
     }
 
-    private void assertNewCluster(LaunchedDaemon node, long before) throws InterruptedException {
+    private void assertNewCluster(LiveNode node, long before) throws InterruptedException {
         long start = System.nanoTime();
         node.start();
         try (RaftdClient client = connect()) {

@@ -27,14 +27,14 @@ class CutOffIT {
     @Test
     @Tag("smoke")
     void aLeaderWithoutFollowersStepsDownAndAcknowledgesNothing() {
-        try (RealCluster cluster = new RealCluster(temp.resolve("playground"));
+        try (OperatedCluster cluster = OperatedCluster.ofThree(temp.resolve("cluster"));
                 ClusterClient client = cluster.client(Duration.ofSeconds(4))) {
             // Connect the client now. The "in-between" write below then reaches the leader well
             // before the leader steps down.
             assertThat(put(client, "before").ok()).isTrue();
             String leader = cluster.awaitLeader();
-            List<String> followers = RealCluster.othersThan(leader);
-            followers.parallelStream().forEach(n -> cluster.signal("pause", n));
+            List<String> followers = cluster.othersThan(leader);
+            followers.parallelStream().forEach(n -> cluster.get(n).pause());
             CompletableFuture<Outcome> accepted =
                     CompletableFuture.supplyAsync(() -> put(client, "in-between"));
             await().atMost(ELECTION_TIMEOUT.multipliedBy(2).plusSeconds(2))
@@ -51,7 +51,7 @@ class CutOffIT {
             JsonObject document = JsonParser.parseString(health.out()).getAsJsonObject();
             assertThat(document.get("health").getAsString()).isEqualTo("unavailable");
             assertThat(document.getAsJsonArray("reasons")).isNotEmpty();
-            followers.forEach(n -> cluster.signal("resume", n));
+            followers.forEach(n -> cluster.get(n).resume());
             cluster.awaitHealthy();
             assertThat(cluster.succeed("kv", "get", "before").out()).isEqualTo("1\n");
             assertThat(cluster.ctl("kv", "get", "after").exit()).isEqualTo(7);
@@ -66,7 +66,7 @@ class CutOffIT {
      * Returns the role that the node reports. Returns "leader" if the node does not answer, so that
      * the caller keeps waiting.
      */
-    private static String role(RealCluster cluster, String node) {
+    private static String role(OperatedCluster cluster, String node) {
         Ended ended = cluster.inside("status", "-o", "json", "--timeout", "300ms");
         if (ended.exit() != 0) {
             return "leader";

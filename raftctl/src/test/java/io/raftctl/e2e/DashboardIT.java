@@ -64,25 +64,25 @@ class DashboardIT {
 
     @Test
     void tracksClusterThroughFailoverOutageAndRestart() throws IOException {
-        try (RealCluster cluster = new RealCluster(dir.resolve("playground"));
+        try (OperatedCluster cluster = OperatedCluster.ofThree(dir.resolve("cluster"));
                 Tmux tmux = tmux(cluster.endpoints())) {
             dashboard(tmux, "--refresh 200ms --record recording");
             String first = leader(tmux.await(screen -> !leader(screen).isEmpty()));
             assertThat(tmux.state()).isEqualTo("alternate 1 cursor 0");
             checkKeys(tmux);
-            first = transferLeadership(tmux, first);
-            cluster.signal("kill", first);
-            List<String> others = RealCluster.othersThan(first);
+            first = transferLeadership(cluster, tmux, first);
+            cluster.get(first).kill();
+            List<String> others = cluster.othersThan(first);
             tmux.await(screen -> others.contains(leader(screen)));
             tmux.resize(120, 40);
             tmux.await(screen -> screen.lines().count() == 40
                     && screen.lines().anyMatch(line -> line.length() > 100));
             for (String other : others) {
-                cluster.signal("kill", other);
+                cluster.get(other).kill();
             }
             tmux.await(screen -> leader(screen).isEmpty());
             for (String node : List.of("n1", "n2", "n3")) {
-                cluster.signal("start", node);
+                cluster.get(node).start();
             }
             tmux.await(screen -> !leader(screen).isEmpty());
             tmux.press("q");
@@ -112,13 +112,13 @@ class DashboardIT {
     }
 
     /** Transfers leadership through the dialog and returns the new leader. */
-    private static String transferLeadership(Tmux tmux, String leader) {
+    private static String transferLeadership(OperatedCluster cluster, Tmux tmux, String leader) {
         tmux.press("T");
         tmux.await(screen -> screen.contains(leader + " stays a voter"));
         tmux.press("Right");
         tmux.await(screen -> screen.contains("\u25b8[ Transfer ]"));
         tmux.press("Enter");
-        List<String> others = RealCluster.othersThan(leader);
+        List<String> others = cluster.othersThan(leader);
         String next = leader(tmux.await(screen ->
                 screen.contains(" leads now, in term ") && others.contains(leader(screen))));
         tmux.press("Escape");

@@ -26,25 +26,24 @@ class DoctorIT {
 
     @Test
     void reportsKilledNodeAndSlowDisk() {
-        try (RealCluster cluster = new RealCluster(temp.resolve("playground"))) {
+        try (OperatedCluster cluster = OperatedCluster.ofThree(temp.resolve("cluster"))) {
             cluster.awaitHealthy();
             awaitNoProblems(cluster);
             String leader = cluster.awaitLeader();
-            String one = RealCluster.othersThan(leader).get(0);
-            cluster.signal("kill", one);
+            String one = cluster.othersThan(leader).get(0);
+            cluster.get(one).kill();
             Ended down = cluster.ctl("doctor", "-o", "json");
             assertThat(down.exit()).as(down.toString()).isEqualTo(5);
             assertThat(findings(down)).contains(new Found("UNREACHABLE", one));
-            cluster.signal("start", one);
+            cluster.get(one).start();
             cluster.awaitAll("caught-up=" + one, "healthy");
             awaitNoProblems(cluster);
             slowDisk(cluster, one);
         }
     }
 
-    private static void slowDisk(RealCluster cluster, String node) {
-        cluster.succeed(
-                "playground", "slow", node, "--disk", "300ms", "--dir", cluster.dir.toString());
+    private static void slowDisk(OperatedCluster cluster, String node) {
+        cluster.delayFsyncs(300, List.of(node));
         cluster.succeed("kv", "put", "a", "1");
         List<Found> found = new ArrayList<>();
         await().atMost(ProcessCluster.BOUND).until(() -> {
@@ -61,7 +60,7 @@ class DoctorIT {
      * Waits until doctor finds no problem. Ignores slow disks and writes, which are normal on a
      * busy test machine.
      */
-    private static void awaitNoProblems(RealCluster cluster) {
+    private static void awaitNoProblems(OperatedCluster cluster) {
         await().atMost(ProcessCluster.BOUND).untilAsserted(() -> {
             Ended ended = cluster.ctl("doctor", "-o", "json");
             List<Found> found = findings(ended).stream()

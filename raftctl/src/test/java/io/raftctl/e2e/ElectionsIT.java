@@ -23,7 +23,7 @@ class ElectionsIT {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
 
     @RegisterExtension
-    private final LaunchedDaemons daemons = new LaunchedDaemons();
+    private final OperatedCluster daemons = new OperatedCluster();
 
     /** The elections that the test has observed, oldest first. */
     private final List<Election> seen = new ArrayList<>();

@@ -25,9 +25,9 @@ class EndpointsIT {
 
     @Test
     void commandsWorkThroughAnySingleNode() {
-        try (RealCluster cluster = new RealCluster(temp.resolve("playground"))) {
+        try (OperatedCluster cluster = OperatedCluster.ofThree(temp.resolve("cluster"))) {
             for (String node : List.of("n1", "n2", "n3")) {
-                String address = cluster.address(node);
+                String address = cluster.get(node).address();
                 for (String verb : List.of(
                         "status",
                         "health",
@@ -50,17 +50,17 @@ class EndpointsIT {
                 }
                 assertThat(at(address, "kv get k").out()).isEqualTo("x\n");
             }
-            assertThat(at(cluster.address("n1"), "kv get count").out()).isEqualTo("3\n");
+            assertThat(at(cluster.get("n1").address(), "kv get count").out()).isEqualTo("3\n");
         }
     }
 
     @Test
     void deadFirstEndpointCostsAtMostDialTimeout() throws IOException {
-        try (RealCluster cluster = new RealCluster(temp.resolve("playground"));
+        try (OperatedCluster cluster = OperatedCluster.ofThree(temp.resolve("cluster"));
                 SilentPort dead = new SilentPort()) {
             long begin = System.nanoTime();
             Ended ended = at(
-                    dead.address() + "," + cluster.address("n2"),
+                    dead.address() + "," + cluster.get("n2").address(),
                     "kv put a 1 --dial-timeout 3s --timeout 20s");
             long tookMs = (System.nanoTime() - begin) / 1_000_000;
             assertThat(ended.exit()).as("%s", ended).isZero();

@@ -45,7 +45,7 @@ class EtcdHttpIT {
     private static final String DENIED = "'code':7,'message':'etcdserver: permission denied'}403";
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons(SecuredCluster.LONG_ELECTION_TIMEOUT);
+    final OperatedCluster daemons = new OperatedCluster(SecuredCluster.LONG_ELECTION_TIMEOUT);
 
     @TempDir
     private Path directory;

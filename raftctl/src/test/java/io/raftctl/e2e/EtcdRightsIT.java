@@ -46,7 +46,7 @@ class EtcdRightsIT {
     private static final int LARGE = (1536 << 10) - 64;
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons(SecuredCluster.LONG_ELECTION_TIMEOUT);
+    final OperatedCluster daemons = new OperatedCluster(SecuredCluster.LONG_ELECTION_TIMEOUT);
 
     @TempDir
     private Path directory;

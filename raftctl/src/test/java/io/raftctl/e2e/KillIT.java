@@ -18,14 +18,14 @@ class KillIT {
 
     @Test
     void survivesRepeatedLeaderKills() throws Exception {
-        try (RealCluster cluster = new RealCluster(temp.resolve("playground"));
+        try (OperatedCluster cluster = OperatedCluster.ofThree(temp.resolve("cluster"));
                 BackgroundWriter writer = new BackgroundWriter(cluster)) {
             for (int i = 0; i < KILLS; i++) {
                 writer.awaitMore(5);
                 String leader = cluster.awaitLeader();
-                cluster.signal("kill", leader);
+                cluster.get(leader).kill();
                 writer.awaitMore(5);
-                cluster.signal("start", leader);
+                cluster.get(leader).start();
                 cluster.awaitAll("caught-up=" + leader, "healthy");
             }
             writer.check();
@@ -34,13 +34,13 @@ class KillIT {
 
     @Test
     void survivesKillingAllNodesAtOnce() throws Exception {
-        try (RealCluster cluster = new RealCluster(temp.resolve("playground"));
+        try (OperatedCluster cluster = OperatedCluster.ofThree(temp.resolve("cluster"));
                 BackgroundWriter writer = new BackgroundWriter(cluster)) {
             for (int i = 0; i < KILLS; i++) {
                 writer.awaitMore(5);
                 List<String> all = List.of("n1", "n2", "n3");
-                all.parallelStream().forEach(n -> cluster.signal("kill", n));
-                all.forEach(n -> cluster.signal("start", n));
+                all.parallelStream().forEach(n -> cluster.get(n).kill());
+                all.forEach(n -> cluster.get(n).start());
                 cluster.awaitHealthy();
                 writer.awaitMore(5);
             }

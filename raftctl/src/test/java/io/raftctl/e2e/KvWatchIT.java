@@ -7,6 +7,7 @@ import io.raftd.client.api.Keys;
 import io.raftd.client.api.RaftdClient;
 import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
+import io.raftd.fixture.LiveNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ class KvWatchIT {
     private static final String RECORD = "echo $RAFTCTL_EVENT $RAFTCTL_KEY $(cat)";
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons();
+    final OperatedCluster daemons = new OperatedCluster();
 
     @TempDir
     Path temp;
@@ -200,7 +201,7 @@ class KvWatchIT {
         List<String> expected = new ArrayList<>(List.of("1 synced"));
         try (RaftdClient client = RaftdClient.connect(daemons.reach(ProcessCluster.BOUND))) {
             for (int round = 0; round < 3; round++) {
-                LaunchedDaemon leader = daemons.get(daemons.awaitLeader());
+                LiveNode leader = daemons.get(daemons.awaitLeader());
                 int seen = awaitLines(expected.size()).size();
                 CompletableFuture<Void> writes =
                         CompletableFuture.runAsync(() -> write(client, expected));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks with real nodes that leadership follows {@code --leader-priority}. */
 class LeaderPriorityIT {
     @RegisterExtension
-    final LaunchedDaemons cluster = new LaunchedDaemons();
+    final OperatedCluster cluster = new OperatedCluster();
 
     @TempDir
     Path temp;

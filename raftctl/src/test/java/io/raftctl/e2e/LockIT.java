@@ -55,7 +55,7 @@ class LockIT {
     private static final String STUBBORN = ALONE + "trap '' TERM; ";
     private static final String UNTIL_GO = "until [ -e go ]; do sleep 0.05; done; ";
 
-    private static RealCluster cluster;
+    private static OperatedCluster cluster;
 
     @TempDir
     Path directory;
@@ -65,7 +65,7 @@ class LockIT {
 
     @BeforeAll
     static void startCluster(@TempDir Path data) {
-        cluster = new RealCluster(data.resolve("cluster"));
+        cluster = OperatedCluster.ofThree(data.resolve("cluster"));
     }
 
     @AfterAll
@@ -233,8 +233,8 @@ class LockIT {
         Process holder = launchTree("lock outage" + times, STUBBORN);
         var waiter = jobs.start("lock outage", ALONE);
         jobs.awaitWaiters("outage", 1);
-        List<String> paused = RealCluster.othersThan(cluster.awaitLeader());
-        paused.forEach(node -> cluster.signal("pause", node));
+        List<String> paused = cluster.othersThan(cluster.awaitLeader());
+        paused.forEach(node -> cluster.get(node).pause());
         long start = System.nanoTime();
         try {
             tree.awaitEnd();
@@ -245,7 +245,7 @@ class LockIT {
                     .until(() -> Duration.ofNanos(System.nanoTime() - start).toSeconds() >= OUTAGE);
             assertThat(waiter).isNotDone();
         } finally {
-            paused.forEach(node -> cluster.signal("resume", node));
+            paused.forEach(node -> cluster.get(node).resume());
         }
         assertExit(waiter, 0);
         assertThat(jobs.awaitLines("terms", 2))
@@ -269,7 +269,7 @@ class LockIT {
         assertThat(cluster.inside("dashboard", "--once", "--view", "7").out())
                 .containsPattern("queue +sh .* 10 ");
         String leader = cluster.awaitLeader();
-        cluster.signal("kill", leader);
+        cluster.get(leader).kill();
         try (RaftdClient client = RaftdClient.connect(cluster.reach(ProcessCluster.BOUND))) {
             long lease = client.lockQueue("queue").get(0).lease();
             AtomicLong left = new AtomicLong(Long.MAX_VALUE);
@@ -282,7 +282,7 @@ class LockIT {
                 assertExit(job, 0);
             }
         } finally {
-            cluster.signal("start", leader);
+            cluster.get(leader).start();
             cluster.awaitHealthy();
         }
         assertThat(jobs.lines("order")).map(Long::valueOf).hasSize(11).isSorted();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.raftctl.e2e.Launchers.Ended;
+import io.raftd.fixture.LiveNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.StreamSupport;
@@ -20,7 +21,7 @@ class MembershipIT {
     private static final int REFUSED = 6;
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons();
+    final OperatedCluster daemons = new OperatedCluster();
 
     @Test
     void membershipChangesUnderLoadLoseNoWrites() throws IOException {
@@ -60,7 +61,7 @@ class MembershipIT {
     }
 
     private void add(BackgroundWriter writer, String id) {
-        LaunchedDaemon joined = daemons.join(id);
+        LiveNode joined = daemons.join(id);
         Ended added = daemons.succeed("member", "add", id, joined.address());
         assertThat(added.out()).startsWith(id + " is a voter now; ");
         Ended again = daemons.succeed("member", "add", id, joined.address());
@@ -77,7 +78,7 @@ class MembershipIT {
         Ended removed = daemons.succeed("member", "remove", id, "--yes");
         assertThat(removed.out()).startsWith(id + " is no longer a member; ");
         writer.awaitMore(5);
-        LaunchedDaemon leader = daemons.get(id);
+        LiveNode leader = daemons.get(id);
         leader.awaitEnd(REMOVED);
         leader.launch();
         leader.awaitEnd(REMOVED);
@@ -89,7 +90,7 @@ class MembershipIT {
      * it that it was removed.
      */
     private void removeDeadNode(BackgroundWriter writer, String id) {
-        LaunchedDaemon down = daemons.get(id);
+        LiveNode down = daemons.get(id);
         down.kill();
         daemons.succeed("member", "remove", id, "--yes");
         assertThat(daemons.succeed("member", "remove", id, "--yes").out()).isEqualTo("unchanged\n");
@@ -102,9 +103,9 @@ class MembershipIT {
 
     private void replaceWipedNode(BackgroundWriter writer, String id) throws IOException {
         String disk = diskOf(id);
-        LaunchedDaemon lost = daemons.get(id);
+        LiveNode lost = daemons.get(id);
         lost.kill();
-        LaunchedDaemons.delete(lost.data());
+        OperatedCluster.delete(lost.data());
         lost.start();
         assertThat(daemons.ctl("member", "replace", id, id).exit())
                 .as("exit code with neither --yes nor a terminal")
@@ -128,7 +129,7 @@ class MembershipIT {
         List<String> ids = List.of("n2", "n3", "n4");
         checkReads(ids);
         String id = daemons.awaitLeader();
-        LaunchedDaemon leader = daemons.get(id);
+        LiveNode leader = daemons.get(id);
         write("before the end");
         leader.kill();
         List<String> left = ids.stream().filter(other -> !other.equals(id)).toList();
@@ -176,7 +177,7 @@ class MembershipIT {
     /** Performs one step of a rolling restart: restarts a node and waits until it has caught up. */
     private void restart(BackgroundWriter writer, String id) {
         daemons.succeed("member", "can-stop", id);
-        LaunchedDaemon daemon = daemons.get(id);
+        LiveNode daemon = daemons.get(id);
         daemon.stop();
         List.of("n2", "n3", "n4").stream()
                 .filter(other -> !other.equals(id))

@@ -10,9 +10,6 @@ import io.raftctl.monitoring.Scrape;
 import io.raftctl.playground.LoopbackPorts;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
-import io.raftd.protocol.wire.Faults;
-import io.raftd.protocol.wire.InjectFaults;
-import io.raftd.protocol.wire.Request;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -28,10 +25,10 @@ final class MonitoredCluster {
     static final List<String> IDS = SecuredCluster.IDS;
     static final ByteString LARGE_KEY = ByteString.copyFromUtf8("large");
 
-    private final LaunchedDaemons daemons;
+    private final OperatedCluster daemons;
     private final List<Integer> ports = LoopbackPorts.free(IDS.size());
 
-    MonitoredCluster(LaunchedDaemons daemons) {
+    MonitoredCluster(OperatedCluster daemons) {
         this.daemons = daemons;
     }
 
@@ -92,16 +89,6 @@ final class MonitoredCluster {
         await(series)
                 .atMost(BOUND)
                 .untilAsserted(() -> assertThat(scrape(id).value(series)).matches(expected::test));
-    }
-
-    void delayFsyncs(int ms, List<String> ids) {
-        Request request = Request.newBuilder()
-                .setInjectFaults(InjectFaults.newBuilder()
-                        .setFaults(Faults.newBuilder().setForceDelayMs(ms)))
-                .build();
-        try (ClusterClient client = daemons.client(BOUND)) {
-            ids.forEach(id -> assertThat(client.ask(id, request)).matches(Outcome::ok));
-        }
     }
 
     /** Overwrites one key with values of almost 1 MiB. */

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests the metrics and the health checks of real daemons. */
 class MonitoringIT {
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons();
+    final OperatedCluster daemons = new OperatedCluster();
 
     private final MonitoredCluster cluster = new MonitoredCluster(daemons);
 
@@ -114,12 +114,12 @@ class MonitoringIT {
         cluster.awaitValue(
                 "n1", "raftd_requests_total{code='NO_LEADER',type='history'}", count -> count == 1);
 
-        daemons.get("n1").signal("STOP");
+        daemons.get("n1").pause();
         for (String path : List.of("/livez", "/readyz")) {
             assertThatThrownBy(() -> cluster.get("n1", path, Duration.ofMillis(300)))
                     .isInstanceOf(SocketTimeoutException.class);
         }
-        daemons.get("n1").signal("CONT");
+        daemons.get("n1").resume();
 
         daemons.get("n2").launch();
         await().atMost(BOUND)
@@ -160,10 +160,10 @@ class MonitoringIT {
     @Test
     @Tag("monitoring")
     void followerIsNotReadyUntilItHasCaughtUp() {
-        cluster.delayFsyncs(15_000, List.of("n3"));
+        daemons.delayFsyncs(15_000, List.of("n3"));
         cluster.writeMegabytes(20);
         awaitLiveUntil("503 catching up: follower", "n3");
-        cluster.delayFsyncs(0, List.of("n3"));
+        daemons.delayFsyncs(0, List.of("n3"));
         awaitLiveUntil("200 ok", "n3");
     }
 

@@ -3,6 +3,7 @@ package io.raftctl.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.e2e.Launchers.Ended;
+import io.raftd.fixture.LiveNode;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 class MoveIT {
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons();
+    final OperatedCluster daemons = new OperatedCluster();
 
     private final NumberedKeys keys = new NumberedKeys(daemons, "key-", 100);
 
@@ -28,9 +29,9 @@ class MoveIT {
         daemons.awaitHealthy();
         keys.write(50);
         List.of("n1", "n2").forEach(id -> daemons.get(id).stop());
-        LaunchedDaemon n1 = daemons.move("n1", 4);
-        LaunchedDaemon n2 = daemons.move("n2", 5);
-        List.of(n1, n2).forEach(LaunchedDaemon::start);
+        LiveNode n1 = daemons.move("n1", 4);
+        LiveNode n2 = daemons.move("n2", 5);
+        List.of(n1, n2).forEach(LiveNode::start);
 
         Ended diagnosis = daemons.ctl("doctor");
         assertThat(diagnosis.out()).contains("member update n1 " + n1.address());
@@ -40,8 +41,8 @@ class MoveIT {
         daemons.awaitHealthy();
         keys.check();
 
-        List.of(n1, n2).forEach(LaunchedDaemon::stop);
-        List.of(n1, n2).forEach(LaunchedDaemon::start);
+        List.of(n1, n2).forEach(LiveNode::stop);
+        List.of(n1, n2).forEach(LiveNode::start);
         daemons.awaitHealthy();
         keys.write(10);
         keys.check();

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.tls.ExternalTool;
 import io.raftctl.tls.OpenSslPki;
+import io.raftd.fixture.LiveNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ class OwnCertificatesIT {
     private static final String HERE = "subjectAltName=DNS:localhost,IP:127.0.0.1";
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons();
+    final OperatedCluster daemons = new OperatedCluster();
 
     @TempDir
     private Path directory;
@@ -173,7 +174,7 @@ class OwnCertificatesIT {
                 directory.resolve("both.crt"),
                 Files.readString(directory.resolve("peers.crt"))
                         + Files.readString(directory.resolve("clients.crt")));
-        LaunchedDaemon n3 = daemons.add("n3", "--join", daemons.endpoints());
+        LiveNode n3 = daemons.add("n3", "--join", daemons.endpoints());
         n3.setExtraOptions(with(pki.options("exporter", "both")));
         n3.start();
         ctl(app, "member add n3 " + n3.address() + " --learner --no-wait -y");
@@ -201,7 +202,7 @@ class OwnCertificatesIT {
         // Earlier releases ignored the CA's constraints, so such a node must still start.
         daemons.bootstrap(1, node -> node.setExtraOptions(with(pki.options("outside", "ca"))));
         awaitOutput(app, "health", 5, "CERTIFICATE_CONSTRAINT", "'outside'");
-        LaunchedDaemon n1 = daemons.get("n1");
+        LiveNode n1 = daemons.get("n1");
         n1.stop();
         n1.setExtraOptions(with(inside, "--enforce-ca-constraints", "--tls-min-version=1.3"));
         n1.start();

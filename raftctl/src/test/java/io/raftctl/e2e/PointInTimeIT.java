@@ -21,7 +21,7 @@ class PointInTimeIT {
     private static final int WRITES = Integer.getInteger("pointInTime.writes", 12_000);
 
     @RegisterExtension
-    final LaunchedDaemons cluster = new LaunchedDaemons("--segment-size", "64KiB");
+    final OperatedCluster cluster = new OperatedCluster("--segment-size", "64KiB");
 
     @TempDir
     Path temp;

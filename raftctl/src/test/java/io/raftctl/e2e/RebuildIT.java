@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.raftctl.e2e.Launchers.Ended;
+import io.raftd.fixture.LiveNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,14 +22,14 @@ class RebuildIT {
     private static final String OLDEST = "log/00000000000000000001.log";
 
     @RegisterExtension
-    private final LaunchedDaemons daemons = new LaunchedDaemons("--segment-size", "64KiB");
+    private final OperatedCluster daemons = new OperatedCluster("--segment-size", "64KiB");
 
     private String leader = "";
 
     /** Stops a follower and returns it. */
-    private LaunchedDaemon stoppedFollower() {
+    private LiveNode stoppedFollower() {
         leader = daemons.awaitLeader();
-        LaunchedDaemon follower = daemons.get(followers().get(0));
+        LiveNode follower = daemons.get(followers().get(0));
         follower.stop();
         return follower;
     }
@@ -43,13 +44,13 @@ class RebuildIT {
         Files.write(file, bytes);
     }
 
-    private static void refusesToStart(LaunchedDaemon node, String file) {
+    private static void refusesToStart(LiveNode node, String file) {
         node.launch();
         node.awaitEnd(CORRUPT);
         assertThat(node.stderr()).contains(file + ": offset ", "raftctl log rebuild --data-dir");
     }
 
-    private void rebuild(LaunchedDaemon node) {
+    private void rebuild(LiveNode node) {
         String data = node.data().toString();
         Ended plan = daemons.succeed("log", "rebuild", "--data-dir", data, "--dry-run");
         assertThat(plan.out()).startsWith("Now    " + node.id() + " is damaged");
@@ -70,7 +71,7 @@ class RebuildIT {
         new NumberedKeys(daemons, "large-", 4 << 10).write(100);
         try (BackgroundWriter writer = new BackgroundWriter(daemons)) {
             writer.awaitMore(20);
-            LaunchedDaemon node = stoppedFollower();
+            LiveNode node = stoppedFollower();
             flipABit(node.data().resolve(OLDEST), 20_000);
             refusesToStart(node, OLDEST);
             assertThat(daemons.ctl(
@@ -104,7 +105,7 @@ class RebuildIT {
         daemons.awaitHealthy();
         daemons.succeed("snapshot", "take", "--all");
         keys.write(200);
-        LaunchedDaemon node = stoppedFollower();
+        LiveNode node = stoppedFollower();
         Path snapshot;
         try (Stream<Path> files = Files.list(node.data().resolve("snapshots"))) {
             snapshot = files.findFirst().orElseThrow();

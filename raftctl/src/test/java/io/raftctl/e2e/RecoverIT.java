@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.raftctl.e2e.Launchers.Ended;
+import io.raftd.fixture.LiveNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,12 +29,12 @@ class RecoverIT {
     private static final int BYTES = 300;
 
     @RegisterExtension
-    final LaunchedDaemons daemons =
-            new LaunchedDaemons("--snapshot-entries=500", "--segment-size=64KiB");
+    final OperatedCluster daemons =
+            new OperatedCluster("--snapshot-entries=500", "--segment-size=64KiB");
 
     private final NumberedKeys keys = new NumberedKeys(daemons, "key-", BYTES);
 
-    private static Path survey(LaunchedDaemon daemon, Path to) throws IOException {
+    private static Path survey(LiveNode daemon, Path to) throws IOException {
         Ended ended = recover("survey", "--data-dir", daemon.data().toString());
         assertThat(ended.exit()).as("%s", ended).isZero();
         return Files.writeString(to, ended.out());
@@ -66,17 +67,17 @@ class RecoverIT {
         String revision = daemons.succeed("kv", "put", "last", "before").out().strip();
         String oldCluster = daemons.status().get("clusterId").getAsString();
         daemons.awaitAll("caught-up=n1", "caught-up=n2", "caught-up=n3");
-        LaunchedDaemon n1 = daemons.get("n1");
-        LaunchedDaemon n2 = daemons.get("n2");
-        LaunchedDaemon n3 = daemons.get("n3");
+        LiveNode n1 = daemons.get("n1");
+        LiveNode n2 = daemons.get("n2");
+        LiveNode n3 = daemons.get("n3");
         assertThat(recover("survey", "--data-dir", n1.data().toString()).exit())
                 .as("exit code of a survey of a running node")
                 .isEqualTo(6);
-        List.of(n1, n2, n3).forEach(LaunchedDaemon::kill);
+        List.of(n1, n2, n3).forEach(LiveNode::kill);
         Path stale = n3.data().resolveSibling("stale");
         copy(n3.data(), stale);
-        LaunchedDaemons.delete(n2.data());
-        LaunchedDaemons.delete(n3.data());
+        OperatedCluster.delete(n2.data());
+        OperatedCluster.delete(n3.data());
 
         Path survey = survey(n1, n1.data().resolveSibling("survey"));
         Path plan = n1.data().resolveSibling("plan");
@@ -117,8 +118,7 @@ class RecoverIT {
      * Starts a member of the old cluster from a disk that was presumed lost. That node must not
      * affect the new cluster.
      */
-    private void checkOldMemberIsRejected(LaunchedDaemon n1, LaunchedDaemon n3, Path stale)
-            throws IOException {
+    private void checkOldMemberIsRejected(LiveNode n1, LiveNode n3, Path stale) throws IOException {
         JsonObject before = node(n1);
         Files.move(stale, n3.data());
         n3.start();
@@ -131,15 +131,15 @@ class RecoverIT {
             assertThat(after.get(member)).as(member).isEqualTo(before.get(member));
         }
         n3.kill();
-        LaunchedDaemons.delete(n3.data());
+        OperatedCluster.delete(n3.data());
     }
 
-    private static Ended at(LaunchedDaemon daemon, String... words) {
+    private static Ended at(LiveNode daemon, String... words) {
         return Launchers.raftctl(Map.of("RAFTCTL_ENDPOINTS", daemon.address()), List.of(words));
     }
 
     /** Returns the status of the only member of the recovered cluster. */
-    private static JsonObject node(LaunchedDaemon daemon) {
+    private static JsonObject node(LiveNode daemon) {
         return JsonParser.parseString(at(daemon, "status", "-o", "json").out())
                 .getAsJsonObject()
                 .getAsJsonArray("nodes")
@@ -149,7 +149,7 @@ class RecoverIT {
 
     private void grow(String... ids) {
         for (String id : ids) {
-            LaunchedDaemon daemon = daemons.join(id);
+            LiveNode daemon = daemons.join(id);
             daemons.succeed("member", "add", id, daemon.address());
         }
         daemons.awaitHealthy();
@@ -167,8 +167,8 @@ class RecoverIT {
         daemons.bootstrap(5);
         daemons.awaitHealthy();
         keys.write(100);
-        LaunchedDaemon n1 = daemons.get("n1");
-        LaunchedDaemon n2 = daemons.get("n2");
+        LiveNode n1 = daemons.get("n1");
+        LiveNode n2 = daemons.get("n2");
         n2.stop();
         keys.write(600);
         daemons.awaitAll("caught-up=n1");
@@ -185,7 +185,7 @@ class RecoverIT {
         assertThat(planned.exit()).as("%s", planned).isZero();
         assertThat(planned.out())
                 .contains("Kept      everything on n1", "2 of 5 voters are left, 3 are needed");
-        for (LaunchedDaemon daemon : List.of(n1, n2)) {
+        for (LiveNode daemon : List.of(n1, n2)) {
             Ended applied = recover(
                     "apply", plan.toString(), "--data-dir", daemon.data().toString(), "--yes");
             assertThat(applied.exit()).as("%s", applied).isZero();
@@ -202,12 +202,12 @@ class RecoverIT {
         daemons.bootstrap(1);
         daemons.awaitHealthy();
         keys.write(ENTRIES);
-        LaunchedDaemon n1 = daemons.get("n1");
+        LiveNode n1 = daemons.get("n1");
         Path file = n1.data().resolveSibling("backup.snap");
         daemons.succeed("snapshot", "save", file.toString());
         String revision = daemons.succeed("kv", "put", "later", "x").out().strip();
         n1.stop();
-        LaunchedDaemons.delete(n1.data());
+        OperatedCluster.delete(n1.data());
         Ended restored = Launchers.raftctl(
                 Map.of(),
                 List.of(

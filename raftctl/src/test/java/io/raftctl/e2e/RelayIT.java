@@ -63,7 +63,7 @@ class RelayIT {
     private Path directory;
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons(SecuredCluster.LONG_ELECTION_TIMEOUT);
+    final OperatedCluster daemons = new OperatedCluster(SecuredCluster.LONG_ELECTION_TIMEOUT);
 
     @BeforeEach
     void needsANamespace() throws Exception {

@@ -37,8 +37,8 @@ class RestoreIT {
     @TempDir
     Path temp;
 
-    private static void put(RealCluster cluster, String prefix, int count, String value) {
-        try (ClusterClient client = cluster.client(RealCluster.BOUND)) {
+    private static void put(OperatedCluster cluster, String prefix, int count, String value) {
+        try (ClusterClient client = cluster.client(OperatedCluster.BOUND)) {
             for (int i = 0; i < count; i++) {
                 assertThat(client.put(
                                         ByteString.copyFromUtf8(prefix + i),
@@ -49,7 +49,7 @@ class RestoreIT {
         }
     }
 
-    private static List<JsonObject> scan(RealCluster cluster) {
+    private static List<JsonObject> scan(OperatedCluster cluster) {
         return cluster.succeed("kv", "scan", "-o", "jsonl")
                 .out()
                 .lines()
@@ -68,8 +68,8 @@ class RestoreIT {
      * Waits until all nodes report the same state digest, computed at the same log entry. That
      * entry must come after {@code index}.
      */
-    private static void awaitEqual(RealCluster cluster, long index) {
-        await().atMost(RealCluster.BOUND).until(() -> {
+    private static void awaitEqual(OperatedCluster cluster, long index) {
+        await().atMost(OperatedCluster.BOUND).until(() -> {
             Set<List<String>> digests = new HashSet<>();
             long least = Long.MAX_VALUE;
             for (JsonElement node : cluster.status().getAsJsonArray("nodes")) {
@@ -87,7 +87,7 @@ class RestoreIT {
 
     @Test
     void restoresSavedStateOnEveryNode() throws IOException {
-        try (RealCluster cluster = new RealCluster(temp.resolve("playground"))) {
+        try (OperatedCluster cluster = OperatedCluster.ofThree(temp.resolve("cluster"))) {
             put(cluster, "key-", KEYS, VALUE);
             Map<String, String> saved = values(scan(cluster));
             String file = temp.resolve("backup.snap").toString();
@@ -119,7 +119,7 @@ class RestoreIT {
     }
 
     private static void assertRestored(
-            RealCluster cluster, Map<String, String> saved, long revision) {
+            OperatedCluster cluster, Map<String, String> saved, long revision) {
         List<JsonObject> items = scan(cluster);
         assertThat(values(items)).isEqualTo(saved);
         assertThat(items).allSatisfy(item -> {
@@ -135,14 +135,14 @@ class RestoreIT {
     /**
      * Restarts n2 from its log and n3 from a snapshot. Both must end up with the same state as n1.
      */
-    private static void restart(RealCluster cluster, long index) {
+    private static void restart(OperatedCluster cluster, long index) {
         Map<String, String> all = values(scan(cluster));
-        cluster.signal("kill", "n2");
-        cluster.signal("start", "n2");
+        cluster.get("n2").kill();
+        cluster.get("n2").start();
         cluster.awaitHealthy();
         cluster.succeed("snapshot", "take", "--node", "n3");
-        cluster.signal("kill", "n3");
-        cluster.signal("start", "n3");
+        cluster.get("n3").kill();
+        cluster.get("n3").start();
         cluster.awaitHealthy();
         put(cluster, "later-", MORE, "2");
         awaitEqual(cluster, index + MORE);
@@ -153,7 +153,7 @@ class RestoreIT {
         }
     }
 
-    private static void damage(RealCluster cluster, String file) throws IOException {
+    private static void damage(OperatedCluster cluster, String file) throws IOException {
         try (RandomAccessFile damaged = new RandomAccessFile(file, "rw")) {
             damaged.seek(5000);
             damaged.write('!');

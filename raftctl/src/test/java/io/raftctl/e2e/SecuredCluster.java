@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.raftd.client.ClientOptions;
+import io.raftd.fixture.LiveNode;
 import io.raftd.protocol.Endpoint;
 import io.raftd.tls.CertificateAuthority;
 import io.raftd.tls.CertificateAuthority.Validity;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  * {@code raftctl tls} writes the certificates to {@code directory/pki}, and each node gets a copy
  * of its own files. Commands use the certificate of {@code client}.
  */
-public record SecuredCluster(LaunchedDaemons daemons, Path directory, String client)
+public record SecuredCluster(OperatedCluster daemons, Path directory, String client)
         implements ProcessCluster {
     static final List<String> IDS = List.of("n1", "n2", "n3");
 
@@ -41,7 +42,7 @@ public record SecuredCluster(LaunchedDaemons daemons, Path directory, String cli
     static final String LONG_ELECTION_TIMEOUT = "--election-timeout=5s";
 
     /** Creates and copies the certificates, but starts no daemon. */
-    public static SecuredCluster prepare(LaunchedDaemons daemons, Path directory)
+    public static SecuredCluster prepare(OperatedCluster daemons, Path directory)
             throws IOException {
         SecuredCluster cluster = new SecuredCluster(daemons, directory, "admin");
         cluster.tls("init", daemons.bootstrapList(IDS.size()));
@@ -52,7 +53,7 @@ public record SecuredCluster(LaunchedDaemons daemons, Path directory, String cli
         return cluster;
     }
 
-    static SecuredCluster start(LaunchedDaemons daemons, Path directory) throws IOException {
+    static SecuredCluster start(OperatedCluster daemons, Path directory) throws IOException {
         SecuredCluster cluster = prepare(daemons, directory);
         daemons.bootstrap(
                 IDS.size(), daemon -> daemon.setExtraOptions(cluster.options(daemon.id())));
@@ -89,7 +90,7 @@ public record SecuredCluster(LaunchedDaemons daemons, Path directory, String cli
 
     private void restartEach(ProcessCluster observer, BackgroundWriter load, String... more) {
         for (String id : IDS) {
-            LaunchedDaemon daemon = daemons.get(id);
+            LiveNode daemon = daemons.get(id);
             daemon.stop();
             daemon.setExtraOptions(options(id, more));
             daemon.start();
@@ -100,7 +101,7 @@ public record SecuredCluster(LaunchedDaemons daemons, Path directory, String cli
 
     /** Issues a certificate for a new node, starts the node, and makes it a voter. */
     void addNode(String id) throws IOException {
-        LaunchedDaemon daemon = daemons.add(id, "--join", endpoints());
+        LiveNode daemon = daemons.add(id, "--join", endpoints());
         tls("node", id + "=" + daemon.address());
         copy(id);
         daemon.setExtraOptions(options(id));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonElement;
+import io.raftd.fixture.LiveNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -42,8 +43,8 @@ class SnapshotIT {
     private static final long STATE = (long) LARGE * MANY;
 
     @RegisterExtension
-    final LaunchedDaemons daemons =
-            new LaunchedDaemons("--snapshot-entries=500", "--segment-size=64KiB");
+    final OperatedCluster daemons =
+            new OperatedCluster("--snapshot-entries=500", "--segment-size=64KiB");
 
     private final NumberedKeys small = new NumberedKeys(daemons, "small-", SMALL);
     private final NumberedKeys large = new NumberedKeys(daemons, "large-", LARGE);
@@ -60,7 +61,7 @@ class SnapshotIT {
                     .isNotEmpty();
             assertThat(snapshotIndex(id)).isPositive();
         }
-        LaunchedDaemon lagging = daemons.get("n3");
+        LiveNode lagging = daemons.get("n3");
         long last = goOnWithout(lagging);
         long part = killInTheMiddleOfTheTransfer(lagging);
         resumeTheTransfer(lagging, part);
@@ -68,7 +69,7 @@ class SnapshotIT {
         awaitLogStartsAfter(last, "n3");
         assertThat(snapshotIndex("n3")).isGreaterThan(last);
 
-        LaunchedDaemon joined = daemons.join("n4");
+        LiveNode joined = daemons.join("n4");
         daemons.succeed("member", "add", "n4", joined.address());
         awaitLogStartsAfter(1, "n4");
         assertThat(snapshotIndex("n4")).isGreaterThan(last);
@@ -83,7 +84,7 @@ class SnapshotIT {
      * Kills a node, then writes until the other nodes have compacted the entries that the killed
      * node needs next. Returns the killed node's last index.
      */
-    private long goOnWithout(LaunchedDaemon node) {
+    private long goOnWithout(LiveNode node) {
         node.kill();
         String data = node.data().toString();
         long last = number(daemons.json("log", "stats", "--data-dir", data).get("lastIndex"));
@@ -97,7 +98,7 @@ class SnapshotIT {
     }
 
     /** Returns how many bytes of the snapshot the node had received when it was killed. */
-    private static long killInTheMiddleOfTheTransfer(LaunchedDaemon node) {
+    private static long killInTheMiddleOfTheTransfer(LiveNode node) {
         node.launch();
         awaitEveryMs().until(() -> partBytes(node) > STATE / 8);
         node.kill();
@@ -110,7 +111,7 @@ class SnapshotIT {
      * Restarts the node and checks that the transfer resumes. The partly received file must never
      * shrink, and must end up as the newest snapshot.
      */
-    private static void resumeTheTransfer(LaunchedDaemon node, long part) {
+    private static void resumeTheTransfer(LiveNode node, long part) {
         Path newest = newestSnapshot(node);
         List<Long> sizes = new ArrayList<>(List.of(part));
         node.launch();
@@ -132,16 +133,15 @@ class SnapshotIT {
     }
 
     private void restartAll() {
-        List<LaunchedDaemon> all =
-                Stream.of("n1", "n2", "n3", "n4").map(daemons::get).toList();
-        all.forEach(LaunchedDaemon::stop);
-        all.forEach(LaunchedDaemon::launch);
-        all.forEach(LaunchedDaemon::awaitReady);
+        List<LiveNode> all = Stream.of("n1", "n2", "n3", "n4").map(daemons::get).toList();
+        all.forEach(LiveNode::stop);
+        all.forEach(LiveNode::launch);
+        all.forEach(LiveNode::awaitReady);
         daemons.awaitHealthy();
         all.forEach(node -> assertThat(snapshotIndex(node.id())).isPositive());
     }
 
-    private static void flipABitOfTheNewestSnapshot(LaunchedDaemon node) throws IOException {
+    private static void flipABitOfTheNewestSnapshot(LiveNode node) throws IOException {
         node.stop();
         Path newest = newestSnapshot(node);
         byte[] bytes = Files.readAllBytes(newest);
@@ -157,7 +157,7 @@ class SnapshotIT {
     void killDuringSnapshotLosesNoData() {
         daemons.bootstrap(1);
         large.write(MANY / 2);
-        LaunchedDaemon alone = daemons.get("n1");
+        LiveNode alone = daemons.get("n1");
         int cutShort = 0;
         try (BackgroundWriter writer = new BackgroundWriter(daemons)) {
             for (int i = 0; i < KILLS; i++) {
@@ -182,7 +182,7 @@ class SnapshotIT {
     }
 
     /** Returns the size of the partly received snapshot, or 0 if there is none. */
-    private static long partBytes(LaunchedDaemon node) {
+    private static long partBytes(LiveNode node) {
         try {
             List<Path> parts = files(node, ".part");
             return parts.isEmpty() ? 0 : Files.size(parts.get(0));
@@ -193,13 +193,13 @@ class SnapshotIT {
         }
     }
 
-    private static Path newestSnapshot(LaunchedDaemon node) {
+    private static Path newestSnapshot(LiveNode node) {
         List<Path> snapshots = files(node, ".snap");
         return snapshots.get(snapshots.size() - 1);
     }
 
     /** Lists the files with this suffix in the snapshot directory, in index order. */
-    private static List<Path> files(LaunchedDaemon node, String suffix) {
+    private static List<Path> files(LiveNode node, String suffix) {
         try (Stream<Path> all = Files.list(node.data().resolve("snapshots"))) {
             return all.filter(file -> file.toString().endsWith(suffix)).sorted().toList();
         } catch (IOException e) {

@@ -28,7 +28,7 @@ class SnapshotVerbsIT {
 
     @Test
     void takesSavesInspectsAndVerifiesSnapshot() throws IOException {
-        try (RealCluster cluster = new RealCluster(temp.resolve("playground"))) {
+        try (OperatedCluster cluster = OperatedCluster.ofThree(temp.resolve("cluster"))) {
             for (int i = 0; i < 5; i++) {
                 cluster.succeed("kv", "put", "key-" + i, "x".repeat(1000));
             }
@@ -56,9 +56,9 @@ class SnapshotVerbsIT {
             assertThat(json(cluster.succeed("snapshot", "inspect", file.toString(), "-o", "json")))
                     .isEqualTo(saved);
 
-            cluster.signal("kill", "n2");
+            cluster.get("n2").kill();
             Launchers.Ended stopped = cluster.succeed(
-                    "snapshot", "list", "--data-dir", cluster.dataDir("n2").toString());
+                    "snapshot", "list", "--data-dir", cluster.get("n2").data().toString());
             assertThat(stopped.out()).contains("n2 ");
 
             try (RandomAccessFile damaged = new RandomAccessFile(file.toFile(), "rw")) {

@@ -46,7 +46,7 @@ class TlsAccessIT {
     private static final CertificateClaims ADMIN = CertificateClaims.ofClient(AccessRole.ADMIN, "");
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons();
+    final OperatedCluster daemons = new OperatedCluster();
 
     @TempDir
     private Path directory;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.raftd.fixture.LiveNode;
 import io.raftd.protocol.Endpoint;
 import io.raftd.tls.TlsCredentials;
 import java.io.IOException;
@@ -26,7 +27,7 @@ class TlsFloodIT {
     private static final int CONNECTIONS = 2000;
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons();
+    final OperatedCluster daemons = new OperatedCluster();
 
     private final List<Socket> sockets = new ArrayList<>();
 
@@ -40,7 +41,7 @@ class TlsFloodIT {
     @Test
     void leaderKeepsLeadingAndServesNewClients(@TempDir Path directory) throws IOException {
         SecuredCluster cluster = SecuredCluster.start(daemons, directory);
-        LaunchedDaemon leader = daemons.get(cluster.awaitLeader());
+        LiveNode leader = daemons.get(cluster.awaitLeader());
         long term = cluster.status().get("term").getAsLong();
         ByteBuffer hello = ByteBuffer.allocate(1 << 15);
         requireNonNull(cluster.reach(ProcessCluster.BOUND).tls())

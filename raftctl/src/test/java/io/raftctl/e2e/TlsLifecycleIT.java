@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Introduces TLS, renews certificates and rotates the CA on real nodes while clients write. */
 class TlsLifecycleIT {
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons();
+    final OperatedCluster daemons = new OperatedCluster();
 
     @TempDir
     private Path directory;
@@ -63,7 +63,7 @@ class TlsLifecycleIT {
                 assertThat(cluster.inside("tls", "rotate-ca", cluster.pki().toString())
                                 .err())
                         .contains("n5 is not a member");
-                LaunchedDaemons.delete(cluster.pki().resolve("n5"));
+                OperatedCluster.delete(cluster.pki().resolve("n5"));
             }
             load.awaitMore(20);
         }

@@ -20,7 +20,7 @@ class TraceIT {
     private static final int DELAY_MS = 600;
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons(
+    final OperatedCluster daemons = new OperatedCluster(
             "--enable-fault-injection", "--slow-write=500ms", "--election-timeout=2s");
 
     @Test

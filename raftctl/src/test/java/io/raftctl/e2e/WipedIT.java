@@ -17,27 +17,31 @@ class WipedIT {
     @Test
     @Tag("smoke")
     void aWipedFollowerNeitherVotesNorAcknowledges() throws IOException {
-        try (RealCluster cluster = new RealCluster(temp.resolve("playground"))) {
+        try (OperatedCluster cluster = OperatedCluster.ofThree(temp.resolve("cluster"))) {
             cluster.succeed("kv", "put", "a", "1");
             String leader = cluster.awaitLeader();
-            String wiped = RealCluster.othersThan(leader).get(0);
-            String left = RealCluster.othersThan(leader).get(1);
-            Path data = cluster.dataDir(wiped);
-            cluster.signal("kill", wiped);
-            LaunchedDaemons.delete(data);
-            cluster.signal("start", wiped);
+            String wiped = cluster.othersThan(leader).get(0);
+            String left = cluster.othersThan(leader).get(1);
+            Path data = cluster.get(wiped).data();
+            cluster.get(wiped).kill();
+            OperatedCluster.delete(data);
+            cluster.get(wiped).start();
             cluster.succeed("kv", "put", "a", "2");
             await().atMost(ProcessCluster.BOUND)
                     .untilAsserted(() -> assertThat(cluster.ctl(
-                                            "status", "-o", "json", "-e", cluster.address(wiped))
+                                            "status",
+                                            "-o",
+                                            "json",
+                                            "-e",
+                                            cluster.get(wiped).address())
                                     .out())
                             .contains("\"state\":\"waiting\"")
                             .contains("member replace " + wiped));
-            cluster.signal("kill", left);
+            cluster.get(left).kill();
             assertThat(cluster.ctl("kv", "put", "a", "3", "--timeout", "4s").exit())
                     .as("there is no quorum while one node is wiped and another is dead")
                     .isIn(4, 10);
-            cluster.signal("start", left);
+            cluster.get(left).start();
             cluster.awaitAll("leader");
             cluster.succeed("kv", "put", "a", "4");
             assertThat(cluster.succeed("kv", "get", "a").out()).isEqualTo("4\n");

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.e2e.LaunchedDaemons;
 import io.raftctl.e2e.Launchers;
+import io.raftctl.e2e.OperatedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,6 +121,6 @@ final class ClientPrograms implements BeforeEachCallback, AfterEachCallback {
                                 line -> System.err.println(each.err().getFileName() + ": " + line));
             }
         }
-        LaunchedDaemons.delete(directory());
+        OperatedCluster.delete(directory());
     }
 }

@@ -2,7 +2,7 @@ package io.raftctl.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.e2e.LaunchedDaemons;
+import io.raftctl.e2e.OperatedCluster;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("etcd")
 class EtcdLibrariesIT {
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons();
+    final OperatedCluster daemons = new OperatedCluster();
 
     @RegisterExtension
     final ClientPrograms programs = new ClientPrograms();

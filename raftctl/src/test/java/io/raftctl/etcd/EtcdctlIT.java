@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
-import io.raftctl.e2e.LaunchedDaemons;
 import io.raftctl.e2e.Launchers;
+import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.etcd.ClientPrograms.Started;
 import io.raftd.client.ClusterClient;
 import io.raftd.keys.LockKeys;
@@ -30,7 +30,7 @@ class EtcdctlIT {
     private static final String WATCHED_NODE = "n3";
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons();
+    final OperatedCluster daemons = new OperatedCluster();
 
     @RegisterExtension
     final ClientPrograms programs = new ClientPrograms();

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Cli;
-import io.raftctl.e2e.LaunchedDaemons;
 import io.raftctl.e2e.Launchers;
 import io.raftctl.e2e.Launchers.Ended;
+import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.playground.LoopbackPorts;
 import io.raftd.etcd.grpc.GrpcClient;
 import io.raftd.etcd.wire.KeyValuePair;
@@ -40,10 +40,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 class ImportEtcdIT {
     @RegisterExtension
-    final LaunchedDaemons source = new LaunchedDaemons();
+    final OperatedCluster source = new OperatedCluster();
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons();
+    final OperatedCluster daemons = new OperatedCluster();
 
     @RegisterExtension
     final ClientPrograms programs = new ClientPrograms();
@@ -107,7 +107,7 @@ class ImportEtcdIT {
                 .toList();
     }
 
-    private static GrpcClient connect(LaunchedDaemons cluster) throws Exception {
+    private static GrpcClient connect(OperatedCluster cluster) throws Exception {
         cluster.bootstrap(1);
         cluster.awaitLeader();
         return GrpcClient.connect(Endpoint.parse(cluster.endpoints()), null, BOUND);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.raftctl.e2e.LaunchedDaemons;
+import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.etcd.ClientPrograms.Started;
 import io.raftctl.playground.LoopbackPorts;
 import java.io.IOException;
@@ -28,7 +28,7 @@ class KubernetesIT {
     private static final String MAPS = "/api/v1/namespaces/shop/configmaps";
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons();
+    final OperatedCluster daemons = new OperatedCluster();
 
     @RegisterExtension
     final ClientPrograms programs = new ClientPrograms();

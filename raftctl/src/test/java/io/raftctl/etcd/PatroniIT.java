@@ -5,7 +5,7 @@ import static io.raftctl.etcd.ClientPrograms.eventually;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.e2e.LaunchedDaemons;
+import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.etcd.ClientPrograms.Started;
 import io.raftctl.playground.LoopbackPorts;
 import java.io.IOException;
@@ -32,7 +32,7 @@ class PatroniIT {
             System.getProperty("postgres.bin", "/usr/lib/postgresql/15/bin");
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons();
+    final OperatedCluster daemons = new OperatedCluster();
 
     @RegisterExtension
     final ClientPrograms programs = new ClientPrograms();

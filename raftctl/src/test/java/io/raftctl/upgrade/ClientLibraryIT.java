@@ -2,7 +2,7 @@ package io.raftctl.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.e2e.LaunchedDaemons;
+import io.raftctl.e2e.OperatedCluster;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -21,14 +21,14 @@ class ClientLibraryIT {
     private Path directory;
 
     @RegisterExtension
-    final LaunchedDaemons before = new LaunchedDaemons(Release.FIRST.checkout());
+    final OperatedCluster before = new OperatedCluster(Release.FIRST.checkout());
 
     @RegisterExtension
-    final LaunchedDaemons today = new LaunchedDaemons(Release.CURRENT.checkout());
+    final OperatedCluster today = new OperatedCluster(Release.CURRENT.checkout());
 
     @Test
     void programGetsTheSameResultsWithBothReleases() throws Exception {
-        for (LaunchedDaemons nodes : List.of(before, today)) {
+        for (OperatedCluster nodes : List.of(before, today)) {
             nodes.bootstrap(3);
             nodes.awaitHealthy();
         }
@@ -39,7 +39,7 @@ class ClientLibraryIT {
         assertThat(run(Release.CURRENT, today)).isEqualTo(expected);
     }
 
-    private List<String> run(Release library, LaunchedDaemons nodes) throws Exception {
+    private List<String> run(Release library, OperatedCluster nodes) throws Exception {
         try (ClientProgram program =
                 new ClientProgram(library, ClientCalls.class, directory, nodes.endpoints())) {
             return program.end();

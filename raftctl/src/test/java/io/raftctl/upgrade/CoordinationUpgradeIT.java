@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.raftctl.e2e.LaunchedDaemon;
-import io.raftctl.e2e.LaunchedDaemons;
+import io.raftd.fixture.LiveNode;
+import io.raftctl.e2e.OperatedCluster;
 import io.raftd.client.api.RaftdClient;
 import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
@@ -43,7 +43,7 @@ class CoordinationUpgradeIT {
      * Frequent snapshots make each release start from leases and a history that the other saved.
      */
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons(
+    final OperatedCluster daemons = new OperatedCluster(
             Release.PREVIOUS.checkout(), "--snapshot-entries=500", "--segment-size=64KiB");
 
     private final List<ClientProgram> programs = new ArrayList<>();
@@ -97,7 +97,7 @@ class CoordinationUpgradeIT {
         }
     }
 
-    private void restart(LaunchedDaemon node, Release next) {
+    private void restart(LiveNode node, Release next) {
         System.out.println(node.id() + " goes on with the release of " + next);
         node.stop();
         node.use(next.checkout());

@@ -3,10 +3,10 @@ package io.raftctl.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.e2e.LaunchedDaemon;
-import io.raftctl.e2e.LaunchedDaemons;
 import io.raftctl.e2e.NumberedKeys;
+import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.e2e.ProcessCluster;
+import io.raftd.fixture.LiveNode;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,10 +28,10 @@ class JoinIT {
     private static final String[] OPTIONS = {"--snapshot-entries=500", "--segment-size=64KiB"};
 
     @RegisterExtension
-    final LaunchedDaemons before = new LaunchedDaemons(Release.FIRST.checkout(), OPTIONS);
+    final OperatedCluster before = new OperatedCluster(Release.FIRST.checkout(), OPTIONS);
 
     @RegisterExtension
-    final LaunchedDaemons today = new LaunchedDaemons(Release.CURRENT.checkout(), OPTIONS);
+    final OperatedCluster today = new OperatedCluster(Release.CURRENT.checkout(), OPTIONS);
 
     @Test
     void newNodeJoinsOldCluster() {
@@ -43,7 +43,7 @@ class JoinIT {
         join(today, Release.CURRENT, Release.FIRST);
     }
 
-    private static void join(LaunchedDaemons cluster, Release members, Release joining) {
+    private static void join(OperatedCluster cluster, Release members, Release joining) {
         cluster.bootstrap(1);
         NumberedKeys keys = new NumberedKeys(cluster, "key-", 50);
         keys.write(MORE_THAN_KEPT);
@@ -62,8 +62,8 @@ class JoinIT {
         keys.check();
     }
 
-    private static void add(LaunchedDaemons cluster, String id, Release release) {
-        LaunchedDaemon joined = cluster.join(id, release.checkout());
+    private static void add(OperatedCluster cluster, String id, Release release) {
+        LiveNode joined = cluster.join(id, release.checkout());
         for (Release ctl : List.of(release, Release.FIRST)) {
             assertThat(ctl.ctl(cluster, "member", "add", id, joined.address()).exit())
                     .as("exit code of 'member add %s', run with the raftctl of %s", id, ctl)

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import io.raftctl.e2e.LaunchedDaemon;
-import io.raftctl.e2e.LaunchedDaemons;
+import io.raftctl.e2e.OperatedCluster;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.api.Keys;
 import io.raftd.client.api.RaftdClient;
 import io.raftd.client.view.UpgradeAdvice;
+import io.raftd.fixture.LiveNode;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Request;
 import java.time.Duration;
@@ -29,7 +29,7 @@ class MixedJavaClientIT {
     private static final String ADVICE = "n3 must be upgraded first";
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons(Release.FIRST.checkout());
+    final OperatedCluster daemons = new OperatedCluster(Release.FIRST.checkout());
 
     @Test
     void newCallsNameTheOldNodeWhetherItLeadsOrNot() throws Exception {
@@ -59,7 +59,7 @@ class MixedJavaClientIT {
     }
 
     private void upgrade(String id) {
-        LaunchedDaemon node = daemons.get(id);
+        LiveNode node = daemons.get(id);
         node.stop();
         node.use(Release.CURRENT.checkout());
         node.start();

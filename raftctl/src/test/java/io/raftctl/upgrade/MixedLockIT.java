@@ -2,8 +2,8 @@ package io.raftctl.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.e2e.LaunchedDaemons;
 import io.raftctl.e2e.Launchers;
+import io.raftctl.e2e.OperatedCluster;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("upgrade")
 class MixedLockIT {
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons(Release.CURRENT.checkout());
+    final OperatedCluster daemons = new OperatedCluster(Release.CURRENT.checkout());
 
     @Test
     void verbsNameTheNodeToUpgrade() {

@@ -2,8 +2,8 @@ package io.raftctl.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.e2e.LaunchedDaemon;
-import io.raftctl.e2e.LaunchedDaemons;
+import io.raftctl.e2e.OperatedCluster;
+import io.raftd.fixture.LiveNode;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,13 +16,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("upgrade")
 class MixedTraceIT {
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons(Release.FIRST.checkout());
+    final OperatedCluster daemons = new OperatedCluster(Release.FIRST.checkout());
 
     @Test
     void stepsOfAnOlderNodeAreUnknown() {
         daemons.bootstrap(3);
         daemons.awaitHealthy();
-        for (LaunchedDaemon node : List.of(daemons.get("n1"), daemons.get("n2"))) {
+        for (LiveNode node : List.of(daemons.get("n1"), daemons.get("n2"))) {
             node.stop();
             node.use(Release.CURRENT.checkout());
             node.start();

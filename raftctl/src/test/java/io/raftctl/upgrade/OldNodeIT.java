@@ -3,8 +3,8 @@ package io.raftctl.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.cli.Cli;
-import io.raftctl.e2e.LaunchedDaemons;
 import io.raftctl.e2e.Launchers.Ended;
+import io.raftctl.e2e.OperatedCluster;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,7 @@ class OldNodeIT {
             "once job --per 1h -- true");
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons(Release.FIRST.checkout());
+    final OperatedCluster daemons = new OperatedCluster(Release.FIRST.checkout());
 
     @Test
     void newVerbsNameTheNodeToUpgrade() {

@@ -2,8 +2,8 @@ package io.raftctl.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.e2e.LaunchedDaemons;
 import io.raftctl.e2e.Launchers.Ended;
+import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.tls.OpenSslPki;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ class OwnCaUpgradeIT {
     private final List<String> identity = pki.options("node", "ca");
 
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons(
+    final OperatedCluster daemons = new OperatedCluster(
             Release.PREVIOUS.checkout(), words("--config " + pki.file("raftd.toml")));
 
     private String[] words(String more) {

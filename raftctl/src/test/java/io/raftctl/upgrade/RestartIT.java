@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.raftctl.e2e.LaunchedDaemon;
-import io.raftctl.e2e.LaunchedDaemons;
 import io.raftctl.e2e.Launchers;
 import io.raftctl.e2e.Launchers.Ended;
+import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.e2e.ProcessCluster;
+import io.raftd.fixture.LiveNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,8 +42,8 @@ class RestartIT {
 
     /** The long election timeout keeps a busy machine from adding changes of leader. */
     @RegisterExtension
-    final LaunchedDaemons daemons =
-            new LaunchedDaemons(Release.PREVIOUS.checkout(), "--election-timeout=3s");
+    final OperatedCluster daemons =
+            new OperatedCluster(Release.PREVIOUS.checkout(), "--election-timeout=3s");
 
     private final Set<String> upgraded = ConcurrentHashMap.newKeySet();
     private final RestartHook hook = new RestartHook(this::upgrade);
@@ -73,7 +73,7 @@ class RestartIT {
     }
 
     private int upgrade(String id) {
-        LaunchedDaemon node = daemons.get(id);
+        LiveNode node = daemons.get(id);
         if (node.isAlive()) {
             node.stop();
         }

@@ -2,9 +2,9 @@ package io.raftctl.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.e2e.LaunchedDaemon;
-import io.raftctl.e2e.LaunchedDaemons;
 import io.raftctl.e2e.Launchers.Ended;
+import io.raftctl.e2e.OperatedCluster;
+import io.raftd.fixture.LiveNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ class RollingUpgradeIT {
      * files written by both releases.
      */
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons(
+    final OperatedCluster daemons = new OperatedCluster(
             Release.FIRST.checkout(), "--snapshot-entries=500", "--segment-size=64KiB");
 
     private final List<ClientProgram> loads = new ArrayList<>();
@@ -83,7 +83,7 @@ class RollingUpgradeIT {
      * Restarts a node with the given release. Checks that the node can catch up, become leader and
      * take a snapshot.
      */
-    private void restart(LaunchedDaemon node, Release next) throws Exception {
+    private void restart(LiveNode node, Release next) throws Exception {
         System.out.println(node.id() + " goes on with the release of " + next);
         node.stop();
         node.use(next.checkout());

@@ -2,7 +2,7 @@ package io.raftctl.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.e2e.LaunchedDaemons;
+import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.e2e.SecuredCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("upgrade")
 class SecuringIT {
     @RegisterExtension
-    final LaunchedDaemons daemons = new LaunchedDaemons(Release.FIRST.checkout());
+    final OperatedCluster daemons = new OperatedCluster(Release.FIRST.checkout());
 
     @Test
     void upgradedClusterKeepsItsDataAndRefusesPlainClients(@TempDir Path directory)

@@ -2,9 +2,9 @@ package io.raftctl.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftctl.e2e.LaunchedDaemon;
-import io.raftctl.e2e.LaunchedDaemons;
 import io.raftctl.e2e.NumberedKeys;
+import io.raftctl.e2e.OperatedCluster;
+import io.raftd.fixture.LiveNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -18,10 +18,10 @@ class StateLimitIT {
     private static final int VALUE_BYTES = 64 << 10;
 
     @RegisterExtension
-    final LaunchedDaemons old = new LaunchedDaemons(Release.FIRST.checkout());
+    final OperatedCluster old = new OperatedCluster(Release.FIRST.checkout());
 
     @RegisterExtension
-    final LaunchedDaemons small = new LaunchedDaemons("--max-state=1MiB");
+    final OperatedCluster small = new OperatedCluster("--max-state=1MiB");
 
     @Test
     void upgradedNodeJustAboveTheDefaultLimitAcceptsWrites() {
@@ -29,7 +29,7 @@ class StateLimitIT {
         NumberedKeys keys = new NumberedKeys(old, "key-", VALUE_BYTES);
         // Write 182 MiB. With the default heap size, the limit is about 178 MiB.
         keys.write(182 * 16);
-        LaunchedDaemon node = old.get("n1");
+        LiveNode node = old.get("n1");
         node.use(Release.CURRENT.checkout());
         for (int start = 0; start < 2; start++) {
             node.stop();

@@ -3,9 +3,9 @@ package io.raftctl.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftctl.e2e.LaunchedDaemon;
-import io.raftctl.e2e.LaunchedDaemons;
+import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.e2e.ProcessCluster;
+import io.raftd.fixture.LiveNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,16 +117,16 @@ class VerbsIT {
     private Path directory;
 
     @RegisterExtension
-    final LaunchedDaemons before = new LaunchedDaemons(Release.FIRST.checkout());
+    final OperatedCluster before = new OperatedCluster(Release.FIRST.checkout());
 
     @RegisterExtension
-    final LaunchedDaemons beforeForToday = new LaunchedDaemons(Release.FIRST.checkout());
+    final OperatedCluster beforeForToday = new OperatedCluster(Release.FIRST.checkout());
 
     @RegisterExtension
-    final LaunchedDaemons today = new LaunchedDaemons(Release.CURRENT.checkout());
+    final OperatedCluster today = new OperatedCluster(Release.CURRENT.checkout());
 
     /** One release's raftctl and the cluster that it runs against. */
-    private record Pair(Release ctl, LaunchedDaemons nodes) {
+    private record Pair(Release ctl, OperatedCluster nodes) {
         VerbResult run(Path file, String line) {
             String all = (line + " -o json")
                     .replace("ADDRESS", nodes.get("n1").address())
@@ -149,7 +149,7 @@ class VerbsIT {
         }
         List<String> differences = new ArrayList<>(differences(pairs, VERBS));
         for (Pair pair : pairs) {
-            Stream.of("n2", "n3").map(pair.nodes::get).forEach(LaunchedDaemon::kill);
+            Stream.of("n2", "n3").map(pair.nodes::get).forEach(LiveNode::kill);
             await().atMost(ProcessCluster.BOUND)
                     .until(() -> pair.nodes.status("n1").get("leader").isJsonNull());
         }

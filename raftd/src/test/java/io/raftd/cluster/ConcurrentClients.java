@@ -38,7 +38,7 @@ final class ConcurrentClients implements AutoCloseable {
     private static final Duration FINAL_READ_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration BOUND = Duration.ofSeconds(60);
 
-    private final LiveCluster cluster;
+    private final RelayedCluster cluster;
     private final History history = new History();
     private final List<CompletableFuture<Void>> clients = new ArrayList<>();
     private final AtomicInteger calls = new AtomicInteger();
@@ -46,7 +46,7 @@ final class ConcurrentClients implements AutoCloseable {
     private final AtomicLong unknown = new AtomicLong();
     private volatile boolean stopped;
 
-    ConcurrentClients(LiveCluster cluster, int clients, long seed) {
+    ConcurrentClients(RelayedCluster cluster, int clients, long seed) {
         this.cluster = cluster;
         SplittableRandom random = new SplittableRandom(seed);
         for (int i = 1; i <= clients; i++) {

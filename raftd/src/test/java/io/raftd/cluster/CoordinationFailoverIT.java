@@ -3,7 +3,6 @@ package io.raftd.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftd.DaemonProcess;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.api.ClockReading;
 import io.raftd.client.api.HeldLease;
@@ -15,6 +14,7 @@ import io.raftd.client.api.LockOptions;
 import io.raftd.client.api.RaftdClient;
 import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
+import io.raftd.fixture.DaemonProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CoordinationFailoverIT {
     private static final Duration SOON = DaemonProcess.SOON;
 
-    private static LiveCluster cluster;
+    private static RelayedCluster cluster;
     private final RaftdClient client = connect();
 
     private static RaftdClient connect() {
@@ -46,8 +46,8 @@ class CoordinationFailoverIT {
 
     @BeforeAll
     static void startThreeNodes(@TempDir Path directory) throws IOException {
-        cluster = new LiveCluster(directory, 3);
-        cluster.startAll();
+        cluster = new RelayedCluster(directory, 3);
+        cluster.launchAll();
         cluster.awaitReady();
     }
 
@@ -77,8 +77,8 @@ class CoordinationFailoverIT {
             if (round == 2) {
                 client.compact(seen.get(seen.size() - 1).revision());
             } else {
-                cluster.kill(leader);
-                cluster.start(leader);
+                cluster.killAndVerify(leader);
+                cluster.get(leader).launch();
             }
             writes.forEach(write -> written.addAll(write.join()));
         }
@@ -117,7 +117,8 @@ class CoordinationFailoverIT {
     @Test
     void watchAndRenewalsGetPastAPausedLeader() throws Exception {
         assertSurvives(
-                leader -> cluster.signal(leader, "STOP"), leader -> cluster.signal(leader, "CONT"));
+                leader -> cluster.get(leader).pause(),
+                leader -> cluster.get(leader).resume());
     }
 
     @Test
@@ -152,13 +153,13 @@ class CoordinationFailoverIT {
         Supplier<Long> renew = () -> client.put("alive", "yes", ttl);
         String leader = cluster.leader();
         long created = renew.get();
-        cluster.process(leader).close();
+        cluster.get(leader).kill();
         assertThat(renew.get()).isGreaterThan(created);
 
         ClockReading stopped = ClockReading.now();
-        cluster.nodes().forEach(node -> cluster.process(node).close());
+        cluster.nodes().forEach(node -> cluster.get(node).kill());
         await().until(() -> stopped.elapsed().compareTo(ttl) > 0);
-        cluster.startAll();
+        cluster.launchAll();
         assertThat(renew.get()).isGreaterThan(created);
 
         ClockReading sent = ClockReading.now();

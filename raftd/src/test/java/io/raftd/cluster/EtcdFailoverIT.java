@@ -41,8 +41,8 @@ class EtcdFailoverIT {
 
     @Test
     void followerRepeatsNoWriteAndLosesNoEvent() throws Exception {
-        try (LiveCluster cluster = new LiveCluster(directory, 3, ELECTION_TIMEOUT)) {
-            cluster.startAll();
+        try (RelayedCluster cluster = new RelayedCluster(directory, 3, ELECTION_TIMEOUT)) {
+            cluster.launchAll();
             cluster.awaitReady();
             String leader = cluster.leader();
             List<String> followers = cluster.nodes().stream()
@@ -66,7 +66,7 @@ class EtcdFailoverIT {
                                 .until(writes.get(0)::isDone);
                         // A frozen leader keeps its connections open, so the follower has to give
                         // up by itself.
-                        cluster.signal(leader, "STOP");
+                        cluster.get(leader).pause();
                     }
                 }
                 assertThat(client.keepAlive(lease).getTTL()).isEqualTo(60);
@@ -75,7 +75,7 @@ class EtcdFailoverIT {
                 assertEachAtMostOnce(writes, watch, client.put("k/last", 1));
                 client.grpc().setMetadata("hasleader", "true");
                 var impatient = client.watch("k/", WatchCreateRequest.newBuilder());
-                cluster.kill(followers.get(1));
+                cluster.killAndVerify(followers.get(1));
                 assertThatThrownBy(() -> next(impatient)).hasMessage("etcdserver: no leader");
                 assertThatThrownBy(client::status).hasMessage("etcdserver: no leader");
                 client.grpc().setMetadata("hasleader", "false");
@@ -89,10 +89,10 @@ class EtcdFailoverIT {
         }
     }
 
-    private static void assertWatchWaitsForALeaderAfterRestart(LiveCluster cluster, String node)
+    private static void assertWatchWaitsForALeaderAfterRestart(RelayedCluster cluster, String node)
             throws Exception {
-        cluster.kill(node);
-        cluster.start(node);
+        cluster.killAndVerify(node);
+        cluster.get(node).launch();
         try (EtcdTestClient client = await().atMost(BOUND)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> EtcdTestClient.connect(cluster.port(node)), connected -> true)) {

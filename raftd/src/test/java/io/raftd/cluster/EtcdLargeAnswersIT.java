@@ -35,8 +35,8 @@ class EtcdLargeAnswersIT {
 
     @Test
     void followerAnswersWritesInFull() throws Exception {
-        try (LiveCluster cluster = new LiveCluster(directory, 3)) {
-            cluster.startAll();
+        try (RelayedCluster cluster = new RelayedCluster(directory, 3)) {
+            cluster.launchAll();
             cluster.awaitWritable(EtcdTestClient.BOUND);
             String leader = cluster.leader();
             String follower = cluster.nodes().stream()

@@ -20,7 +20,7 @@ class FailingDiskIT {
     private static final int CLIENTS = 4;
 
     private interface DiskFault {
-        void applyTo(LiveCluster cluster, ConcurrentClients load) throws Exception;
+        void applyTo(RelayedCluster cluster, ConcurrentClients load) throws Exception;
     }
 
     @BeforeAll
@@ -33,8 +33,8 @@ class FailingDiskIT {
      * write is lost.
      */
     private static void underLoad(SeededRun run, DiskFault fault) throws Exception {
-        try (LiveCluster cluster = new LiveCluster(run.directory(), 3)) {
-            cluster.startAll();
+        try (RelayedCluster cluster = new RelayedCluster(run.directory(), 3)) {
+            cluster.launchAll();
             cluster.awaitReady();
             cluster.awaitWritable(SERVED_WITHIN);
             try (ConcurrentClients load = new ConcurrentClients(cluster, CLIENTS, run.seed())) {
@@ -65,15 +65,15 @@ class FailingDiskIT {
                                 "error=" + error + ":when=3",
                                 cluster,
                                 node,
-                                () -> cluster.awaitExit(node, DISK_FAILED));
-                        assertThat(cluster.process(node).err())
+                                () -> cluster.get(node).awaitEnd(DISK_FAILED));
+                        assertThat(cluster.get(node).process().err())
                                 .contains("cannot fsync log/", "then start again")
                                 .contains(
                                         error.equals("EIO") ? "check the disk" : "free some space");
                         load.awaitMore(50);
-                        StoppedReplicas.checkIntact(cluster.data(node));
-                        cluster.start(node);
-                        cluster.process(node).awaitReady();
+                        StoppedReplicas.checkIntact(cluster.get(node).data());
+                        cluster.get(node).launch();
+                        cluster.get(node).awaitReady();
                     }
                 }));
     }
@@ -101,7 +101,7 @@ class FailingDiskIT {
         });
     }
 
-    private static void fill(Volumes volumes, LiveCluster cluster, ConcurrentClients load)
+    private static void fill(Volumes volumes, RelayedCluster cluster, ConcurrentClients load)
             throws IOException {
         load.awaitMore(100);
         volumes.fill();
@@ -110,28 +110,28 @@ class FailingDiskIT {
                 load.checkAlive();
                 return put(client).code() == ErrorCode.NO_SPACE;
             });
-            assertThat(client.get(LiveCluster.PROBE, false).ok()).isTrue();
+            assertThat(client.get(RelayedCluster.PROBE, false).ok()).isTrue();
             volumes.drain();
             await().atMost(SERVED_WITHIN).until(() -> put(client).ok());
         }
         for (String node : cluster.nodes()) {
-            assertThat(cluster.process(node).isAlive()).as("%s is alive", node).isTrue();
+            assertThat(cluster.get(node).isAlive()).as("%s is alive", node).isTrue();
         }
     }
 
     private static Outcome put(ClusterClient client) {
-        return client.put(LiveCluster.PROBE, LiveCluster.PROBE);
+        return client.put(RelayedCluster.PROBE, RelayedCluster.PROBE);
     }
 
-    private static String other(LiveCluster cluster, String node) {
+    private static String other(RelayedCluster cluster, String node) {
         return cluster.nodes().stream().filter(n -> !n.equals(node)).findFirst().orElseThrow();
     }
 
     private static void injectIntoFsyncs(
-            String injection, LiveCluster cluster, String node, Strace.TracedAction action)
+            String injection, RelayedCluster cluster, String node, Strace.TracedAction action)
             throws Exception {
         Strace.during(
-                cluster.process(node),
+                cluster.get(node).process(),
                 cluster.directory().resolve(node + ".strace"),
                 Strace.FSYNCS,
                 injection,

@@ -28,8 +28,8 @@ class FsyncBeforeAnswerIT {
     @Test
     void majorityFsyncsEachPutBeforeItIsAcknowledged() throws IOException {
         SeededRun.of("fsync-before-answer", run -> {
-            try (LiveCluster cluster = new LiveCluster(run.directory(), 3)) {
-                cluster.startAll();
+            try (RelayedCluster cluster = new RelayedCluster(run.directory(), 3)) {
+                cluster.launchAll();
                 cluster.awaitReady();
                 cluster.awaitWritable(BOUND);
                 String leader = cluster.leader();
@@ -45,22 +45,22 @@ class FsyncBeforeAnswerIT {
         return String.format("fsync-me-%04d", put);
     }
 
-    private static void putAll(LiveCluster cluster) {
+    private static void putAll(RelayedCluster cluster) {
         try (ClusterClient client = cluster.client(BOUND)) {
             for (int i = 0; i < PUTS; i++) {
-                assertThat(client.put(LiveCluster.PROBE, ByteString.copyFromUtf8(text(i)))
+                assertThat(client.put(RelayedCluster.PROBE, ByteString.copyFromUtf8(text(i)))
                                 .ok())
                         .isTrue();
             }
         }
     }
 
-    private static Path file(LiveCluster cluster, String node) {
+    private static Path file(RelayedCluster cluster, String node) {
         return cluster.directory().resolve(node + ".calls");
     }
 
     /** Runs the action while tracing every node whose list index is at least {@code from}. */
-    private static void recorded(LiveCluster cluster, int from, Strace.TracedAction action)
+    private static void recorded(RelayedCluster cluster, int from, Strace.TracedAction action)
             throws Exception {
         if (from == cluster.nodes().size()) {
             action.run();
@@ -68,13 +68,13 @@ class FsyncBeforeAnswerIT {
         }
         String node = cluster.nodes().get(from);
         Strace.recorded(
-                cluster.process(node),
+                cluster.get(node).process(),
                 file(cluster, node),
                 CallTrace.CALLS,
                 () -> recorded(cluster, from + 1, action));
     }
 
-    private static void check(LiveCluster cluster, String leader) throws IOException {
+    private static void check(RelayedCluster cluster, String leader) throws IOException {
         Map<String, CallTrace> traces = new HashMap<>();
         for (String node : cluster.nodes()) {
             traces.put(node, CallTrace.read(file(cluster, node)));

@@ -47,8 +47,8 @@ class HostileBytesIT {
     }
 
     private static void attack(SeededRun run, int seconds) throws Exception {
-        try (LiveCluster cluster = new LiveCluster(run.directory(), 3)) {
-            cluster.startAll();
+        try (RelayedCluster cluster = new RelayedCluster(run.directory(), 3)) {
+            cluster.launchAll();
             cluster.awaitReady();
             cluster.awaitWritable(SERVED_WITHIN);
             p99Ms(cluster, 1);
@@ -60,16 +60,14 @@ class HostileBytesIT {
                     before, during, after);
             assertThat(during).isLessThan(10 * Math.max(USUAL_MS, Math.max(before, after)));
             for (String node : cluster.nodes()) {
-                assertThat(cluster.process(node).isAlive())
-                        .as("%s is alive", node)
-                        .isTrue();
-                assertThat(cluster.process(node).err()).doesNotContain("unexpected error");
+                assertThat(cluster.get(node).isAlive()).as("%s is alive", node).isTrue();
+                assertThat(cluster.get(node).process().err()).doesNotContain("unexpected error");
             }
             cluster.stopAll(cluster.awaitEqual(SERVED_WITHIN));
         }
     }
 
-    private static double underAttack(LiveCluster cluster, long seed, int seconds)
+    private static double underAttack(RelayedCluster cluster, long seed, int seconds)
             throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(ATTACKERS);
         List<Socket> idle = new ArrayList<>();
@@ -101,14 +99,14 @@ class HostileBytesIT {
     }
 
     /** Sends sequential puts for the given time and returns their 99th percentile latency. */
-    private static double p99Ms(LiveCluster cluster, int seconds) {
+    private static double p99Ms(RelayedCluster cluster, int seconds) {
         List<Long> took = new ArrayList<>();
         ByteString value = ByteString.copyFrom(new byte[100]);
         long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         try (ClusterClient client = cluster.client(SERVED_WITHIN)) {
             while (System.nanoTime() - until < 0) {
                 long begin = System.nanoTime();
-                Outcome outcome = client.put(LiveCluster.PROBE, value);
+                Outcome outcome = client.put(RelayedCluster.PROBE, value);
                 took.add(System.nanoTime() - begin);
                 assertThat(outcome.ok()).as("%s", outcome).isTrue();
             }

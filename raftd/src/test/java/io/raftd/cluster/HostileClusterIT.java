@@ -41,8 +41,8 @@ class HostileClusterIT {
     }
 
     private static void runWithFaults(SeededRun run, int size) throws Exception {
-        try (LiveCluster cluster = new LiveCluster(run.directory(), size)) {
-            cluster.startAll();
+        try (RelayedCluster cluster = new RelayedCluster(run.directory(), size)) {
+            cluster.launchAll();
             cluster.awaitReady();
             cluster.awaitWritable(BOOTSTRAPPED_WITHIN);
             try (ConcurrentClients load = new ConcurrentClients(cluster, CLIENTS, run.seed())) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import io.raftd.DaemonProcess;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.api.Bytes;
@@ -27,6 +26,7 @@ import io.raftd.client.api.TxnOutcome;
 import io.raftd.client.api.TxnRequest;
 import io.raftd.client.api.WatchBatch;
 import io.raftd.client.api.WatchOptions;
+import io.raftd.fixture.DaemonProcess;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
@@ -70,13 +70,13 @@ import org.junit.jupiter.api.io.TempDir;
 class JavaClientIT {
     private static final Duration SOON = DaemonProcess.SOON;
 
-    private static LiveCluster cluster;
+    private static RelayedCluster cluster;
     private final RaftdClient client = connect();
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
-        cluster = new LiveCluster(directory, 1);
-        cluster.startAll();
+        cluster = new RelayedCluster(directory, 1);
+        cluster.launchAll();
         cluster.awaitWritable(SOON);
     }
 

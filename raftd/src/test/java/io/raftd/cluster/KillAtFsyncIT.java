@@ -85,18 +85,18 @@ class KillAtFsyncIT {
      * Gives each node a {@link #shard} of points, and kills and restarts the node at each point.
      */
     private static void kill(SeededRun run, int shard, int most) throws Exception {
-        try (LiveCluster cluster = new LiveCluster(run.directory(), 3)) {
+        try (RelayedCluster cluster = new RelayedCluster(run.directory(), 3)) {
             Map<String, Deque<Point>> pendingKills = new HashMap<>();
             for (String node : cluster.nodes()) {
                 Deque<Point> own = shard(shard + pendingKills.size(), most);
-                cluster.start(node, own.remove().wrapper());
+                cluster.get(node).launch(own.remove().wrapper());
                 pendingKills.put(node, own);
             }
             try (ConcurrentClients load = new ConcurrentClients(cluster, 4, run.seed())) {
                 while (!pendingKills.isEmpty()) {
                     load.runFor(STEP_MS);
                     for (String node : cluster.nodes()) {
-                        if (!cluster.process(node).isAlive()) {
+                        if (!cluster.get(node).isAlive()) {
                             restart(cluster, node, pendingKills);
                         }
                     }
@@ -126,16 +126,16 @@ class KillAtFsyncIT {
     }
 
     private static void restart(
-            LiveCluster cluster, String node, Map<String, Deque<Point>> pendingKills) {
-        cluster.awaitExit(node, KILLED);
-        StoppedReplicas.checkIntact(cluster.data(node));
+            RelayedCluster cluster, String node, Map<String, Deque<Point>> pendingKills) {
+        cluster.get(node).awaitEnd(KILLED);
+        StoppedReplicas.checkIntact(cluster.get(node).data());
         Deque<Point> left = pendingKills.get(node);
         assertThat(left).as("%s died although no kill was pending", node).isNotNull();
         if (left.isEmpty()) {
             pendingKills.remove(node);
-            cluster.start(node);
+            cluster.get(node).launch();
         } else {
-            cluster.start(node, left.remove().wrapper());
+            cluster.get(node).launch(left.remove().wrapper());
         }
     }
 }

@@ -27,7 +27,7 @@ import java.util.Set;
 final class Nemesis {
     private static final int MAX_ACTIVE = 3;
 
-    private final LiveCluster cluster;
+    private final RelayedCluster cluster;
     private final RelayNetwork network;
     private final Random random;
     private final Map<Fault, Integer> done = new EnumMap<>(Fault.class);
@@ -58,7 +58,7 @@ final class Nemesis {
         TEAR
     }
 
-    Nemesis(LiveCluster cluster, long seed) {
+    Nemesis(RelayedCluster cluster, long seed) {
         this.cluster = cluster;
         this.network = cluster.network();
         this.random = new Random(seed);
@@ -98,9 +98,9 @@ final class Nemesis {
         note("heal");
         active = 0;
         network.heal();
-        paused.forEach(node -> cluster.signal(node, "CONT"));
+        paused.forEach(node -> cluster.get(node).resume());
         paused.clear();
-        down.forEach(cluster::start);
+        down.forEach(node -> cluster.get(node).launch());
         down.clear();
     }
 
@@ -144,20 +144,21 @@ final class Nemesis {
     private void kill(String node) {
         if (down.add(node)) {
             paused.remove(node);
-            cluster.kill(node);
+            cluster.killAndVerify(node);
         }
     }
 
     private void restart(String node) {
         if (!down.contains(node) && !paused.contains(node)) {
-            cluster.stop(node);
-            cluster.start(node);
+            cluster.get(node).awaitReady();
+            cluster.get(node).stop();
+            cluster.get(node).launch();
         }
     }
 
     private void pause(String node) {
         if (!down.contains(node) && paused.add(node)) {
-            cluster.signal(node, "STOP");
+            cluster.get(node).pause();
         }
     }
 

@@ -40,15 +40,15 @@ class PowerLossIT {
 
     private static void losePower(SeededRun run, int times) throws Exception {
         try (Volumes volumes = Volumes.ext4(run.directory(), NODES);
-                LiveCluster cluster = new LiveCluster(run.directory(), NODES)) {
-            cluster.startAll();
+                RelayedCluster cluster = new RelayedCluster(run.directory(), NODES)) {
+            cluster.launchAll();
             cluster.awaitReady();
             cluster.awaitWritable(SERVED_WITHIN);
             try (ConcurrentClients load = new ConcurrentClients(cluster, 6, run.seed())) {
                 for (int i = 0; i < times; i++) {
                     load.awaitMore(700);
                     volumes.losePower(cluster);
-                    cluster.startAll();
+                    cluster.launchAll();
                     cluster.awaitReady();
                     cluster.awaitWritable(SERVED_WITHIN);
                 }
@@ -65,19 +65,19 @@ class PowerLossIT {
     void detectsLossWhenFsyncIsDisabled() throws IOException {
         SeededRun.of("power-loss-unsynced", run -> {
             try (Volumes volumes = Volumes.ext4(run.directory(), NODES);
-                    LiveCluster cluster = new LiveCluster(run.directory(), NODES)) {
-                cluster.startAll();
+                    RelayedCluster cluster = new RelayedCluster(run.directory(), NODES)) {
+                cluster.launchAll();
                 cluster.awaitReady();
                 cluster.awaitWritable(SERVED_WITHIN);
                 for (String node : cluster.nodes()) {
-                    cluster.stop(node);
-                    cluster.start(node, Strace.from(Strace.FSYNCS, "retval=0"));
+                    cluster.get(node).stop();
+                    cluster.get(node).launch(Strace.from(Strace.FSYNCS, "retval=0"));
                 }
                 cluster.awaitReady();
                 try (ConcurrentClients load = new ConcurrentClients(cluster, 2, run.seed())) {
                     load.awaitMore(100);
                     volumes.losePower(cluster);
-                    cluster.startAll();
+                    cluster.launchAll();
                     cluster.awaitReady();
                     cluster.awaitWritable(SERVED_WITHIN);
                     assertThatThrownBy(load::finish)

@@ -2,7 +2,7 @@ package io.raftd.cluster;
 
 import static org.awaitility.Awaitility.await;
 
-import io.raftd.DaemonProcess;
+import io.raftd.fixture.DaemonProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

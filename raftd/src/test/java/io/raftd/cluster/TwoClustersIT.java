@@ -3,12 +3,12 @@ package io.raftd.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.raftd.DaemonProcess;
 import io.raftd.acceptance.Case;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.ClusterMemory;
 import io.raftd.client.Outcome;
+import io.raftd.fixture.DaemonProcess;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Scan;

@@ -3,7 +3,7 @@ package io.raftd.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftd.DaemonProcess;
+import io.raftd.fixture.DaemonProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,11 +51,11 @@ final class Volumes implements AutoCloseable {
     /**
      * Simulates a power loss on all nodes at once. Returns after all their processes have exited.
      */
-    void losePower(LiveCluster cluster) throws IOException, InterruptedException {
-        cluster.nodes().forEach(node -> cluster.signal(node, "STOP"));
-        cluster.nodes().forEach(node -> awaitStopped(cluster.process(node)));
+    void losePower(RelayedCluster cluster) throws IOException, InterruptedException {
+        cluster.nodes().forEach(node -> cluster.get(node).pause());
+        cluster.nodes().forEach(node -> awaitStopped(cluster.get(node).process()));
         volumes.forEach(Volume::freeze);
-        cluster.nodes().forEach(cluster::kill);
+        cluster.nodes().forEach(cluster::killAndVerify);
         for (Volume volume : volumes) {
             volume.revert();
         }

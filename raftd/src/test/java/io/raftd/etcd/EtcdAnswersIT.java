@@ -3,9 +3,9 @@ package io.raftd.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.raftd.DaemonProcess;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.wire.StatusResponse;
+import io.raftd.fixture.DaemonProcess;
 import io.raftd.protocol.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,6 @@ import static io.raftd.etcd.EtcdTestClient.prefix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.raftd.DaemonProcess;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.etcd.grpc.GrpcException;
@@ -23,6 +22,7 @@ import io.raftd.etcd.wire.TxnRequest;
 import io.raftd.etcd.wire.TxnResponse;
 import io.raftd.etcd.wire.WatchCreateRequest;
 import io.raftd.etcd.wire.WatchResponse;
+import io.raftd.fixture.DaemonProcess;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.StatusQuery;

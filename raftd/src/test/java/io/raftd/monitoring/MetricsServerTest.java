@@ -3,7 +3,7 @@ package io.raftd.monitoring;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.DaemonProcess;
+import io.raftd.fixture.DaemonProcess;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Status;

@@ -2,8 +2,8 @@ package io.raftd.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.DaemonProcess;
 import io.raftd.cluster.TestHost;
+import io.raftd.fixture.DaemonProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

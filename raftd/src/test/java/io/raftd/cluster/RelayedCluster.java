@@ -4,33 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import io.raftd.DaemonProcess;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
+import io.raftd.fixture.LiveCluster;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Scan;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
- * A test cluster of real raftd processes that communicate through a {@link RelayNetwork}. Its
- * directory holds each node's output and data. Closing the cluster kills all processes.
+ * A {@link LiveCluster} whose nodes and clients communicate through a {@link RelayNetwork}, with
+ * the checks that it must pass after faults.
  */
-final class LiveCluster implements AutoCloseable {
+final class RelayedCluster extends LiveCluster {
     static final Duration ELECTION_TIMEOUT = Duration.ofMillis(400);
 
     private static final Duration SETTLED_WITHIN = Duration.ofSeconds(30);
@@ -41,130 +35,46 @@ final class LiveCluster implements AutoCloseable {
     /** The key and value used to check that writes succeed. */
     static final ByteString PROBE = ByteString.copyFromUtf8("probe");
 
-    private final Path directory;
-    private final Duration electionTimeout;
     private final RelayNetwork network = new RelayNetwork();
-    private final List<String> nodes;
-    private final Map<String, Endpoint> ports = new HashMap<>();
-    private final Map<String, DaemonProcess> processes = new HashMap<>();
 
     /** Allocates ports and relays, but starts no process. */
-    LiveCluster(Path directory, int size) throws IOException {
+    RelayedCluster(Path directory, int size) throws IOException {
         this(directory, size, ELECTION_TIMEOUT);
     }
 
-    LiveCluster(Path directory, int size, Duration electionTimeout) throws IOException {
-        this.electionTimeout = electionTimeout;
-        this.directory = Files.createDirectories(directory);
-        nodes = IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
-        for (String node : nodes) {
-            int port = DaemonProcess.freePort();
-            ports.put(node, new Endpoint("127.0.0.1", port));
-            network.add(node, port);
+    RelayedCluster(Path directory, int size, Duration electionTimeout) throws IOException {
+        super(
+                null,
+                "--election-timeout=" + electionTimeout.toMillis() + "ms",
+                "--segment-size=" + SEGMENT_BYTES);
+        keepFilesIn(directory);
+        for (String node : ids(size)) {
+            add(node);
+            network.add(node, port(node).port());
         }
-    }
-
-    List<String> nodes() {
-        return nodes;
+        String bootstrap = nodes().stream()
+                .map(node -> node + "=" + network.address(node))
+                .collect(Collectors.joining(","));
+        nodes().forEach(node -> get(node).setExtraOptions(List.of("--bootstrap", bootstrap)));
     }
 
     RelayNetwork network() {
         return network;
     }
 
-    Path directory() {
-        return directory;
-    }
-
-    Path data(String node) {
-        return directory.resolve(node).resolve("data");
-    }
-
     /** Returns the node's own listening address, which bypasses its relay. */
     Endpoint port(String node) {
-        return Objects.requireNonNull(ports.get(node));
+        return Endpoint.parse(get(node).address());
     }
 
-    void startAll() {
-        nodes.forEach(this::start);
-    }
-
-    void start(String node) {
-        start(node, List.of());
-    }
-
-    /** Starts a node under a {@code wrapper} command, such as strace. */
-    void start(String node, List<String> wrapper) {
-        String bootstrap = nodes.stream()
-                .map(n -> n + "=" + network.address(n))
-                .collect(Collectors.joining(","));
-        DaemonProcess started = new DaemonProcess(
-                directory,
-                node + "-",
-                wrapper,
-                "--id=" + node,
-                "--listen=" + port(node),
-                "--data=" + data(node),
-                "--bootstrap=" + bootstrap,
-                "--election-timeout=" + electionTimeout.toMillis() + "ms",
-                "--segment-size=" + SEGMENT_BYTES);
-        DaemonProcess earlier = processes.put(node, started);
-        if (earlier != null && earlier.isAlive()) {
-            started.close();
-            processes.put(node, earlier);
-            throw new IllegalStateException(node + " is already running");
-        }
-    }
-
-    DaemonProcess process(String node) {
-        DaemonProcess process = processes.get(node);
-        if (process == null) {
-            throw new IllegalStateException(node + " was never started");
-        }
-        return process;
-    }
-
-    void awaitReady() {
-        processes.values().forEach(DaemonProcess::awaitReady);
-    }
-
-    /** Sends a signal to the node's process. The name has no SIG prefix, as in "TERM". */
-    void signal(String node, String name) {
-        try {
-            process(node).signal(name);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
-    }
-
-    /** Kills a node, waits for it to exit and checks that its data directory is intact. */
-    void kill(String node) {
-        process(node).close();
-        StoppedReplicas.checkIntact(data(node));
-    }
-
-    /** Waits until the node is ready, and then stops it with SIGTERM. */
-    void stop(String node) {
-        process(node).awaitReady();
-        signal(node, "TERM");
-        awaitExit(node, 0);
-    }
-
-    /** Waits for the node to exit and checks its exit code. */
-    void awaitExit(String node, int exitCode) {
-        try {
-            assertThat(process(node).exitCode()).as(process(node).err()).isEqualTo(exitCode);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
+    /** Kills a node, and checks that its data directory is intact. */
+    void killAndVerify(String node) {
+        get(node).kill();
+        StoppedReplicas.checkIntact(get(node).data());
     }
 
     ClusterClient client(Duration timeout) {
-        List<Endpoint> all = nodes.stream().map(network::address).toList();
+        List<Endpoint> all = nodes().stream().map(network::address).toList();
         return new ClusterClient(new ClientOptions(all, timeout, Duration.ofSeconds(1)));
     }
 
@@ -219,7 +129,7 @@ final class LiveCluster implements AutoCloseable {
             Request scan = Request.newBuilder()
                     .setScan(Scan.newBuilder().setStale(true))
                     .build();
-            for (String node : nodes) {
+            for (String node : nodes()) {
                 Outcome outcome = client.ask(node, scan);
                 assertThat(outcome.ok()).as("scan at %s: %s", node, outcome).isTrue();
                 contents.add(outcome.response().getPage().toByteString());
@@ -233,7 +143,7 @@ final class LiveCluster implements AutoCloseable {
         Request query =
                 Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
         List<Status> statuses = new ArrayList<>();
-        for (String node : nodes) {
+        for (String node : nodes()) {
             Outcome outcome = client.ask(node, query);
             assertThat(outcome.ok()).as("status of %s: %s", node, outcome).isTrue();
             statuses.add(outcome.response().getStatus());
@@ -245,14 +155,15 @@ final class LiveCluster implements AutoCloseable {
      * Stops all nodes with SIGTERM, and checks that their logs are intact and equal up to an index.
      */
     void stopAll(long upTo) {
-        nodes.forEach(node -> signal(node, "TERM"));
-        nodes.forEach(node -> awaitExit(node, 0));
-        StoppedReplicas.checkEqual(nodes.stream().map(this::data).toList(), upTo);
+        nodes().forEach(node -> get(node).signal("TERM"));
+        nodes().forEach(node -> get(node).awaitEnd(0));
+        StoppedReplicas.checkEqual(
+                nodes().stream().map(node -> get(node).data()).toList(), upTo);
     }
 
     @Override
     public void close() {
-        processes.values().forEach(DaemonProcess::close);
+        super.close();
         network.close();
     }
 }
