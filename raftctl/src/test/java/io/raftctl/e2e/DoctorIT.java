@@ -46,10 +46,14 @@ class DoctorIT {
         cluster.delayFsyncs(300, List.of(node));
         cluster.succeed("kv", "put", "a", "1");
         List<Found> found = new ArrayList<>();
-        await().atMost(ProcessCluster.BOUND).until(() -> {
-            found.addAll(findings(cluster.ctl("doctor", "-o", "json")));
-            return found.contains(new Found("SLOW_DISK", node));
-        });
+        // A node reports only the fsyncs of the last second or two.
+        try (BackgroundWriter writer = new BackgroundWriter(cluster)) {
+            writer.awaitMore(1);
+            await().atMost(ProcessCluster.BOUND).until(() -> {
+                found.addAll(findings(cluster.ctl("doctor", "-o", "json")));
+                return found.contains(new Found("SLOW_DISK", node));
+            });
+        }
         assertThat(found)
                 .contains(
                         new Found("FAULTS_INJECTED", node),
