@@ -16,22 +16,18 @@ import java.util.stream.IntStream;
  * All maps are keyed by case name.
  *
  * @param rules the requirement of each case, in file order
- * @param pending the cases that have no test yet, each with the missing feature that it waits for
  * @param proofs the tests of each case
  */
-record Acceptance(
-        Map<String, String> rules,
-        Map<String, String> pending,
-        Map<String, SortedSet<String>> proofs) {
+record Acceptance(Map<String, String> rules, Map<String, SortedSet<String>> proofs) {
     private static final int LAST = 56;
 
     /** Parses lines of the form "name text". Blank lines and lines starting with # are skipped. */
-    static Acceptance of(List<String> rules, List<String> pending, List<Proof> proofs) {
+    static Acceptance of(List<String> rules, List<Proof> proofs) {
         Map<String, SortedSet<String>> byCase = new TreeMap<>();
         for (Proof p : proofs) {
             byCase.computeIfAbsent(p.name(), name -> new TreeSet<>()).add(p.test());
         }
-        return new Acceptance(byName(rules), byName(pending), byCase);
+        return new Acceptance(byName(rules), byCase);
     }
 
     private static Map<String, String> byName(List<String> lines) {
@@ -47,26 +43,21 @@ record Acceptance(
         return texts;
     }
 
-    /** Returns all inconsistencies between the cases, the pending list and the tests. */
+    /** Returns all inconsistencies between the cases and the tests. */
     List<String> problems() {
         List<String> problems = new ArrayList<>();
         IntStream.rangeClosed(1, LAST)
                 .mapToObj(number -> "S" + number)
                 .filter(name -> !rules.containsKey(name))
                 .forEach(name -> problems.add(name + " has no rule"));
-        pending.keySet().stream()
-                .filter(name -> !rules.containsKey(name))
-                .forEach(name -> problems.add(name + " is pending and no case"));
         proofs.forEach((name, tests) -> {
             if (!rules.containsKey(name)) {
                 problems.add(name + " is no case, but named by " + tests);
-            } else if (pending.containsKey(name)) {
-                problems.add(name + " is proven, strike it from the pending: " + tests);
             }
         });
         rules.keySet().stream()
-                .filter(name -> !proofs.containsKey(name) && !pending.containsKey(name))
-                .forEach(name -> problems.add(name + " is neither proven nor pending"));
+                .filter(name -> !proofs.containsKey(name))
+                .forEach(name -> problems.add(name + " has no test"));
         return problems;
     }
 
@@ -77,14 +68,13 @@ record Acceptance(
                 .append("|---|---|---|%n".formatted());
         rules.forEach((name, rule) ->
                 table.append("| %s | %s | %s |%n".formatted(name, rule, outcome(name))));
-        return table.append("%n%d cases, %d pending%n".formatted(rules.size(), pending.size()))
-                .toString();
+        return table.append("%n%d cases%n".formatted(rules.size())).toString();
     }
 
     private String outcome(String name) {
         SortedSet<String> tests = proofs.get(name);
         return tests == null
-                ? "pending: " + pending.get(name)
+                ? "no test"
                 : tests.stream().map(test -> "`" + test + "`").collect(joining("<br>"));
     }
 }

@@ -15,11 +15,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that every case in {@code acceptance/cases.txt} has a test or is listed as pending. */
+/** Checks that every case in {@code acceptance/cases.txt} has a test. */
 class AcceptanceTest {
     private static final List<String> RULES = Stream.concat(
                     IntStream.rangeClosed(1, 56).mapToObj(n -> "S" + n + " must hold."),
-                    Stream.of("", "# of a later feature", "S4/later must hold, too."))
+                    Stream.of("", "# a part of a case", "S4/part must hold, too."))
             .toList();
 
     private static List<String> lines(String file) throws IOException {
@@ -39,35 +39,30 @@ class AcceptanceTest {
     }
 
     @Test
-    void everyCaseIsProvenByATestOrListedAsPending() throws Exception {
-        Acceptance acceptance =
-                Acceptance.of(lines("cases.txt"), lines("pending.txt"), Proof.in(testClasses()));
+    void everyCaseIsProvenByATest() throws Exception {
+        Acceptance acceptance = Acceptance.of(lines("cases.txt"), Proof.in(testClasses()));
         Files.writeString(Path.of("target", "acceptance.md"), acceptance.table());
         assertThat(acceptance.problems()).isEmpty();
     }
 
     @Test
-    void reportsMissingConflictingAndUnknownCases() {
+    void reportsMissingAndUnknownCases() {
         List<Proof> proofs = IntStream.rangeClosed(3, 57)
                 .mapToObj(n -> new Proof("S" + n, "T.t"))
                 .toList();
-        List<String> pending = List.of("S1 a feature", "S4 another", "S99 none");
-        assertThat(Acceptance.of(RULES.subList(1, 59), pending, proofs).problems())
+        assertThat(Acceptance.of(RULES.subList(1, 59), proofs).problems())
                 .containsExactlyInAnyOrder(
                         "S1 has no rule",
-                        "S1 is pending and no case",
-                        "S2 is neither proven nor pending",
-                        "S4 is proven, strike it from the pending: [T.t]",
-                        "S4/later is neither proven nor pending",
-                        "S57 is no case, but named by [T.t]",
-                        "S99 is pending and no case");
+                        "S2 has no test",
+                        "S4/part has no test",
+                        "S57 is no case, but named by [T.t]");
     }
 
     @Test
     void rejectsDuplicateCaseAndCaseWithoutText() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Acceptance.of(List.of("S1 a", "S1 b"), List.of(), List.of()));
+                .isThrownBy(() -> Acceptance.of(List.of("S1 a", "S1 b"), List.of()));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Acceptance.of(RULES, List.of("S1"), List.of()));
+                .isThrownBy(() -> Acceptance.of(List.of("S1"), List.of()));
     }
 }

@@ -3,9 +3,8 @@
  * numbered S1 to S56.
  *
  * <p>{@code acceptance/cases.txt} states each case in one line. A test declares its cases with
- * {@link io.raftd.acceptance.Case}, and {@code acceptance/pending.txt} lists the cases that have no
- * test yet. If part of a case is tested separately, that part has its own name, such as
- * {@code S36/snapshot}. The build writes a table of all cases and their tests to
+ * {@link io.raftd.acceptance.Case}. If part of a case is tested separately, that part has its own
+ * name, such as {@code S36/snapshot}. The build writes a table of all cases and their tests to
  * {@code target/acceptance.md}.
  */
 @NullMarked
