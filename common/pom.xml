@@ -12,6 +12,12 @@
   <name>common</name>
   <description>The client wire format and the client that speaks it</description>
 
+  <properties>
+    <!-- This module's tests are short, and spend most of their time waiting. -->
+    <test.forks>3</test.forks>
+    <test.jvm.compilers>-XX:TieredStopAtLevel=1</test.jvm.compilers>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.protobuf</groupId>

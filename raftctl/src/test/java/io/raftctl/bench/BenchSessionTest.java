@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,6 +63,7 @@ class BenchSessionTest {
                 "mixed --keys 50",
                 "W6 --warmup 4ms"
             })
+    @Tag("slow")
     void deletesOnlyItsOwnKeys(String words) {
         List<String> mine = List.of("a", KEY + "x", "bench/00000000010000", "bench/marker");
         mine.forEach(key -> store.put(key, MINE));

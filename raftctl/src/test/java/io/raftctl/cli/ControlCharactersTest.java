@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -49,6 +50,7 @@ class ControlCharactersTest {
      */
     @ParameterizedTest
     @ValueSource(strings = {"", "address", "address|state|role", "address|state|role|node|leader"})
+    @Tag("slow")
     void escapesEverythingThatNodesSay(String sparedFields) {
         StringBuilder all = new StringBuilder();
         SoftAssertions softly = new SoftAssertions();

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,44 +22,48 @@ import org.junit.jupiter.api.io.TempDir;
  * timeout.
  */
 class EndpointsIT {
-    @TempDir
-    Path temp;
+    private static OperatedCluster cluster;
+
+    @BeforeAll
+    static void startCluster(@TempDir Path directory) {
+        cluster = OperatedCluster.ofThree(directory);
+    }
+
+    @AfterAll
+    static void stopCluster() {
+        cluster.close();
+    }
 
     @Test
     void commandsWorkThroughAnySingleNode() {
-        try (OperatedCluster cluster = OperatedCluster.ofThree(temp.resolve("cluster"))) {
-            for (String node : List.of("n1", "n2", "n3")) {
-                String address = cluster.get(node).address();
-                for (String verb : List.of(
-                        "status",
-                        "health",
-                        "wait leader",
-                        "member list",
-                        "member can-stop n1",
-                        "leader show",
-                        "kv put k " + node,
-                        "kv incr count",
-                        "kv cas k --expect " + node + " x",
-                        "kv scan",
-                        "log show",
-                        "log stats",
-                        "log verify")) {
-                    // Use the real launcher for n1 only. Running in this JVM is faster.
-                    Ended ended = node.equals("n1") ? at(address, verb) : inside(address, verb);
-                    assertThat(ended.exit())
-                            .as("%s at %s: %s", verb, node, ended)
-                            .isZero();
-                }
-                assertThat(at(address, "kv get k").out()).isEqualTo("x\n");
+        for (String node : List.of("n1", "n2", "n3")) {
+            String address = cluster.get(node).address();
+            for (String verb : List.of(
+                    "status",
+                    "health",
+                    "wait leader",
+                    "member list",
+                    "member can-stop n1",
+                    "leader show",
+                    "kv put k " + node,
+                    "kv incr count",
+                    "kv cas k --expect " + node + " x",
+                    "kv scan",
+                    "log show",
+                    "log stats",
+                    "log verify")) {
+                // Use the real launcher for n1 only. Running in this JVM is faster.
+                Ended ended = node.equals("n1") ? at(address, verb) : inside(address, verb);
+                assertThat(ended.exit()).as("%s at %s: %s", verb, node, ended).isZero();
             }
-            assertThat(at(cluster.get("n1").address(), "kv get count").out()).isEqualTo("3\n");
+            assertThat(at(address, "kv get k").out()).isEqualTo("x\n");
         }
+        assertThat(at(cluster.get("n1").address(), "kv get count").out()).isEqualTo("3\n");
     }
 
     @Test
     void deadFirstEndpointCostsAtMostDialTimeout() throws IOException {
-        try (OperatedCluster cluster = OperatedCluster.ofThree(temp.resolve("cluster"));
-                SilentPort dead = new SilentPort()) {
+        try (SilentPort dead = new SilentPort()) {
             long begin = System.nanoTime();
             Ended ended = at(
                     dead.address() + "," + cluster.get("n2").address(),

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests {@code raftctl snapshot restore} on a running cluster. Every node must return to the saved
  * state and keep it across restarts.
  */
-@Tag("smoke")
 class RestoreIT {
     /** Enough keys that the restore needs several batches. */
     private static final int KEYS = 600;

@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.raftd.fixture.LiveNode;
 import io.raftctl.e2e.OperatedCluster;
 import io.raftd.client.api.RaftdClient;
 import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
+import io.raftd.fixture.LiveNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -294,6 +295,7 @@ class LinearizabilityTest {
 
     /** With 5 % of the replies lost, the search visits about 200,000 states. */
     @Test
+    @Tag("slow")
     void checksLongHistoryWithinStateLimit() {
         SplittableRandom random = new SplittableRandom(8);
         List<Operation> all = new RandomHistory(random, 20, 16, 1_000_000, 0.05).of(20_000);

@@ -8,6 +8,7 @@ import io.raftd.node.SnapshotPolicy;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -36,6 +37,7 @@ class FaultTest {
 
     @ParameterizedTest
     @EnumSource(Fault.class)
+    @Tag("slow")
     void faultHasAnEffectAndClusterSurvives(Fault fault) {
         boolean hadEffect = LongStream.rangeClosed(1, 5)
                 .mapToObj(seed -> plan(seed).withFaults(EnumSet.of(fault)))

@@ -506,6 +506,7 @@ class SnapshotCrashTest {
 
     @Case("S25")
     @Test
+    @Tag("slow")
     void crashDuringRecoveryLeavesOldOrNewState() throws IOException {
         int n = 1;
         for (Scenario scenario = crashed(n); scenario != null; scenario = crashed(++n)) {

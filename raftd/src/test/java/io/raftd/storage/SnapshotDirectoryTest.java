@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests writing, reading, receiving and deleting snapshots, including under disk faults. */
@@ -96,6 +97,7 @@ class SnapshotDirectoryTest {
     }
 
     @Test
+    @Tag("slow")
     void largeSnapshotIsFsyncedInSteps() throws IOException {
         List<String> fsyncs = new ArrayList<>();
         d.files.watch((operation, file) -> {

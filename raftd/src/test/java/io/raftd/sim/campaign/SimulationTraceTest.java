@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,6 +15,7 @@ class SimulationTraceTest {
     private static final int SEEDS = 10;
 
     @Test
+    @Tag("slow")
     void seedProducesSameRunOnAnyJvm() throws Exception {
         assertThat(traces(SEEDS)).hasSize(SEEDS).doesNotHaveDuplicates();
     }
