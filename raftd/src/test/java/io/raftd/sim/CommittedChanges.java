@@ -12,10 +12,14 @@ import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.raft.model.Entry;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +36,9 @@ final class CommittedChanges {
      * changes.
      */
     private final TreeSet<Long> restores = new TreeSet<>();
+
+    /** The number of keys at each revision with which an entry has ended. */
+    private final Map<Long, Long> keyCounts = new HashMap<>();
 
     private final Consumer<Change> listener;
     private long applied;
@@ -63,12 +70,41 @@ final class CommittedChanges {
         applied = entry.index();
         QueryResult.Totals before = totals();
         Contents.apply(store, entry, listener);
-        long revision = totals().revision();
+        QueryResult.Totals after = totals();
+        long revision = after.revision();
+        keyCounts.put(revision, after.keys());
         if (before.keepsHistory()
                 && revision > before.revision()
                 && !byRevision.containsKey(revision)) {
             restores.add(revision);
         }
+    }
+
+    /** Checks that a node shows a revision whole, and not while it is being written. */
+    void checkKeys(long revision, long keys) {
+        Violation.unless(
+                revision <= totals().revision() && keyCounts.getOrDefault(revision, keys) == keys,
+                "Read: a node shows a part of revision %d, with %d keys",
+                revision,
+                keys);
+    }
+
+    static boolean same(@Nullable Item a, @Nullable Item b) {
+        return a == null || b == null
+                ? a == null && b == null
+                : Arrays.equals(a.key(), b.key())
+                        && Arrays.equals(a.value(), b.value())
+                        && a.createRevision() == b.createRevision()
+                        && a.modRevision() == b.modRevision()
+                        && a.version() == b.version()
+                        && a.lease() == b.lease();
+    }
+
+    private static boolean same(Change a, Change b) {
+        return Arrays.equals(a.key(), b.key())
+                && a.revision() == b.revision()
+                && same(a.item(), b.item())
+                && same(a.previous(), b.previous());
     }
 
     /**
@@ -85,17 +121,16 @@ final class CommittedChanges {
                 "Watch: the page of revisions %d to %d passes over a restore",
                 from,
                 through);
-        Object expected = RecordContents.of(byRevision.subMap(from, through + 1).values().stream()
+        List<Change> expected = byRevision.subMap(from, through + 1).values().stream()
                 .flatMap(List::stream)
                 .filter(change -> keys.contains(change.key()))
-                .toList());
-        Object actual = RecordContents.of(page);
-        Violation.unless(
-                actual.equals(expected),
-                "Watch: revisions %d to %d arrive as %s instead of %s",
-                from,
-                through,
-                actual,
-                expected);
+                .toList();
+        if (page.size() != expected.size()
+                || !IntStream.range(0, page.size())
+                        .allMatch(i -> same(page.get(i), expected.get(i)))) {
+            throw new Violation("Watch: revisions %d to %d arrive as %s instead of %s"
+                    .formatted(
+                            from, through, RecordContents.of(page), RecordContents.of(expected)));
+        }
     }
 }

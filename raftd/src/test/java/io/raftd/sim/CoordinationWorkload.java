@@ -6,6 +6,7 @@ import io.raftd.history.Call;
 import io.raftd.raft.model.Entry;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs six additional simulated clients if the simulation's plan asks for them. Two clients run
@@ -27,6 +28,7 @@ final class CoordinationWorkload {
     private final CommittedChanges committed;
     private final List<SimClient> clients = new ArrayList<>();
     private final List<SimWatcher> watchers = new ArrayList<>();
+    private @Nullable HeavyClients heavy;
     private int nextValue;
 
     CoordinationWorkload(Simulator world, SeededRandom random) {
@@ -42,6 +44,13 @@ final class CoordinationWorkload {
     /** Returns a limit for the store's history that a random run can reach. */
     long historyBytes() {
         return historyBytes;
+    }
+
+    /** Adds the heavy clients to a run that has not started yet. */
+    HeavyClients addHeavyClients() {
+        heavy = new HeavyClients(
+                world, world.network().endpoints() - 1, random.fork("heavy"), committed);
+        return heavy;
     }
 
     long watchedChanges() {
@@ -73,6 +82,9 @@ final class CoordinationWorkload {
         }
         clients.forEach(SimClient::start);
         watchers.forEach(SimWatcher::step);
+        if (heavy != null) {
+            heavy.start();
+        }
     }
 
     private Call nextCall() {
@@ -113,6 +125,9 @@ final class CoordinationWorkload {
                 "the transactions have their answers",
                 20 * SECOND,
                 () -> clients.stream().allMatch(SimClient::isIdle));
+        if (heavy != null) {
+            heavy.awaitEnd();
+        }
         world.run(world.settings().electionTimeout());
         world.await(
                 "all leases have expired",

@@ -12,13 +12,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the simulator with each kind of fault on its own, and with a few combinations. */
 class FaultTest {
     /** Returns a plan for a busy cluster that runs long enough for several faults. */
     private static SimPlan plan(long seed) {
-        SimPlan calm = SimPlan.calm(seed, 5).withClients(3).withEagerSnapshots();
+        return plan(seed, 5);
+    }
+
+    private static SimPlan plan(long seed, int nodes) {
+        SimPlan calm = SimPlan.calm(seed, nodes).withClients(3).withEagerSnapshots();
         return new SimPlan(
                 seed,
                 calm.nodes(),
@@ -69,6 +74,26 @@ class FaultTest {
                 new Simulator(plan(seed).withClients(1).withFaults(faults).withCoordination(true));
         world.runPlan();
         assertThat(world.coordination().watchedChanges()).isGreaterThan(50);
+    }
+
+    /** {@code -Dsim.heavy=N} runs N seeds. */
+    @Case("S53")
+    @ParameterizedTest
+    @MethodSource("heavySeeds")
+    void largeReadsDeletionsAndCrowdsStayWithinTheirBounds(long seed) {
+        EnumSet<Fault> faults = EnumSet.of(Fault.KILL, Fault.TRANSFER);
+        Simulator world = new Simulator(
+                plan(seed, 3).withClients(1).withFaults(faults).withCoordination(true));
+        HeavyClients heavy = world.coordination().addHeavyClients();
+        world.runPlan();
+        assertThat(heavy.deletions()).isPositive();
+        assertThat(heavy.longestList()).isGreaterThan(HeavyClients.KEYS / 3);
+        assertThat(heavy.watchedChanges()).isGreaterThan(10L * HeavyClients.KEYS);
+        assertThat(heavy.refusedWatches()).isPositive();
+    }
+
+    static LongStream heavySeeds() {
+        return LongStream.rangeClosed(1, Integer.getInteger("sim.heavy", 1));
     }
 
     /** Each kind of fault has its own random number generator. */

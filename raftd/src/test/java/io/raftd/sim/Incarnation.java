@@ -55,8 +55,9 @@ final class Incarnation {
     private final Invariants.Watched watched;
     private final RecoveredState recovered;
     private final Node node;
-    private final StoreServices services =
-            new StoreServices(this::query, this::offer, 4 << 20, () -> 0, this::scheduleTurn);
+    private final StoreServices services = new StoreServices(
+            this::query, this::offer, ServiceBounds.HEAP, () -> 0, this::scheduleTurn);
+    private final ServiceBounds bounds;
     private final List<Runnable> answers = new ArrayList<>();
 
     /**
@@ -78,6 +79,7 @@ final class Incarnation {
         this.machine = machine;
         this.world = world;
         this.random = random;
+        bounds = new ServiceBounds(machine.id(), services);
         wire = new SimWire(world, machine);
         SimFiles files = machine.files();
         DataDirectory.Opened opened = DataDirectory.open(
@@ -146,7 +148,11 @@ final class Incarnation {
         return services;
     }
 
-    /** Reads the few keys under a prefix at once, from a view of the newest revision. */
+    ServiceBounds bounds() {
+        return bounds;
+    }
+
+    /** Reads the keys under a prefix at once, from a view of the newest revision. */
     List<Item> scan(String prefix) {
         List<Item> items = new ArrayList<>();
         try (Reader reader = services.readers().open(loss -> {})) {
@@ -363,6 +369,7 @@ final class Incarnation {
         if (services.runTurn(localNow())) {
             scheduleTurn();
         }
+        bounds.turned(localNow());
         planWake();
     }
 

@@ -65,7 +65,7 @@ import org.jspecify.annotations.Nullable;
  *   I25 a restart recovers all durable data, or fails       DurableState.recovered, SimNode
  *   I26 a node that cannot win does not raise the term      ElectionInvariants, Simulator
  *   I27 the cluster makes progress, without busy loops      Simulator, Incarnation
- *   I28 memory use is bounded                               MemoryBounds, Simulator
+ *   I28 memory use is bounded                               MemoryBounds, ServiceBounds, Simulator
  *   I29 a request gets one answer, of the right kind        CapturedReply, SimClient
  *   I30 a seed always produces the same run                 EventTrace.hash
  *   -   a replica that lost its log neither votes nor       MessageInvariants, turned,
@@ -73,6 +73,8 @@ import org.jspecify.annotations.Nullable;
  *   -   a lease lasts for its ttl; a lock has one holder    LockInvariants
  *   -   a lease ends if nobody renews it                    CoordinationWorkload.awaitEnd
  *   -   a watch neither loses nor repeats a change          CommittedChanges.checkPage
+ *   -   the work of a turn is bounded                       WatchedStore, ServiceBounds
+ *   -   a long read shows one whole revision                SimReader
  * </pre>
  */
 final class Invariants {

@@ -2,8 +2,10 @@ package io.raftd.sim;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.raftd.budget.Pools;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
+import io.raftd.protocol.Txns;
 import io.raftd.watch.Watch;
 import io.raftd.watch.WatchFeed;
 import io.raftd.watch.WatchPage;
@@ -22,9 +24,12 @@ final class SimWatcher {
     private final SeededRandom random;
     private final KeyRange keys;
     private final CommittedChanges committed;
+    private final long bytes;
     private @Nullable Subscription current;
     private long next = 1;
     private long changes;
+    private long refusals;
+    private boolean stopped;
 
     SimWatcher(
             Simulator world,
@@ -37,10 +42,20 @@ final class SimWatcher {
         this.random = random;
         this.keys = KeyRange.prefix(prefix.getBytes(UTF_8));
         this.committed = committed;
+        bytes = Pools.watchBytes(Txns.span(keys));
     }
 
     long changes() {
         return changes;
+    }
+
+    long refusals() {
+        return refusals;
+    }
+
+    void stop() {
+        stopped = true;
+        disconnect();
     }
 
     boolean isUpToDate() {
@@ -49,6 +64,9 @@ final class SimWatcher {
 
     /** Acts once, and schedules the next step. */
     void step() {
+        if (stopped) {
+            return;
+        }
         if (current == null
                 || current.node.process() != current.process
                 || random.withProbability(0.1)) {
@@ -64,14 +82,20 @@ final class SimWatcher {
         disconnect();
         SimNode node = world.anyNode(random);
         Incarnation process = node.process();
-        if (process != null && process.services().store().totals().keepsHistory()) {
+        if (process == null || !process.services().store().totals().keepsHistory()) {
+            return;
+        }
+        if (process.bounds().takeWatch(endpoint, bytes)) {
             current = new Subscription(node, process);
+        } else {
+            refusals++;
         }
     }
 
     private void disconnect() {
         if (current != null) {
             current.process.services().watches().close(current.watch);
+            current.process.bounds().releaseWatch(endpoint, bytes);
             current = null;
         }
     }
@@ -127,6 +151,7 @@ final class SimWatcher {
 
         @Override
         public void changes(WatchPage page) {
+            page.changes().forEach(change -> process.bounds().served(change.bytes(true)));
             fragments.addAll(page.changes());
             if (!page.isFragment()) {
                 send(List.copyOf(fragments), page.through());
