@@ -50,6 +50,7 @@ import io.raftd.storage.Identity;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.journal.JournalDirectory;
 import io.raftd.text.Advice;
+import io.raftd.text.WireText;
 import io.raftd.trace.WriteTracer;
 import io.raftd.transport.AddressClaim;
 import io.raftd.transport.HandshakeInfo;
@@ -382,9 +383,9 @@ final class Daemon {
     }
 
     private static Endpoint address(DaemonConfig config, boolean member) {
-        String mismatch = member ? null : config.bootstrapMismatch();
+        Advice mismatch = member ? null : config.bootstrapMismatch();
         if (mismatch != null) {
-            log.warn(mismatch);
+            log.warn("{}", mismatch);
         }
         return config.address(member);
     }
@@ -570,9 +571,7 @@ final class Daemon {
 
         @Override
         public void refused(Refusal refusal) {
-            log.info(
-                    "could not hand leadership over: {}",
-                    Advice.split(refusal.message()).problem());
+            log.info("could not hand leadership over: {}", WireText.problem(refusal.message()));
             drain();
         }
     }

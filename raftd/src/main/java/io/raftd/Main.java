@@ -43,7 +43,7 @@ public final class Main {
         DaemonConfig config;
         Flags.Invocation invocation;
         SettingValues options;
-        List<String> warnings = List.of();
+        List<Advice> warnings = List.of();
         try {
             invocation = new Flags(Build.describe(version)).parse(args);
             if (invocation.text() != null) {
@@ -66,7 +66,7 @@ public final class Main {
                 config.logging().format(),
                 config.logging().level(),
                 new FileOutputStream(FileDescriptor.err));
-        warnings.forEach(LoggerFactory.getLogger(Main.class)::warn);
+        warnings.forEach(warning -> LoggerFactory.getLogger(Main.class).warn("{}", warning));
         Supplier<SettingValues> reread =
                 () -> ConfigFile.STDIN.equals(invocation.config()) ? options : options(invocation);
         ExitCode code = serve(config, new Service(config, version, options, reread));
@@ -74,8 +74,8 @@ public final class Main {
         return code;
     }
 
-    private static void warn(String warning) {
-        System.err.println("raftd: warning: " + Advice.split(warning).text());
+    private static void warn(Advice warning) {
+        System.err.println("raftd: warning: " + warning.text());
     }
 
     private static SettingValues options(Flags.Invocation invocation) {
@@ -90,11 +90,21 @@ public final class Main {
             Logger log = LoggerFactory.getLogger(Main.class);
             ExitCode code = ExitCode.of(e);
             if (code == ExitCode.FAILED) {
-                log.error("stopped by an internal error; next: report it with this stack trace", e);
+                log.error(
+                        "{}",
+                        Advice.of(
+                                "stopped by an internal error", "report it with this stack trace"),
+                        e);
             } else if (e instanceof StorageFailure failure) {
-                log.error(ExitException.of(failure, config.data()).getMessage());
+                log.error("{}", ExitException.of(failure, config.data()).advice());
+            } else if (e instanceof ExitException exit) {
+                log.error("{}", exit.advice());
             } else if (code == ExitCode.OUT_OF_MEMORY) {
-                log.error("out of memory: {}; next: raise -Xmx in RAFTD_JAVA_OPTS", e.getMessage());
+                log.error(
+                        "{}",
+                        Advice.of(
+                                "out of memory: " + e.getMessage(),
+                                "raise -Xmx in RAFTD_JAVA_OPTS"));
             } else {
                 log.error(String.valueOf(e.getMessage()));
             }

@@ -32,6 +32,7 @@ import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.file.OwnerOnly;
 import io.raftd.storage.file.SlowFiles;
+import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import io.raftd.transport.Listener;
 import io.raftd.transport.Sockets;
@@ -157,7 +158,7 @@ final class Service {
     /** Creates the data directory if necessary, locks it, and removes other users' access to it. */
     private DiskFiles openData() {
         try {
-            String foreign = DataPathProblem.foreign(config);
+            Advice foreign = DataPathProblem.foreign(config);
             if (foreign != null) {
                 throw ExitException.usage(foreign);
             }
@@ -220,7 +221,7 @@ final class Service {
                         new Retention(config.keepLog().time(), config.keepLog().maxBytes())),
                 UUID::randomUUID,
                 new KeyValueStore());
-        String missingSeeds = opened.recovered().cluster() == null ? config.missingSeeds() : null;
+        Advice missingSeeds = opened.recovered().cluster() == null ? config.missingSeeds() : null;
         if (missingSeeds != null) {
             opened.storage().close();
             throw ExitException.usage(missingSeeds);
@@ -339,7 +340,7 @@ final class Service {
             log.info("log level reloaded: {}", level.name().toLowerCase(Locale.ROOT));
             warnOfChanges(current);
         } catch (ExitException e) {
-            log.error("configuration not reloaded: {}", e.getMessage());
+            log.error("{}", e.advice().within("configuration not reloaded"));
             if (tls != null) {
                 tls.reloadFailed(String.valueOf(e.getMessage()));
             }
@@ -359,7 +360,7 @@ final class Service {
             DaemonConfig.of(current);
             log.warn("{} changed; next: restart raftd to apply the change", Phrases.and(changed));
         } catch (ExitException e) {
-            log.error("the next start will fail: {}", e.getMessage());
+            log.error("{}", e.advice().within("the next start will fail"));
         }
     }
 }

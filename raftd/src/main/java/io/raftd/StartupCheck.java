@@ -92,6 +92,10 @@ final class StartupCheck {
         bad(new ExitException(code, problem, next));
     }
 
+    private void bad(ExitCode code, Advice advice) {
+        bad(new ExitException(code, advice));
+    }
+
     private void bad(ExitException error) {
         err.println(error.text());
         exitCode = exitCode == ExitCode.STOPPED ? error.code() : exitCode;
@@ -104,7 +108,7 @@ final class StartupCheck {
             return;
         }
         try {
-            String foreign = DataPathProblem.foreign(config);
+            Advice foreign = DataPathProblem.foreign(config);
             if (foreign != null) {
                 bad(ExitCode.USAGE, foreign);
                 return;
@@ -131,11 +135,11 @@ final class StartupCheck {
     }
 
     private void withoutCluster(String what) {
-        String mismatch = config.bootstrapMismatch();
+        Advice mismatch = config.bootstrapMismatch();
         if (mismatch != null) {
-            err.println("raftd: warning: " + Advice.split(mismatch).text());
+            err.println("raftd: warning: " + mismatch.text());
         }
-        String missingSeeds = config.missingSeeds();
+        Advice missingSeeds = config.missingSeeds();
         if (missingSeeds == null) {
             good(what);
         } else {

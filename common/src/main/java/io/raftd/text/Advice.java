@@ -1,43 +1,35 @@
 package io.raftd.text;
 
+import java.io.Serializable;
 import java.util.List;
 
 /**
- * An error message that consists of a problem and the steps that solve it. Nodes, the storage layer
- * and the client library write such a message as one line: {@code problem; next: step; step}. That
- * line is readable as it is, in a log or in an older raftctl. A program can also split the line, to
- * print the steps below the problem.
+ * A problem and the steps that solve it. On a terminal, the steps go below the problem. In a log
+ * and on the wire, both share one line: {@code problem; next: step; step}.
  */
-public record Advice(String problem, List<String> steps) {
+public record Advice(String problem, List<String> steps) implements Serializable {
     /** The words with which a problem ends if the request had no effect. */
     public static final String UNCHANGED = "nothing changed";
 
-    private static final String NEXT = "; next: ";
-    private static final String SEPARATOR = "; ";
+    static final String NEXT = "; next: ";
+    static final String SEPARATOR = "; ";
 
-    /** Splits a message. The result has no steps if the message gives no advice. */
-    public static Advice split(String message) {
-        int at = message.indexOf(NEXT);
-        return at < 0
-                ? new Advice(message, List.of())
-                : new Advice(
-                        message.substring(0, at),
-                        List.of(message.substring(at + NEXT.length()).split(SEPARATOR)));
+    public Advice {
+        steps = List.copyOf(steps);
     }
 
-    /** Returns whether the problem ends by saying that nothing changed. */
-    public boolean saysUnchanged() {
-        return problem.endsWith(SEPARATOR + UNCHANGED);
-    }
-
-    /** Returns the problem without that ending. */
-    public String cause() {
-        return saysUnchanged() ? problem.substring(0, problem.lastIndexOf(SEPARATOR)) : problem;
+    public static Advice of(String problem, String... steps) {
+        return new Advice(problem, List.of(steps));
     }
 
     /** Returns the one-line message for a problem and its steps. */
     public static String join(String problem, String... steps) {
-        return steps.length == 0 ? problem : problem + NEXT + String.join(SEPARATOR, steps);
+        return of(problem, steps).toString();
+    }
+
+    /** Returns a copy whose problem starts with {@code context} and a colon. */
+    public Advice within(String context) {
+        return new Advice(context + ": " + problem, steps);
     }
 
     /** Returns the escaped text for a terminal, with each step on its own line. */
@@ -49,5 +41,11 @@ public record Advice(String problem, List<String> steps) {
             prefix = "\n        ";
         }
         return text.toString();
+    }
+
+    /** Returns the one-line message. */
+    @Override
+    public String toString() {
+        return steps.isEmpty() ? problem : problem + NEXT + String.join(SEPARATOR, steps);
     }
 }

@@ -9,8 +9,15 @@ import org.jspecify.annotations.Nullable;
  * the problem and the remedy. The message never contains key material.
  */
 public final class TlsException extends IOException {
+    private final Advice advice;
+
     public TlsException(String problem, String remedy) {
         super(Advice.join(problem, remedy));
+        advice = Advice.of(problem, remedy);
+    }
+
+    public Advice advice() {
+        return advice;
     }
 
     /** Returns the TlsException among the causes of a failed handshake, or null. */

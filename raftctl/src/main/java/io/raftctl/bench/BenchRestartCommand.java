@@ -103,7 +103,7 @@ final class BenchRestartCommand extends Verb implements Callable<Integer> {
             throw new Failure(
                             filled.cause(),
                             "cannot write " + entryCount() + ": "
-                                    + LoadReport.reason(filled.cause()))
+                                    + filled.cause().cause())
                     .withNext(BenchCluster.RETRY);
         }
     }

@@ -30,7 +30,8 @@ record LoadReport(
                 + (measured.ops() == 0 ? "" : "; " + latencies()));
         if (measured.cause() != null) {
             page.line(failures(measured.errors(), measured.unknown()));
-            page.line("  first error: " + measured.cause() + " (" + reason(measured.cause()) + ")");
+            page.line("  first error: " + measured.cause() + " ("
+                    + measured.cause().cause() + ")");
         }
         if (measured.unsent() > 0) {
             page.line("Did not reach " + plan.rate() + "/s: "
@@ -51,14 +52,6 @@ record LoadReport(
 
     static String failures(long errors, long unknown) {
         return errors + " failed, " + unknown + " with unknown outcome";
-    }
-
-    /**
-     * Returns the description of an error code. Many descriptions end with "nothing changed". This
-     * method omits that part, because other requests of the benchmark may have changed keys.
-     */
-    static String reason(ErrorCode code) {
-        return code.meaning().split(";", 2)[0];
     }
 
     private String latencies() {
@@ -151,7 +144,7 @@ record LoadReport(
             throw new Failure(
                             verification.cause(),
                             "cannot verify " + Phrases.count(verification.unread(), "key") + ": "
-                                    + reason(verification.cause()))
+                                    + verification.cause().cause())
                     .withNext("raftctl doctor");
         }
     }

@@ -91,7 +91,7 @@ final class LoadRun {
                             filled.cause(),
                             "cannot write " + (keys - filled.ops()) + " of "
                                     + Phrases.count(keys, "key") + ": "
-                                    + LoadReport.reason(filled.cause()))
+                                    + filled.cause().cause())
                     .withNext(
                             filled.cause() == ErrorCode.TOO_LARGE
                                     ? "use a smaller --size"

@@ -11,6 +11,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Advice;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.TerminalText;
+import io.raftd.text.WireText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
@@ -118,11 +119,11 @@ public final class Failure extends CodedException {
 
     /** Converts the outcome of a failed request, and adds general advice for its error code. */
     public static Failure of(Outcome outcome) {
-        Advice reported = Advice.split(outcome.message());
+        Advice reported = WireText.advice(outcome.message());
         return new Failure(
                 outcome.code(),
-                reported.cause(),
-                reported.saysUnchanged() ? Advice.UNCHANGED : null,
+                WireText.cause(outcome.message()),
+                WireText.saysUnchanged(outcome.message()) ? Advice.UNCHANGED : null,
                 outcome.causes().stream()
                         .map(c -> new Endpoint(c.endpoint().toString(), c.cause()))
                         .toList(),

@@ -1,7 +1,6 @@
 package io.raftctl.dashboard;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.events.EventDecoder;
 import io.raftctl.events.timeline.NodeEvent;
@@ -13,7 +12,7 @@ import io.raftctl.output.JsonFields;
 import io.raftd.client.Contact;
 import io.raftd.client.view.Sighting;
 import io.raftd.protocol.wire.Status;
-
+import io.raftd.text.WireText;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -174,7 +173,7 @@ final class RecordingCodec {
         if (error == null) {
             return Contact.DIRECT;
         }
-        return error.startsWith("no answer")
+        return WireText.saysNoAnswer(error)
                 ? new Contact(null, Contact.Obstacle.SILENCE, false)
                 : Contact.FAILED;
     }

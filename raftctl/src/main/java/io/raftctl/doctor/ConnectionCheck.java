@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.WireText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  * if it is missing in both the first and the last status poll.
  */
 final class ConnectionCheck implements DoctorCheck {
-    private static final String SEPARATOR = ": ";
-
     @Override
     public List<Finding> examine(ClusterFacts facts) {
         List<Finding> findings = new ArrayList<>();
@@ -78,8 +77,8 @@ final class ConnectionCheck implements DoctorCheck {
     private static Map<String, String> problems(Status status) {
         Map<String, String> problems = new TreeMap<>();
         for (String problem : status.getProblemsList()) {
-            String[] parts = problem.split(SEPARATOR, 2);
-            problems.put(parts[0], parts.length < 2 ? "" : parts[1]);
+            WireText.LinkProblem link = WireText.linkProblem(problem);
+            problems.put(link.peer(), link.cause());
         }
         return problems;
     }

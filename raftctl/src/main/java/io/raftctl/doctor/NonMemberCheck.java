@@ -5,7 +5,7 @@ import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.ClusterView.Removed;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Membership;
-
+import io.raftd.text.WireText;
 import java.util.List;
 
 /**
@@ -89,7 +89,7 @@ final class NonMemberCheck implements DoctorCheck {
                         name,
                         name + " is not a member yet",
                         "member add " + name + " " + address);
-        return hint.isEmpty() || hint.contains(finding.next())
+        return hint.isEmpty() || WireText.suggests(hint, finding.next())
                 ? finding
                 : finding.explained(name + " reports: " + hint);
     }

@@ -10,7 +10,7 @@ import io.raftd.etcd.wire.AuthenticateRequest;
 import io.raftd.etcd.wire.AuthenticateResponse;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.text.Advice;
+import io.raftd.tls.TlsException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,9 +54,7 @@ final class EtcdConnection implements AutoCloseable {
                 // A reused connection, or its login token, may simply have expired. Its failure is
                 // therefore not counted, and the same member is tried again after the others.
                 if (!reused) {
-                    causes.add(new Failure.Endpoint(
-                            endpoint.toString(),
-                            Advice.split(String.valueOf(e.getMessage())).problem()));
+                    causes.add(new Failure.Endpoint(endpoint.toString(), cause(e)));
                 }
                 current = (current + 1) % options.endpoints().size();
             } catch (InterruptedException e) {
@@ -66,6 +64,11 @@ final class EtcdConnection implements AutoCloseable {
         }
         throw new Failure(ErrorCode.UNREACHABLE, "cannot reach etcd", causes)
                 .withNext("check --endpoints; if etcd uses TLS, check --cacert, --cert and --key");
+    }
+
+    private static String cause(IOException e) {
+        TlsException tls = TlsException.within(e);
+        return tls == null ? String.valueOf(e.getMessage()) : tls.advice().problem();
     }
 
     private static boolean isTemporary(GrpcException e) {

@@ -15,7 +15,7 @@ import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
-import io.raftd.text.Advice;
+import io.raftd.text.WireText;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -141,7 +141,7 @@ record JoiningNode(Endpoint address, Status status) {
             throw new Failure(
                             ErrorCode.REFUSED,
                             id() + " at " + address + " is forming a cluster of its own")
-                    .withDetails(List.of(Advice.split(status.getHint()).problem()))
+                    .withDetails(List.of(WireText.problem(status.getHint())))
                     .withNext(advice);
         }
         if (changes.view().removed().stream().anyMatch(r -> r.diskId().equals(diskId()))) {

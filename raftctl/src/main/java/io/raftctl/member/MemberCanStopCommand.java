@@ -13,7 +13,7 @@ import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.WireText;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -71,7 +71,7 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
     private static Failure refusal(ClusterView view, NodeView node, Quorum left) {
         for (NodeView member : view.members()) {
             if (member.contact().obstacle() == Obstacle.DENIAL) {
-                Advice denial = Advice.split(String.valueOf(member.error()));
+                Advice denial = WireText.advice(String.valueOf(member.error()));
                 return new Failure(
                                 ErrorCode.DENIED,
                                 "cannot ask " + member.name() + ": " + denial.problem())

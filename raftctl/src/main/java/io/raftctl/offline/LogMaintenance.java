@@ -120,7 +120,7 @@ public final class LogMaintenance implements Closeable {
         if (!found.canBeRebuilt() || rebuild.verdict() == Verdict.READY) {
             return damage;
         }
-        Advice advice = Advice.split(rebuild.reason());
+        Advice advice = rebuild.reason();
         List<String> details = new ArrayList<>(damage.details());
         details.add(advice.problem());
         return new DamageException(

@@ -6,7 +6,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.storage.snapshot.DamagedSnapshotException;
 import io.raftd.text.Advice;
 import io.raftd.text.ShellWord;
-
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -49,35 +48,24 @@ public final class StoppedDirectory {
     static DirectoryException inaccessible(Path directory, StorageFailure e) {
         ErrorCode code =
                 e.kind() == StorageFailure.Kind.IN_USE ? ErrorCode.REFUSED : ErrorCode.FAILED;
-        return unusable(code, directory, String.valueOf(e.getMessage()));
+        return unusable(code, directory, e.advice());
     }
 
-    /**
-     * Builds an exception from an error message of the storage layer. Any advice at the end of the
-     * message becomes the steps that are suggested to the user.
-     */
-    static DirectoryException unusable(ErrorCode code, Path directory, String message) {
-        Advice advice = Advice.split(message);
+    static DirectoryException unusable(ErrorCode code, Path directory, Advice advice) {
         return new DirectoryException(code, advice.problem(), steps(directory, advice));
     }
 
-    /** Builds an exception from a message in which the storage layer reports damage. */
-    static DamageException damaged(Path directory, String message) {
-        Advice advice = Advice.split(message);
+    static DamageException damaged(Path directory, Advice advice) {
         return new DamageException(
                 "the data directory " + directory + " is damaged",
                 List.of(advice.problem()),
                 steps(directory, advice));
     }
 
-    /**
-     * Returns the steps of the advice, with the directory's real path in place of {@code DIR}. The
-     * storage layer writes that placeholder because it does not know the path.
-     */
+    /** Returns the steps of the storage layer's advice, with the directory's path filled in. */
     static String[] steps(Path directory, Advice advice) {
-        return advice.steps().stream()
-                .map(step ->
-                        step.replace("--data-dir DIR", "--data-dir " + ShellWord.of(directory)))
+        return StorageFailure.withPath(advice, ShellWord.of(directory))
+                .steps()
                 .toArray(String[]::new);
     }
 
@@ -113,12 +101,12 @@ public final class StoppedDirectory {
             throw missing(e);
         } catch (StorageFailure e) {
             throw switch (e.kind()) {
-                case CORRUPT -> damaged(directory, String.valueOf(e.getMessage()));
+                case CORRUPT -> damaged(directory, e.advice());
                 case IN_USE -> inaccessible(directory, e);
                 case FOREIGN, REMOVED ->
-                    unusable(ErrorCode.REFUSED, directory, directory + ": " + e.getMessage());
+                    unusable(ErrorCode.REFUSED, directory, e.advice().within(directory.toString()));
                 case FAILED ->
-                    unusable(ErrorCode.FAILED, directory, directory + ": " + e.getMessage());
+                    unusable(ErrorCode.FAILED, directory, e.advice().within(directory.toString()));
             };
         } catch (DamagedSnapshotException e) {
             throw SnapshotFile.damaged("the snapshot", e);

@@ -13,7 +13,7 @@ import io.raftd.protocol.wire.SnapshotTake;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.WireText;
 import java.util.List;
 
 /**
@@ -154,7 +154,7 @@ final class RemoteSnapshots {
     private Failure failure(Outcome outcome) {
         Failure failure = Failure.of(outcome);
         String message = String.valueOf(failure.getMessage());
-        boolean named = message.startsWith(node + " ") || message.startsWith(node + ":");
+        boolean named = WireText.startsWithNode(message, node);
         return new Failure(
                         failure.code(),
                         named ? message : node + ": " + message,

@@ -2,7 +2,6 @@ package io.raftctl.snapshot;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.RestoreSource;
@@ -13,8 +12,7 @@ import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Restore;
 import io.raftd.protocol.wire.Restoring;
-import io.raftd.text.Advice;
-
+import io.raftd.text.WireText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,9 +108,7 @@ final class RestoreSteps {
             // The cluster has discarded the unfinished restore. Report FAILED, because a user
             // would take NOT_FOUND to mean that the snapshot file is missing.
             case NOT_FOUND ->
-                throw new Failure(
-                                ErrorCode.FAILED,
-                                Advice.split(outcome.message()).problem())
+                throw new Failure(ErrorCode.FAILED, WireText.problem(outcome.message()))
                         .withNext("run this command again");
             default -> throw Failure.of(outcome);
         }

@@ -12,7 +12,6 @@ import io.raftd.tls.CertificateProbe;
 import io.raftd.tls.Pem;
 import io.raftd.tls.TlsException;
 import io.raftd.tls.TlsFiles;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -23,7 +22,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-
 import javax.net.ssl.SSLException;
 
 /**
@@ -52,7 +50,7 @@ final class TlsShowCommand extends Verb implements Callable<Integer> {
             globals().output().print(CertificateTable.of(certificates(), Instant.now()));
             return 0;
         } catch (TlsException e) {
-            Advice advice = Advice.split(String.valueOf(e.getMessage()));
+            Advice advice = e.advice();
             throw new Failure(ErrorCode.DENIED, advice.problem())
                     .withNext(advice.steps().toArray(String[]::new));
         } catch (IOException e) {

@@ -195,10 +195,10 @@ public record DaemonConfig(
      * a cluster yet.
      */
     @Nullable
-    public String bootstrapMismatch() {
+    public Advice bootstrapMismatch() {
         return address(false).equals(address(true))
                 ? null
-                : Advice.join(
+                : Advice.of(
                         "--bootstrap lists " + id() + " at " + address(false)
                                 + ", but it listens on " + listen(),
                         "correct one of them, unless the port is forwarded");
@@ -214,13 +214,13 @@ public record DaemonConfig(
     }
 
     /**
-     * Returns an error message if neither {@code --bootstrap} nor {@code --join} is set, otherwise
-     * null. The error applies only to a node that does not belong to a cluster yet.
+     * Returns the problem if neither {@code --bootstrap} nor {@code --join} is set, otherwise null.
+     * The error applies only to a node that does not belong to a cluster yet.
      */
     @Nullable
-    public String missingSeeds() {
+    public Advice missingSeeds() {
         return seeds.bootstrap.isEmpty() && seeds.join.isEmpty()
-                ? Advice.join(
+                ? Advice.of(
                         data + " is empty",
                         "--bootstrap ID=HOST:PORT,... (new cluster) or --join HOST:PORT")
                 : null;

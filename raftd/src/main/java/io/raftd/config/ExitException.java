@@ -3,7 +3,6 @@ package io.raftd.config;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.text.Advice;
 import io.raftd.text.InvalidInputException;
-
 import java.io.Serial;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
@@ -17,10 +16,20 @@ public final class ExitException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final ExitCode code;
+    private final Advice advice;
 
     public ExitException(ExitCode code, String problem, String... next) {
-        super(Advice.join(problem, next));
+        this(code, Advice.of(problem, next));
+    }
+
+    public ExitException(ExitCode code, Advice advice) {
+        super(advice.toString());
         this.code = code;
+        this.advice = advice;
+    }
+
+    public static ExitException usage(Advice advice) {
+        return new ExitException(ExitCode.USAGE, advice);
     }
 
     public static ExitException usage(String problem, String... next) {
@@ -36,13 +45,10 @@ public final class ExitException extends RuntimeException {
      * the message, and replaces the placeholder DIR in any suggested command.
      */
     public static ExitException of(StorageFailure failure, Path data) {
-        String prefix =
-                failure.kind() == StorageFailure.Kind.IN_USE ? "" : "data directory " + data + ": ";
+        Advice advice = StorageFailure.withPath(failure.advice(), data.toString());
+        boolean namesPath = failure.kind() == StorageFailure.Kind.IN_USE;
         return new ExitException(
-                ExitCode.of(failure),
-                prefix
-                        + String.valueOf(failure.getMessage())
-                                .replace("--data-dir DIR", "--data-dir " + data));
+                ExitCode.of(failure), namesPath ? advice : advice.within("data directory " + data));
     }
 
     /** Returns the error for a node that the cluster has removed. */
@@ -56,7 +62,7 @@ public final class ExitException extends RuntimeException {
 
     /** Returns the lines to print on standard error. */
     public String text() {
-        return "raftd: " + Advice.split(String.valueOf(getMessage())).text();
+        return "raftd: " + advice.text();
     }
 
     /**
@@ -69,6 +75,10 @@ public final class ExitException extends RuntimeException {
             throw error;
         }
         return cause instanceof RuntimeException thrown ? thrown : new IllegalStateException(cause);
+    }
+
+    public Advice advice() {
+        return advice;
     }
 
     public ExitCode code() {

@@ -29,7 +29,7 @@ public final class SettingValues {
 
     private final Map<Setting, Given> given = new EnumMap<>(Setting.class);
 
-    private final List<String> warnings = new ArrayList<>();
+    private final List<Advice> warnings = new ArrayList<>();
     private AccessPolicy policy = new AccessPolicy(Map.of(), List.of());
     private BackupTable backup = BackupTable.NONE;
 
@@ -65,7 +65,7 @@ public final class SettingValues {
 
     private void warnIfIgnored(Map<String, String> environment, String variable, String flag) {
         if (!environment.getOrDefault(variable, "").isEmpty()) {
-            warnings.add(Advice.join("the variable " + variable + " is ignored", "use " + flag));
+            warnings.add(Advice.of("the variable " + variable + " is ignored", "use " + flag));
         }
     }
 
@@ -73,7 +73,7 @@ public final class SettingValues {
      * Returns a warning for each environment variable that is named after a setting but that raftd
      * ignores, such as {@code RAFTD_LISTEN}.
      */
-    public List<String> warnings() {
+    public List<Advice> warnings() {
         return List.copyOf(warnings);
     }
 

@@ -63,7 +63,7 @@ public record TlsConfig(
         } catch (InvalidInputException e) {
             throw ExitException.usage(e);
         } catch (TlsException e) {
-            throw ExitException.usage(String.valueOf(e.getMessage()));
+            throw ExitException.usage(e.advice());
         }
     }
 

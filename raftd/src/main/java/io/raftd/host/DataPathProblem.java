@@ -22,16 +22,16 @@ public final class DataPathProblem {
     private DataPathProblem() {}
 
     /** Explains why the directory cannot be created, opened or written. */
-    public static String unusable(Path data, IOException e) {
+    public static Advice unusable(Path data, IOException e) {
         if (e instanceof AccessDeniedException denied) {
             return denied(data.toAbsolutePath(), Path.of(denied.getFile()).toAbsolutePath());
         }
-        return Advice.join(
+        return Advice.of(
                 "--data " + data + " cannot be used: " + FileProblem.reason(data, e),
                 "give --data a directory that raftd can write to");
     }
 
-    private static String denied(Path data, Path file) {
+    private static Advice denied(Path data, Path file) {
         Path place = file;
         while (!java.nio.file.Files.exists(place) && place.getParent() != null) {
             place = place.getParent();
@@ -40,13 +40,14 @@ public final class DataPathProblem {
         Account owner = Account.owning(place);
         String permission = "no permission to write in " + place + ": ";
         if (owner.equals(user)) {
-            return permission + "its mode denies access to its owner " + user
-                    + "; next: chmod -R u+rwX " + place;
+            return Advice.of(
+                    permission + "its mode denies access to its owner " + user,
+                    "chmod -R u+rwX " + place);
         }
-        String why = permission + "it belongs to " + owner + ", raftd runs as " + user + "; next: ";
+        String why = permission + "it belongs to " + owner + ", raftd runs as " + user;
         return place.startsWith(data)
-                ? why + "chown -R " + user.name() + " " + data
-                : why + "install -d -m 700 -o " + user.name() + " " + data;
+                ? Advice.of(why, "chown -R " + user.name() + " " + data)
+                : Advice.of(why, "install -d -m 700 -o " + user.name() + " " + data);
     }
 
     /**
@@ -87,11 +88,11 @@ public final class DataPathProblem {
     }
 
     /**
-     * Returns an error message if {@code --data} holds unrelated files instead of a node's data.
+     * Returns the problem if {@code --data} holds unrelated files instead of a node's data.
      * Otherwise returns null. The files named by {@code --pid-file} and {@code --ready-file} do not
      * count as unrelated.
      */
-    public static @Nullable String foreign(DaemonConfig config) throws IOException {
+    public static @Nullable Advice foreign(DaemonConfig config) throws IOException {
         Path data = config.data().toAbsolutePath();
         Set<String> own = Stream.of(config.markers().pidFile(), config.markers().readyFile())
                 .filter(Objects::nonNull)
@@ -107,8 +108,9 @@ public final class DataPathProblem {
         }
         String names = foreign.stream().limit(MAX_NAMES_SHOWN).collect(Collectors.joining(", "));
         int more = foreign.size() - MAX_NAMES_SHOWN;
-        return config.data() + " is not a raftd data directory and holds other files: "
-                + names + (more > 0 ? " and " + more + " more" : "")
-                + "; next: move them away, or give --data an empty directory";
+        return Advice.of(
+                config.data() + " is not a raftd data directory and holds other files: " + names
+                        + (more > 0 ? " and " + more + " more" : ""),
+                "move them away, or give --data an empty directory");
     }
 }

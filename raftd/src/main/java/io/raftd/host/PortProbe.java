@@ -43,18 +43,18 @@ public final class PortProbe {
      * Returns the error message for an address that could not be bound. The parameter {@code node}
      * is the id of the raftd node that listens there, or null if none was found.
      */
-    public static String explain(
+    public static Advice explain(
             Setting setting, Endpoint listen, Throwable cause, @Nullable String node) {
         if (node != null) {
-            return Advice.join(
+            return Advice.of(
                     listen + " is in use by raftd " + node, "stop it, or change " + setting.flag());
         }
         return Listener.isAddressInUse(cause)
-                ? Advice.join(
+                ? Advice.of(
                         listen + " is in use by another process",
                         "stop it, or change " + setting.flag(),
                         "to find it: ss -ltnp sport = :" + listen.port())
-                : Advice.join(
+                : Advice.of(
                         "cannot listen on " + listen + ": "
                                 + String.valueOf(cause.getMessage()).replaceFirst("^bind.*?: ", ""),
                         "give " + setting.flag()

@@ -16,8 +16,9 @@ import org.slf4j.event.KeyValuePair;
 /** The line formats of the daemon's diagnostic log. */
 public enum LogFormat {
     /**
-     * Writes {@code time level logger: message key=value...}. If an error message suggests how to
-     * fix the problem, that suggestion goes on separate lines. Any stack trace comes last.
+     * Writes {@code time level logger: message key=value...}. An error that is logged as
+     * {@code "{}"} with an {@link Advice} gets its steps on separate lines. Any stack trace comes
+     * last.
      */
     TEXT {
         @Override
@@ -25,11 +26,14 @@ public enum LogFormat {
             StringBuilder line = new StringBuilder(160);
             line.append(time(event)).append(' ').append(event.getLevel()).append(' ');
             line.append(part(event)).append(": ");
-            String message = event.getFormattedMessage();
+            Object[] arguments = event.getArgumentArray();
             line.append(
                     event.getLevel().equals(Level.ERROR)
-                            ? Advice.split(message).text()
-                            : TerminalText.escape(message));
+                                    && arguments != null
+                                    && arguments.length == 1
+                                    && arguments[0] instanceof Advice advice
+                            ? advice.text()
+                            : TerminalText.escape(event.getFormattedMessage()));
             for (KeyValuePair pair : pairs(event)) {
                 line.append(' ').append(pair.key).append('=');
                 line.append(TerminalText.escape(String.valueOf(pair.value)));

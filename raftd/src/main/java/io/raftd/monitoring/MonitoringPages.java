@@ -1,5 +1,6 @@
 package io.raftd.monitoring;
 
+import io.raftd.text.Advice;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -88,7 +89,8 @@ public final class MonitoringPages implements NodeMonitor {
                     ? Page.line(503, "the event loop is blocked")
                     : build(path, parameters, sample);
         } catch (RuntimeException e) {
-            log.error("cannot answer {}; next: report it with this stack trace", path, e);
+            log.error(
+                    "{}", Advice.of("cannot answer " + path, "report it with this stack trace"), e);
             return Page.line(500, "internal error");
         }
     }

@@ -1,5 +1,6 @@
 package io.raftd.monitoring;
 
+import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -127,7 +128,8 @@ public final class SystemdNotifier implements NodeMonitor {
             }
             failing = true;
         } catch (RuntimeException e) {
-            log.error("cannot notify systemd; next: report it with this stack trace", e);
+            log.error(
+                    "{}", Advice.of("cannot notify systemd", "report it with this stack trace"), e);
         }
     }
 

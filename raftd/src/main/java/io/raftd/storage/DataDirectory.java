@@ -245,8 +245,8 @@ public final class DataDirectory implements Storage {
         ReplicaId replica = new ReplicaId(identity.node(), identity.disk());
         return new StorageFailure(
                 StorageFailure.Kind.REMOVED,
-                replica + " was removed from cluster " + identity.cluster() + "; next: "
-                        + Defect.REJOIN);
+                replica + " was removed from cluster " + identity.cluster(),
+                Defect.REJOIN.toArray(String[]::new));
     }
 
     /** Replaces the identity atomically, so a crash leaves either the old or the new identity. */
@@ -328,13 +328,13 @@ public final class DataDirectory implements Storage {
     private void rebuildAfter(String loss, LogRecovery recovery, List<String> notes) {
         ReplicaId self = new ReplicaId(identity.get().node(), identity.get().disk());
         if (LogReplacement.alone(recovery.configuration(), self) != null) {
-            String advice = "; next: restore the newest copy of the log; or,"
-                    + " to accept the loss, delete the file " + CommitHint.FILE
-                    + " and start the node again";
             throw new StorageFailure(
                     StorageFailure.Kind.CORRUPT,
                     DirectoryLayout.LOG + ": " + loss + "; the others cannot elect a leader"
-                            + " without this node" + advice);
+                            + " without this node",
+                    "restore the newest copy of the log",
+                    "or, to accept the loss, delete the file " + CommitHint.FILE
+                            + " and start the node again");
         }
         identity.change(disk, Identity::withoutLog);
         notes.add(DirectoryLayout.LOG + ": " + loss

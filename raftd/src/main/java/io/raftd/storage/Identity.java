@@ -166,7 +166,8 @@ public record Identity(
                 FILE + ": offset 0: the directory has format " + format
                         + ", but this release of raftd reads formats up to "
                         + Configuration.NEWEST_LEVEL
-                        + "; nothing is damaged; next: start the newer release that wrote it");
+                        + "; nothing is damaged",
+                "start the newer release that wrote it");
     }
 
     private static @Nullable Parent parent(Matcher m) {

@@ -14,6 +14,7 @@ import io.raftd.storage.log.CommitHint;
 import io.raftd.storage.log.LogRecovery;
 import io.raftd.storage.snapshot.SnapshotScan;
 import io.raftd.storage.snapshot.StoredSnapshot;
+import io.raftd.text.Advice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -25,25 +26,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogReplacement {
     /** The advice given when no other node can supply the lost data. */
-    private static final String RECOVER = "raftctl recover survey --data-dir DIR; or,"
-            + " from a backup: raftctl snapshot restore FILE";
+    private static final List<String> RECOVER = List.of(
+            "raftctl recover survey " + StorageFailure.DATA_DIR,
+            "or, from a backup: raftctl snapshot restore FILE");
 
     private LogReplacement() {}
 
     /**
-     * Returns null if the voters other than {@code self} form a quorum, and an error message
-     * otherwise. A replica does not vote while it rebuilds its log, so the other voters must be
-     * able to elect a leader on their own.
+     * Returns null if the voters other than {@code self} form a quorum, and the problem otherwise.
+     * A replica does not vote while it rebuilds its log, so the other voters must be able to elect
+     * a leader on their own.
      */
-    public static @Nullable String alone(@Nullable Configuration c, ReplicaId self) {
+    public static @Nullable Advice alone(@Nullable Configuration c, ReplicaId self) {
         if (c == null) {
             return null;
         }
-        @Nullable String now = alone(c.current(), self);
+        @Nullable Advice now = alone(c.current(), self);
         return now != null || c.old() == null ? now : alone(c.old(), self);
     }
 
-    private static @Nullable String alone(Group group, ReplicaId self) {
+    private static @Nullable Advice alone(Group group, ReplicaId self) {
         int voters = group.voters().size();
         int needed = voters / 2 + 1;
         int others = (int)
@@ -51,11 +53,11 @@ public final class LogReplacement {
         if (others == voters || others >= needed) {
             return null;
         }
-        return others == 0
-                ? "this node is the only voter, so no other node can supply the log;" + " next: "
-                        + RECOVER
+        String problem = others == 0
+                ? "this node is the only voter, so no other node can supply the log"
                 : "a node cannot vote during a rebuild: " + others + " of " + voters
-                        + " voters would be left, " + needed + " are needed; next: " + RECOVER;
+                        + " voters would be left, " + needed + " are needed";
+        return new Advice(problem, RECOVER);
     }
 
     /** Returns the files of the log, newest first. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.raftd.logging.LogFormat;
 import io.raftd.node.NodeOptions.Listed;
 import io.raftd.node.StateBudget;
+import io.raftd.text.Advice;
 import io.raftd.units.Quantities;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -153,7 +154,7 @@ class DaemonConfigTest {
         Map<String, String> environment =
                 Map.of("RAFTD_ID", "n1", "RAFTD_DATA", "/d", "RAFTD_LOG_LEVEL", "info");
         assertThat(SettingValues.of(Map.of(Setting.ID, "n1"), environment, null).warnings())
-                .containsExactly("the variable RAFTD_DATA is ignored; next: use --data");
+                .containsExactly(Advice.of("the variable RAFTD_DATA is ignored", "use --data"));
     }
 
     @Test

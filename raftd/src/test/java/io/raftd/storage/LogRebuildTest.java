@@ -67,7 +67,7 @@ class LogRebuildTest {
 
     private static LogRebuild rebuild(CrashableFiles image) {
         LogRebuild found = LogRebuild.find(image);
-        assertThat(found.verdict()).as(found.reason()).isEqualTo(Verdict.READY);
+        assertThat(found.verdict()).as(found.reason().toString()).isEqualTo(Verdict.READY);
         found.run(image);
         return found;
     }
@@ -75,7 +75,7 @@ class LogRebuildTest {
     private static void verdict(CrashableFiles image, Verdict verdict, String... reasons) {
         LogRebuild found = LogRebuild.find(image);
         assertThat(found.verdict()).isEqualTo(verdict);
-        assertThat(found.reason()).contains(reasons);
+        assertThat(found.reason().toString()).contains(reasons);
         int before = image.operations();
         assertThatThrownBy(() -> found.run(image)).isInstanceOf(IllegalStateException.class);
         assertThat(image.operations()).isEqualTo(before);

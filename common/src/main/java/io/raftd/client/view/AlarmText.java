@@ -1,9 +1,8 @@
 package io.raftd.client.view;
 
 import io.raftd.protocol.wire.Status;
-import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.WireText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -59,7 +58,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                         "cert unusable",
                         false,
                         id + " cannot use its new TLS files and keeps the old ones: "
-                                + Advice.split(node.getTls().getProblem()).problem(),
+                                + WireText.problem(node.getTls().getProblem()),
                         List.of(
                                 "next: copy all three files to " + id
                                         + " again, then: raftctl health",

@@ -14,6 +14,7 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
+import io.raftd.text.WireText;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -214,7 +215,7 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
     @Nullable
     String problemWith(String peer) {
         return problems().stream()
-                .filter(line -> line.startsWith(peer + ":"))
+                .filter(line -> WireText.linkProblem(line).peer().equals(peer))
                 .findFirst()
                 .orElse(null);
     }

@@ -1,7 +1,7 @@
 package io.raftctl.events.timeline;
 
-import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
+import io.raftd.text.WireText;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -178,7 +178,7 @@ public final class EventText {
                 + (Objects.equals(e.number("count"), 1L)
                         ? ""
                         : " (" + field(e, "count") + " times)")
-                + Advice.split(optional(": ", e, "reason")).problem();
+                + WireText.problem(optional(": ", e, "reason"));
     }
 
     private static String silence(NodeEvent e) {

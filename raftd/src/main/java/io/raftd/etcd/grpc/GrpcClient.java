@@ -30,6 +30,7 @@ import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.protocol.Endpoint;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsCredentials;
+import io.raftd.tls.TlsException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -309,10 +310,11 @@ public final class GrpcClient implements AutoCloseable {
             Throwable cause = thrown instanceof DecoderException && thrown.getCause() != null
                     ? thrown.getCause()
                     : thrown;
-            fail(
-                    cause instanceof NotSslRecordException
-                            ? "the server does not use TLS"
-                            : String.valueOf(cause.getMessage()));
+            TlsException tls = TlsException.within(cause);
+            String problem = tls == null
+                    ? String.valueOf(cause.getMessage())
+                    : tls.advice().problem();
+            fail(cause instanceof NotSslRecordException ? "the server does not use TLS" : problem);
             ctx.close();
         }
     }

@@ -1,6 +1,8 @@
 package io.raftd.node.port;
 
+import io.raftd.text.Advice;
 import java.io.Serial;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when the disk fails or the data directory must not be used. The node then stops. The
@@ -24,16 +26,33 @@ public final class StorageFailure extends RuntimeException {
         FAILED
     }
 
-    private final Kind kind;
+    /** The option as a step writes it. The storage layer does not know the directory's path. */
+    public static final String DATA_DIR = "--data-dir DIR";
 
-    public StorageFailure(Kind kind, String message) {
-        super(message);
-        this.kind = kind;
+    private final Kind kind;
+    private final Advice advice;
+
+    public StorageFailure(Kind kind, String problem, String... next) {
+        this(kind, Advice.of(problem, next), null);
     }
 
-    public StorageFailure(Kind kind, String message, Throwable cause) {
-        super(message, cause);
+    public StorageFailure(Kind kind, Advice advice, @Nullable Throwable cause) {
+        super(advice.toString(), cause);
         this.kind = kind;
+        this.advice = advice;
+    }
+
+    /** Fills in the directory's path wherever a step has {@link #DATA_DIR}. */
+    public static Advice withPath(Advice advice, String path) {
+        return new Advice(
+                advice.problem(),
+                advice.steps().stream()
+                        .map(step -> step.replace(DATA_DIR, "--data-dir " + path))
+                        .toList());
+    }
+
+    public Advice advice() {
+        return advice;
     }
 
     public Kind kind() {

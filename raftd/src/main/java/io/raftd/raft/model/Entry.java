@@ -98,6 +98,11 @@ public final class Entry {
         return (int) crc.getValue();
     }
 
+    /** Checks only the checksum of a record. All its bytes must be present. */
+    public static boolean hasValidChecksum(byte[] b, int offset) {
+        return Binary.getInt(b, offset + 4) == crc(b, offset, Binary.getInt(b, offset));
+    }
+
     /**
      * Validates the record at {@code offset}. The record must fit in {@code available} bytes and
      * match its checksum. Its version, type, codec and flags must be known. The length field is

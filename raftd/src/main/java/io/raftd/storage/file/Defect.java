@@ -2,6 +2,8 @@ package io.raftd.storage.file;
 
 import io.raftd.node.port.StorageFailure;
 import io.raftd.text.Advice;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A problem found in a file of a data directory, such as a torn write or a checksum mismatch. This
@@ -12,17 +14,24 @@ import io.raftd.text.Advice;
  * @param sealed whether the file is complete and never changes again. Only a sealed file may be
  *     restored from a backup. Any other file may have gained acknowledged data after the backup was
  *     taken.
+ * @param inRecord the damaged record of the log, or null if the defect is elsewhere
  */
-public record Defect(Kind kind, String file, long offset, String reason, boolean sealed) {
+public record Defect(
+        Kind kind,
+        String file,
+        long offset,
+        String reason,
+        boolean sealed,
+        @Nullable InRecord inRecord) {
     /** The advice for a node whose data cannot be fetched from the other nodes. */
     public static final String WITHOUT_QUORUM =
             "if the other voters have no quorum, keep this data and run:"
-                    + " raftctl recover survey --data-dir DIR";
+                    + " raftctl recover survey " + StorageFailure.DATA_DIR;
 
     /** The advice for a node that the cluster has removed. */
-    public static final String REJOIN =
-            "to add it again, empty the data directory and start it with --join;"
-                    + " raftctl member add ID HOST:PORT";
+    public static final List<String> REJOIN = List.of(
+            "to add it again, empty the data directory and start it with --join",
+            "raftctl member add ID HOST:PORT");
 
     private static final String GOOD_COPY = "or restore the file from a good copy";
     private static final String NO_COPY =
@@ -35,7 +44,7 @@ public record Defect(Kind kind, String file, long offset, String reason, boolean
     public static final String REPLACE =
             "move the data directory away, start the node," + " then: raftctl member replace ID ID";
 
-    private static final String REBUILD = "raftctl log rebuild --data-dir DIR";
+    private static final String REBUILD = "raftctl log rebuild " + StorageFailure.DATA_DIR;
 
     /** The kind of problem, which decides whether the node can start. */
     public enum Kind {
@@ -49,6 +58,13 @@ public record Defect(Kind kind, String file, long offset, String reason, boolean
         DAMAGE,
         /** The file belongs to another node or cluster. */
         FOREIGN
+    }
+
+    /** The index of a damaged record, and what is wrong with it. */
+    public record InRecord(long index, String cause) {}
+
+    public Defect(Kind kind, String file, long offset, String reason, boolean sealed) {
+        this(kind, file, offset, reason, sealed, null);
     }
 
     /** Creates a defect. {@code sealed} is true only if the file is a snapshot. */
@@ -65,29 +81,42 @@ public record Defect(Kind kind, String file, long offset, String reason, boolean
         return new Defect(Kind.DAMAGE, file, offset, reason, true);
     }
 
-    /** Returns the failure that stops the node, including advice on how to recover. */
-    public StorageFailure failure() {
-        if (kind == Kind.FOREIGN) {
-            return new StorageFailure(
-                    StorageFailure.Kind.FOREIGN,
-                    this + "; next: start the node on its own data directory, or on an empty one");
-        }
-        return new StorageFailure(StorageFailure.Kind.CORRUPT, withAdvice());
+    /** Returns a copy that names the damaged record. */
+    public Defect in(long index, String cause) {
+        return new Defect(kind, file, offset, reason, sealed, new InRecord(index, cause));
     }
 
-    private String withAdvice() {
-        if (file.startsWith(ArchivedFiles.DIRECTORY + "/")) {
-            return this + "; next: use another node; this one does not need the file";
+    /** Returns the failure that stops the node, including advice on how to recover. */
+    public StorageFailure failure() {
+        return new StorageFailure(
+                kind == Kind.FOREIGN ? StorageFailure.Kind.FOREIGN : StorageFailure.Kind.CORRUPT,
+                new Advice(toString(), steps()),
+                null);
+    }
+
+    /** Returns whether the remedy is to fetch the log again. */
+    public boolean callsForRebuild() {
+        return kind != Kind.FOREIGN && !isArchived() && !isMisnamed() && canBeRebuilt();
+    }
+
+    private List<String> steps() {
+        if (kind == Kind.FOREIGN) {
+            return List.of("start the node on its own data directory, or on an empty one");
+        }
+        if (isArchived()) {
+            return List.of("use another node", "this one does not need the file");
         }
         if (isMisnamed()) {
-            return this + "; next: move the file out of the data directory;"
-                    + " if it is a renamed log segment, restore its name instead";
+            return List.of(
+                    "move the file out of the data directory",
+                    "if it is a renamed log segment, restore its name instead");
         }
-        return Advice.join(
-                toString(),
-                canBeRebuilt() ? REBUILD : REPLACE,
-                sealed ? GOOD_COPY : NO_COPY,
-                WITHOUT_QUORUM);
+        return List.of(
+                canBeRebuilt() ? REBUILD : REPLACE, sealed ? GOOD_COPY : NO_COPY, WITHOUT_QUORUM);
+    }
+
+    private boolean isArchived() {
+        return file.startsWith(ArchivedFiles.DIRECTORY + "/");
     }
 
     /** Returns whether the file is in the log directory but is not named like a segment. */

@@ -90,7 +90,7 @@ public final class DirectoryLock implements Closeable {
 
     /** Returns the failure that reports the directory as in use by {@code by}. */
     public static StorageFailure inUse(Path root, String by) {
-        return new StorageFailure(Kind.IN_USE, by + " uses " + root + "; next: stop it first");
+        return new StorageFailure(Kind.IN_USE, by + " uses " + root, "stop it first");
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.raftd.files.FileProblem;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.node.port.StorageFailure.Kind;
 import io.raftd.storage.file.DataFiles.NoSpaceException;
+import io.raftd.text.Advice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
@@ -175,8 +176,9 @@ public final class FailStopFiles implements AutoCloseable {
         String name = file.isEmpty() ? "the data directory" : file;
         return new StorageFailure(
                 Kind.FAILED,
-                "cannot %s %s: %s; next: %s, then start again"
-                        .formatted(what, name, FileProblem.reason(e), advice(e)),
+                Advice.of(
+                        "cannot " + what + " " + name + ": " + FileProblem.reason(e),
+                        advice(e) + ", then start again"),
                 e);
     }
 

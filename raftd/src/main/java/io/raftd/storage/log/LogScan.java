@@ -239,8 +239,8 @@ public final class LogScan {
         if (rest.zeros()) {
             return null;
         }
-        String text = "index " + scanner.index() + ": "
-                + (scanner.defect() == null ? "zeros followed by data" : scanner.defect());
+        String cause = scanner.defect() == null ? "zeros followed by data" : scanner.defect();
+        String text = "index " + scanner.index() + ": " + cause;
         if (newest && rest.markOffset() == 0) {
             return new Defect(Kind.TORN, file, scanner.position(), "torn write from " + text);
         }
@@ -248,6 +248,7 @@ public final class LogScan {
                 ? "; the data was durable according to the fsync mark at offset "
                         + rest.markOffset()
                 : "";
-        return damage(file, scanner.position(), text + durable, newest);
+        return damage(file, scanner.position(), text + durable, newest)
+                .in(scanner.index(), scanner.hasWrongChecksum() ? "wrong checksum" : cause);
     }
 }

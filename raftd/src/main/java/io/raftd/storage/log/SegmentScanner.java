@@ -36,6 +36,7 @@ public final class SegmentScanner {
     private @Nullable Entry entry;
     private @Nullable FsyncMark mark;
     private @Nullable String defect;
+    private boolean wrongChecksum;
 
     /** The result of {@link #next}. */
     enum Found {
@@ -95,6 +96,11 @@ public final class SegmentScanner {
         return entry();
     }
 
+    /** Returns whether the scan stopped at a whole record whose checksum is wrong. */
+    boolean hasWrongChecksum() {
+        return wrongChecksum;
+    }
+
     private Found nextMark() {
         @Nullable
         FsyncMark m = fill(FsyncMark.BYTES) < FsyncMark.BYTES
@@ -115,6 +121,7 @@ public final class SegmentScanner {
         int available = fill(possible ? length : Entry.HEADER);
         defect = Entry.defect(buffer, at, available);
         if (defect != null) {
+            wrongChecksum = possible && available >= length && !Entry.hasValidChecksum(buffer, at);
             return Found.NOTHING;
         }
         Entry e = Entry.view(buffer, at);

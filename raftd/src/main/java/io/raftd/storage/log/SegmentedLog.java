@@ -119,8 +119,7 @@ public final class SegmentedLog {
     private void begin(@Nullable Segment first) {
         if (first == null) {
             throw new StorageFailure(
-                    Kind.FAILED,
-                    "no space left for a log; next: free some space, then start again");
+                    Kind.FAILED, "no space left for a log", "free some space, then start again");
         }
         segments.clear();
         segments.add(first);

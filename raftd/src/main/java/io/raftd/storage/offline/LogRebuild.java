@@ -14,6 +14,7 @@ import io.raftd.storage.file.Defect.Kind;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.log.LogDiagnosis;
 import io.raftd.storage.snapshot.StoredSnapshot;
+import io.raftd.text.Advice;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,13 +32,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record LogRebuild(
         Verdict verdict,
-        String reason,
+        Advice reason,
         @Nullable String node,
         List<Defect> damage,
         List<String> dropped,
         @Nullable Snapshot basis) {
-    private static final String REPLACE =
-            "; next: " + Defect.REPLACE + "; " + Defect.WITHOUT_QUORUM;
+    private static final List<String> REPLACE = List.of(Defect.REPLACE, Defect.WITHOUT_QUORUM);
 
     /** Says whether the rebuild may run. */
     public enum Verdict {
@@ -71,19 +71,19 @@ public record LogRebuild(
         List<String> dropped = new ArrayList<>(LogReplacement.segments(disk));
         dropped.addAll(damagedSnapshots);
         Verdict verdict = Verdict.READY;
-        String reason = lost(identity, found.hardState(), diagnosis);
+        Advice reason = lost(identity, found.hardState(), diagnosis);
         if (reason != null) {
             verdict = Verdict.TOO_MUCH_LOST;
         } else if (identity != null && identity.rebuilding()) {
             verdict = Verdict.UNCHANGED;
-            reason = "the log is already being rebuilt; start the node";
+            reason = Advice.of("the log is already being rebuilt; start the node");
         } else {
             reason = identity == null ? null : refusal(identity, damage, diagnosis);
             verdict = reason == null ? Verdict.READY : Verdict.REFUSED;
         }
         return new LogRebuild(
                 verdict,
-                reason == null ? "" : reason,
+                reason == null ? Advice.of("") : reason,
                 identity == null ? null : identity.node(),
                 damage,
                 List.copyOf(dropped),
@@ -91,38 +91,40 @@ public record LogRebuild(
     }
 
     /** Describes damage that a rebuild cannot repair, or returns null if there is none. */
-    private static @Nullable String lost(
+    private static @Nullable Advice lost(
             @Nullable Identity identity, @Nullable HardState hardState, LogDiagnosis diagnosis) {
         for (Defect d : diagnosis.refusals()) {
             if (!d.canBeRebuilt()) {
-                return d + REPLACE;
+                return new Advice(d.toString(), REPLACE);
             }
         }
         if (identity == null || identity.cluster() == null || identity.removed()) {
             return null;
         }
         if (hardState != null && hardState.term() < diagnosis.highestTerm()) {
-            return HardStateFile.NAME + ": term " + hardState.term() + " is older than term "
-                    + diagnosis.highestTerm() + " of a log entry" + REPLACE;
+            return new Advice(
+                    HardStateFile.NAME + ": term " + hardState.term() + " is older than term "
+                            + diagnosis.highestTerm() + " of a log entry",
+                    REPLACE);
         }
         return null;
     }
 
-    private static @Nullable String refusal(
+    private static @Nullable Advice refusal(
             Identity identity, List<Defect> damage, LogDiagnosis diagnosis) {
         ReplicaId self = new ReplicaId(identity.node(), identity.disk());
         if (identity.cluster() == null) {
-            return "the node belongs to no cluster, and has no log to rebuild";
+            return Advice.of("the node belongs to no cluster, and has no log to rebuild");
         }
         if (identity.removed()) {
-            return self + " was removed from its cluster; next: " + Defect.REJOIN;
+            return new Advice(self + " was removed from its cluster", Defect.REJOIN);
         }
         if (damage.isEmpty()) {
-            return "nothing is damaged; next: start the node";
+            return Advice.of("nothing is damaged", "start the node");
         }
         for (Defect d : damage) {
             if (d.kind() == Kind.FOREIGN) {
-                return d + "; next: move this file out of the data directory";
+                return Advice.of(d.toString(), "move this file out of the data directory");
             }
         }
         return LogReplacement.alone(diagnosis.configuration(), self);
