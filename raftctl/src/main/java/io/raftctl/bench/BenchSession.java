@@ -55,14 +55,14 @@ final class BenchSession {
      */
     void run(int keyCount, Runnable benchmark) {
         keys = keyCount;
-        cluster = globals.get().cluster();
+        cluster = globals.get().connection().cluster();
         try (ClusterClient client = client()) {
             Failure.check(client.barrier());
             cluster = client.cluster();
             new StoredKeys(client, keys).checkUnused(emptyValues);
         }
         if (keep) {
-            globals.get().changed();
+            globals.get().invocation().changed();
         }
         Interrupts interrupts = Interrupts.ofThisThread();
         try (interrupts) {
@@ -82,7 +82,7 @@ final class BenchSession {
     private Failure interrupted(RuntimeException cause) {
         // Only a command inside raftctl's shell reports that the outcome of a write is unknown. A
         // standalone command exits with INTERRUPTED, the usual code for Ctrl-C.
-        boolean unknown = globals.get().isNested()
+        boolean unknown = globals.get().invocation().isNested()
                 && cause instanceof Failure failure
                 && failure.code() == ErrorCode.UNKNOWN_OUTCOME;
         return new Failure(
@@ -159,7 +159,7 @@ final class BenchSession {
     }
 
     private ClientOptions reach() {
-        return globals.get().reach(Globals.REQUEST_TIMEOUT);
+        return globals.get().clients().reach(Globals.REQUEST_TIMEOUT);
     }
 
     private ClusterClient client() {

@@ -96,12 +96,12 @@ final class BenchStartupCommand extends Verb implements Callable<Integer> {
 
     private List<String> get() {
         Path root = PlaygroundCommand.daemon().resolve("../../..").normalize();
-        String endpoints = globals().endpoints().stream()
+        String endpoints = globals().connection().endpoints().stream()
                 .map(Endpoint::toString)
                 .collect(Collectors.joining(","));
         List<String> command = new ArrayList<>(List.of(
                 root.resolve("raftctl/bin/raftctl").toString(), "-e", endpoints, "kv", "get", KEY));
-        TlsFiles files = globals().tls().files();
+        TlsFiles files = globals().connection().tls().files();
         command.addAll(
                 files == null
                         ? List.of("--tls=" + TlsOptions.OFF)
@@ -113,7 +113,7 @@ final class BenchStartupCommand extends Verb implements Callable<Integer> {
     }
 
     private List<String> baseline() {
-        Endpoint node = globals().endpoints().get(0);
+        Endpoint node = globals().connection().endpoints().get(0);
         Hello hello = Hello.newBuilder().setPurpose(Hello.Purpose.CLIENT).build();
         byte[] frame = Frame.encode(FrameKind.HELLO, 0, hello, Frame.EMPTY);
         return List.of(

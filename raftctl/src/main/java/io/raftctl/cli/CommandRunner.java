@@ -1,5 +1,6 @@
 package io.raftctl.cli;
 
+import java.util.function.Function;
 import io.raftd.protocol.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ public final class CommandRunner {
 
     /** Runs the command line of the process and returns its exit code. */
     public int run(Console console, String... args) {
-        return run(null, console, "", args);
+        return run(words -> new Globals(console, this, words), args);
     }
 
     /**
@@ -39,14 +40,12 @@ public final class CommandRunner {
      * as etcdctl, this method translates the line and tries again. The second attempt uses a new
      * parser, because the first attempt may already have set options.
      */
-    private int run(@Nullable Globals parent, Console console, String origin, String... args) {
-        Globals globals = parent == null
-                ? new Globals(console, this, args)
-                : parent.nested(console, origin, args);
+    private int run(Function<String[], Globals> options, String... args) {
+        Globals globals = options.apply(args);
         CommandLine parser = parser(globals, List.of(args));
         try {
             int exit = new VerbExecution(globals, parser, List.of(args)).run();
-            if (exit != 0 && !globals.isReported() && !origin.isEmpty()) {
+            if (exit != 0 && !globals.invocation().isReported() && !globals.invocation().origin().isEmpty()) {
                 new ErrorReporter(globals)
                         .report(new Failure(codeOf(exit), "the command exited with code " + exit));
             }
@@ -59,11 +58,11 @@ public final class CommandRunner {
                     && !line.args().contains("--")) {
                 List<String> completed = new ArrayList<>(line.args());
                 completed.add(group.usual());
-                return run(parent, console, origin, completed.toArray(String[]::new));
+                return run(options, completed.toArray(String[]::new));
             }
             TypedLine translated = ForeignCommands.translate(line);
             if (translated != null) {
-                return run(parent, console, origin, translated.args().toArray(String[]::new));
+                return run(options, translated.args().toArray(String[]::new));
             }
             return new ErrorReporter(globals).report(line.verb(), new UsageErrors(line).explain(e));
         }
@@ -96,12 +95,17 @@ public final class CommandRunner {
      * @param origin a prefix for error messages, such as {@code script:3}; may be empty
      */
     public int runNested(Globals parent, Console console, String origin, String... args) {
-        return run(parent, console, origin, args);
+        return run(words -> parent.nested(console, origin, null, words), args);
+    }
+
+    /** Runs a nested command line whose error goes to the listener, and returns its exit code. */
+    public int runObserved(Globals parent, Console console, Invocation.Listener listener, String... args) {
+        return run(words -> parent.nested(console, "", listener, words), args);
     }
 
     /** Reports why a nested command line could not be started, and returns the exit code. */
     public int report(Globals parent, String origin, Failure failure) {
-        return new ErrorReporter(parent.nested(parent.console(), origin)).report(failure);
+        return new ErrorReporter(parent.nested(parent.console(), origin, null)).report(failure);
     }
 
     /** Returns the error code for a verb that failed with an exit code but no message. */

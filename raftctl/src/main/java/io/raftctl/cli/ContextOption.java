@@ -142,20 +142,20 @@ public final class ContextOption implements Consumer<String> {
     }
 
     /** Returns the context that applies to a command line, or null. */
-    synchronized @Nullable ClusterContext select(Globals globals) {
+    synchronized @Nullable ClusterContext select(ConnectionOptions connection) {
         if (given != null) {
             return given;
         }
         String current = currentName();
         boolean none = current.equals(ContextFile.NONE);
-        if (!none && (name != null || !globals.hasAddresses())) {
+        if (!none && (name != null || !connection.hasAddresses())) {
             return file().get(current);
         }
-        ClusterContext node = installed(globals);
-        if (!globals.hasAddresses() || node == null && !hasFile()) {
+        ClusterContext node = installed(connection);
+        if (!connection.hasAddresses() || node == null && !hasFile()) {
             return node;
         }
-        List<Endpoint> addresses = globals.addresses();
+        List<Endpoint> addresses = connection.addresses();
         ClusterContext listing = hasFile() ? listing(addresses, current) : null;
         return listing != null ? listing : node != null && node.listsAny(addresses) ? node : null;
     }
@@ -180,14 +180,14 @@ public final class ContextOption implements Consumer<String> {
         return found;
     }
 
-    private @Nullable ClusterContext installed(Globals globals) {
+    private @Nullable ClusterContext installed(ConnectionOptions connection) {
         if (!nodeSought) {
             try {
                 installed = readNode();
             } catch (InvalidInputException e) {
                 // The local node's configuration is invalid, perhaps because someone is editing it.
                 // Ignore the error if the user gave addresses, so that those nodes stay reachable.
-                if (!globals.hasAddresses()) {
+                if (!connection.hasAddresses()) {
                     throw e;
                 }
             }

@@ -20,12 +20,12 @@ record ErrorReporter(Globals globals) {
         }
         Failure failure =
                 Thread.currentThread().isInterrupted() ? Failure.ofInterrupted(e) : Failure.of(e);
-        if (globals.hasChanged()) {
+        if (globals.invocation().hasChanged()) {
             failure = afterChange(failure, e);
         }
         if (failure.code() == ErrorCode.USAGE && failure.next().isEmpty()) {
             failure = failure.withNext(verb.qualifiedName() + " --help");
-        } else if (failure.next().equals(List.of(Failure.CHECK_ENDPOINTS))) {
+        } else if (failure.endsWith(Failure.Step.CHECK_ENDPOINTS)) {
             failure = withSourceOfEndpoints(failure);
         }
         return report(failure);
@@ -41,7 +41,7 @@ record ErrorReporter(Globals globals) {
                     .withDetails(List.of(message))
                     .withNext("check the result; do not repeat the command");
         }
-        return failure.correctEffect("the earlier steps have taken effect");
+        return failure.correctEffect(Failure.Effect.EARLIER_STEPS);
     }
 
     /**
@@ -49,14 +49,14 @@ record ErrorReporter(Globals globals) {
      * came from, for example from {@code --endpoints}.
      */
     private Failure withSourceOfEndpoints(Failure failure) {
-        if (globals.hasEndpoints()) {
+        if (globals.connection().hasEndpoints()) {
             return failure.withNext("check the network, and the addresses in --endpoints");
         }
-        ClusterContext source = globals.endpointsSource();
+        ClusterContext source = globals.connection().endpointsSource();
         if (source != null) {
             return failure.withNext("check the network, and the addresses in " + source.source());
         }
-        if (globals.hasAddresses()) {
+        if (globals.connection().hasAddresses()) {
             return failure;
         }
         return failure.withMessage("no node answers at the default addresses")
@@ -68,26 +68,26 @@ record ErrorReporter(Globals globals) {
     int report(Failure failure) {
         if (failure.code() != ErrorCode.OK) {
             Failure located =
-                    withConnectionOptions(afterEarlierLines(failure)).at(globals.origin());
-            globals.console().err().println(globals.wantsJson() ? located.json() : located.text());
-            globals.reported();
+                    withConnectionOptions(afterEarlierLines(failure)).at(globals.invocation().origin());
+            Invocation.Listener listener = globals.invocation().listener();
+            if (listener == null) {
+                globals.console().err().println(globals.wantsJson() ? located.json() : located.text());
+            } else {
+                listener.failed(located);
+            }
+            globals.invocation().reported();
         }
         return failure.exit();
     }
 
     /** Corrects "nothing changed" if an earlier line of the same script has made a change. */
     private Failure afterEarlierLines(Failure failure) {
-        return globals.hasScriptChanged()
-                ? failure.correctEffect("this line had no effect, but the earlier lines have run")
+        return globals.invocation().hasScriptChanged()
+                ? failure.correctEffect(Failure.Effect.EARLIER_LINES)
                 : failure;
     }
 
     private Failure withConnectionOptions(Failure failure) {
-        if (failure.code() == ErrorCode.USAGE) {
-            return failure;
-        }
-        SuggestedCommands commands = SuggestedCommands.of(globals);
-        return failure.withNext(
-                failure.next().stream().map(commands::address).toArray(String[]::new));
+        return failure.code() == ErrorCode.USAGE ? failure : failure.addressed(SuggestedCommands.of(globals));
     }
 }

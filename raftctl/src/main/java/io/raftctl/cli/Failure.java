@@ -29,41 +29,64 @@ public final class Failure extends CodedException {
     /** An endpoint that could not serve the request, and the reason. */
     public record Endpoint(String endpoint, String cause) {}
 
-    /**
-     * The advice that the user gets if no node answers. {@link ErrorReporter} replaces this text if
-     * the addresses did not come from RAFTCTL_ENDPOINTS.
-     */
-    public static final String CHECK_ENDPOINTS =
-            "check the network, and the addresses in RAFTCTL_ENDPOINTS";
+    /** A general last step, which the code that shows the failure may put in its own words. */
+    public enum Step {
+        CHECK_ENDPOINTS("check the network, and the addresses in RAFTCTL_ENDPOINTS"),
+        RUN_AGAIN("run this command again");
+
+        private final String text;
+
+        Step(String text) {
+            this.text = text;
+        }
+    }
+
+    /** What the failed command has changed. */
+    enum Effect {
+        NONE(Advice.UNCHANGED),
+        EARLIER_STEPS("the earlier steps have taken effect"),
+        EARLIER_LINES("this line had no effect, but the earlier lines have run");
+
+        private final String text;
+
+        Effect(String text) {
+            this.text = text;
+        }
+    }
 
     private final String problem;
 
     /** What the command has or has not changed, if the message says so. */
-    private final @Nullable String effect;
+    private final @Nullable Effect effect;
 
     private final transient List<Endpoint> endpoints;
     private final @Nullable CommandExit commandExit;
+
+    /** The general step with which {@link #next} ends, if any. */
+    private final @Nullable Step last;
 
     public Failure(ErrorCode code, String problem) {
         this(code, problem, List.of());
     }
 
     public Failure(ErrorCode code, String problem, List<Endpoint> endpoints) {
-        this(code, problem, null, endpoints, List.of(), List.of(), null);
+        this(code, problem, null, endpoints, List.of(), List.of(), null, null);
     }
 
     private Failure(
             ErrorCode code,
             String problem,
-            @Nullable String effect,
+            @Nullable Effect effect,
             List<Endpoint> endpoints,
             List<String> details,
             List<String> next,
+            @Nullable Step last,
             @Nullable CommandExit commandExit) {
-        super(code, effect == null ? problem : problem + "; " + effect, details, next);
+        super(code, effect == null ? problem : problem + "; " + effect.text, details, next);
         this.problem = problem;
         this.effect = effect;
         this.endpoints = List.copyOf(endpoints);
+        this.last = last;
         this.commandExit = commandExit;
     }
 
@@ -72,34 +95,73 @@ public final class Failure extends CodedException {
         return problem;
     }
 
+    /** Returns the message, but without saying that nothing changed. */
+    public String reason() {
+        return effect == Effect.NONE ? problem : String.valueOf(getMessage());
+    }
+
     /** Returns a copy of this failure with another message. */
     public Failure withMessage(String text) {
-        return new Failure(code(), text, null, endpoints, details(), next(), commandExit);
+        return new Failure(code(), text, null, endpoints, details(), next(), last, commandExit);
     }
 
     /** Returns a copy of this failure whose message adds that nothing changed. */
     public Failure unchanged() {
-        return withEffect(Advice.UNCHANGED);
+        return withEffect(Effect.NONE);
     }
 
     /** If this failure says that nothing changed, returns a copy that says this instead. */
-    Failure correctEffect(String actual) {
-        return Advice.UNCHANGED.equals(effect) ? withEffect(actual) : this;
+    Failure correctEffect(Effect actual) {
+        return effect == Effect.NONE ? withEffect(actual) : this;
     }
 
-    private Failure withEffect(@Nullable String text) {
-        return new Failure(code(), problem, text, endpoints, details(), next(), commandExit);
+    private Failure withEffect(@Nullable Effect actual) {
+        return new Failure(code(), problem, actual, endpoints, details(), next(), last, commandExit);
     }
 
     /** Returns a copy of this failure with lines that explain the message. */
     public Failure withDetails(List<String> lines) {
-        return new Failure(code(), problem, effect, endpoints, lines, next(), commandExit);
+        return new Failure(code(), problem, effect, endpoints, lines, next(), last, commandExit);
     }
 
     /** Returns a copy of this failure that advises the user to take these steps. */
     public Failure withNext(String... steps) {
-        return new Failure(
-                code(), problem, effect, endpoints, details(), List.of(steps), commandExit);
+        return withSteps(List.of(steps), null);
+    }
+
+    /** Returns a copy of this failure with the steps of another. */
+    public Failure withNextOf(Failure other) {
+        return withSteps(other.next(), other.last);
+    }
+
+    /** Returns a copy of this failure with one more step. */
+    public Failure then(Step step) {
+        List<String> steps = new ArrayList<>(next());
+        steps.add(step.text);
+        return withSteps(steps, step);
+    }
+
+    boolean endsWith(Step step) {
+        return last == step;
+    }
+
+    /** If the steps end with this one, returns a copy that has {@code text} in its place. */
+    public Failure reword(Step step, String text) {
+        if (!endsWith(step)) {
+            return this;
+        }
+        List<String> steps = new ArrayList<>(next());
+        steps.set(steps.size() - 1, text);
+        return withSteps(steps, null);
+    }
+
+    /** Returns a copy of this failure whose suggested commands have the connection options. */
+    Failure addressed(SuggestedCommands commands) {
+        return withSteps(next().stream().map(commands::address).toList(), last);
+    }
+
+    private Failure withSteps(List<String> steps, @Nullable Step general) {
+        return new Failure(code(), problem, effect, endpoints, details(), steps, general, commandExit);
     }
 
     /**
@@ -110,7 +172,7 @@ public final class Failure extends CodedException {
     public Failure withExit(CommandExit exit) {
         return commandExit != null
                 ? this
-                : new Failure(code(), problem, effect, endpoints, details(), next(), exit);
+                : new Failure(code(), problem, effect, endpoints, details(), next(), last, exit);
     }
 
     int exit() {
@@ -120,32 +182,32 @@ public final class Failure extends CodedException {
     /** Converts the outcome of a failed request, and adds general advice for its error code. */
     public static Failure of(Outcome outcome) {
         Advice reported = WireText.advice(outcome.message());
-        return new Failure(
+        Failure failure = new Failure(
                 outcome.code(),
                 WireText.cause(outcome.message()),
-                WireText.saysUnchanged(outcome.message()) ? Advice.UNCHANGED : null,
+                WireText.saysUnchanged(outcome.message()) ? Effect.NONE : null,
                 outcome.causes().stream()
                         .map(c -> new Endpoint(c.endpoint().toString(), c.cause()))
                         .toList(),
                 List.of(),
-                reported.steps().isEmpty() ? advice(outcome.code()) : reported.steps(),
-                null);
+                reported.steps(), null, null);
+        return reported.steps().isEmpty() ? failure.withGeneralAdvice() : failure;
     }
 
-    private static List<String> advice(ErrorCode code) {
-        return switch (code) {
-            case UNREACHABLE -> List.of(CHECK_ENDPOINTS);
+    private Failure withGeneralAdvice() {
+        return switch (code()) {
+            case UNREACHABLE -> then(Step.CHECK_ENDPOINTS);
             case NO_LEADER, NO_QUORUM, NOT_LEADER, DEGRADED, WAIT_TIMED_OUT, DIVERGED ->
-                List.of("raftctl doctor");
-            case CORRUPT -> List.of("raftctl help recovery");
-            case UNKNOWN_OUTCOME -> List.of("check whether it took effect before you try again");
-            case PARTLY_DONE -> List.of("run this command again");
-            case BUSY, SESSION_EXPIRED -> List.of("try again");
-            case NO_SPACE -> List.of("raftctl leader transfer");
-            case STATE_FULL -> List.of("delete keys that you no longer need: raftctl kv del KEY");
-            case MISMATCH -> List.of("check that all your endpoints belong to the right cluster");
-            case REMOVED -> List.of("remove that node from your endpoints");
-            case DENIED -> List.of();
+                withNext("raftctl doctor");
+            case CORRUPT -> withNext("raftctl help recovery");
+            case UNKNOWN_OUTCOME -> withNext("check whether it took effect before you try again");
+            case PARTLY_DONE -> then(Step.RUN_AGAIN);
+            case BUSY, SESSION_EXPIRED -> withNext("try again");
+            case NO_SPACE -> withNext("raftctl leader transfer");
+            case STATE_FULL -> withNext("delete keys that you no longer need: raftctl kv del KEY");
+            case MISMATCH -> withNext("check that all your endpoints belong to the right cluster");
+            case REMOVED -> withNext("remove that node from your endpoints");
+            case DENIED -> this;
             case OK,
                     FAILED,
                     USAGE,
@@ -154,7 +216,7 @@ public final class Failure extends CodedException {
                     COMPARE_FAILED,
                     TOO_LARGE,
                     INVALID,
-                    INTERRUPTED -> List.of();
+                    INTERRUPTED -> this;
         };
     }
 
@@ -218,7 +280,7 @@ public final class Failure extends CodedException {
                     null,
                     List.of(),
                     coded.details(),
-                    coded.next(),
+                    coded.next(), null,
                     null);
         }
         if (e instanceof InvalidInputException input) {
@@ -261,15 +323,21 @@ public final class Failure extends CodedException {
     }
 
     /** Formats the failure as text: the message, the endpoints, the details and the advice. */
-    String text() {
+    public String text() {
         if (code() == ErrorCode.DENIED && details().isEmpty()) {
             // Every node gives the same reason, so the endpoints are not listed one by one.
             return TerminalText.escape(
                             Advice.join("raftctl: " + getMessage(), next().toArray(String[]::new)))
                     + (commandExit == CommandExit.NOT_STARTED ? "\n" + usualCode() : "");
         }
+        List<String> lines = new ArrayList<>(explanation());
+        lines.add(0, TerminalText.escape("raftctl: " + getMessage()));
+        return String.join("\n", lines);
+    }
+
+    /** Returns the escaped and indented lines that go below the message. */
+    public List<String> explanation() {
         List<String> lines = new ArrayList<>();
-        lines.add("raftctl: " + getMessage());
         endpoints.forEach(e -> lines.add("  " + e.endpoint() + "  " + e.cause()));
         details().forEach(detail -> lines.add("  " + detail));
         if (commandExit == CommandExit.NOT_STARTED) {
@@ -277,7 +345,7 @@ public final class Failure extends CodedException {
         }
         lines.addAll(TextPage.advice(next()));
         lines.replaceAll(TerminalText::escape);
-        return String.join("\n", lines);
+        return lines;
     }
 
     private String usualCode() {

@@ -29,10 +29,10 @@ public record SuggestedCommands(@Nullable String endpoints, String tls) {
     public static SuggestedCommands of(Globals globals) {
         // The endpoints are not parsed. Parsing could fail, and this code runs while another error
         // is being reported.
-        String typed = globals.endpointsOption();
+        String typed = globals.connection().endpointsOption();
         return new SuggestedCommands(
                 typed == null ? null : String.join(",", TypedText.items(typed)),
-                globals.contexts().typed() + globals.tls().typed());
+                globals.connection().contexts().typed() + globals.connection().tls().typed());
     }
 
     /**

@@ -18,14 +18,18 @@ public final class TlsOptions {
     /** The value of {@code --tls} that selects plain connections. */
     public static final String OFF = "off";
 
-    private final Globals globals;
+    private final Console console;
+    private final Invocation invocation;
+    private final ConnectionOptions connection;
     private @Nullable String directory;
     private @Nullable Path ca;
     private @Nullable Path certificate;
     private @Nullable Path key;
 
-    TlsOptions(Globals globals) {
-        this.globals = globals;
+    TlsOptions(Console console, Invocation invocation, ConnectionOptions connection) {
+        this.console = console;
+this.invocation = invocation;
+this.connection = connection;
     }
 
     void describe(Syntax syntax) {
@@ -85,7 +89,7 @@ public final class TlsOptions {
                 || key.toString().matches(".*\\.(key|pem)|/dev/.*")) {
             return null;
         }
-        List<String> words = globals.arguments();
+        List<String> words = invocation.arguments();
         for (int i = 0; i < words.size(); i++) {
             boolean separate = words.get(i).equals("--key") && i + 1 < words.size();
             if (separate || words.get(i).startsWith("--key=")) {
@@ -125,11 +129,11 @@ public final class TlsOptions {
     }
 
     private boolean isTyped() {
-        return isOnCommandLine() || globals.contexts().isExplicit();
+        return isOnCommandLine() || connection.contexts().isExplicit();
     }
 
     private @Nullable Path fileVariable(String name) {
-        String value = globals.console().environment().getOrDefault(name, "");
+        String value = console.environment().getOrDefault(name, "");
         return value.isEmpty() ? null : Path.of(value);
     }
 
@@ -165,7 +169,7 @@ public final class TlsOptions {
     }
 
     private String variable() {
-        return globals.console().environment().getOrDefault("RAFTCTL_TLS", "");
+        return console.environment().getOrDefault("RAFTCTL_TLS", "");
     }
 
     /**
@@ -173,9 +177,9 @@ public final class TlsOptions {
      * elsewhere. A context is a saved set of connection settings for one cluster.
      */
     private @Nullable ClusterContext source() {
-        boolean explicit = globals.contexts().isExplicit();
+        boolean explicit = connection.contexts().isExplicit();
         ClusterContext context =
-                directory == null && (explicit || variable().isEmpty()) ? globals.context() : null;
+                directory == null && (explicit || variable().isEmpty()) ? connection.context() : null;
         if (context == null || context.tls().isEmpty()) {
             return null;
         }
@@ -201,7 +205,7 @@ public final class TlsOptions {
     }
 
     private @Nullable Path defaultDirectory() {
-        Path config = globals.console().configDirectory();
+        Path config = console.configDirectory();
         return config != null && config.resolve("tls").toFile().exists()
                 ? config.resolve("tls")
                 : null;

@@ -41,7 +41,7 @@ public final class ClusterProbe implements Closeable {
     private final ClusterClient client;
 
     public ClusterProbe(Globals globals, Duration timeout) {
-        this(globals.client(timeout));
+        this(globals.clients().create(timeout));
     }
 
     /** Uses the given client, and closes it when the probe is closed. */
@@ -76,7 +76,7 @@ public final class ClusterProbe implements Closeable {
                                 .map(n -> new Failure.Endpoint(
                                         n.address(), String.valueOf(n.error())))
                                 .toList())
-                .withNext(Failure.CHECK_ENDPOINTS);
+                .then(Failure.Step.CHECK_ENDPOINTS);
     }
 
     /** Returns the current view of the cluster, even if no node answers. */

@@ -67,7 +67,7 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             ClusterView view = local
-                    ? ClusterView.ofNode(probe.ask(globals().endpoints().get(0).toString()), maxLag)
+                    ? ClusterView.ofNode(probe.ask(globals().connection().endpoints().get(0).toString()), maxLag)
                     : probe.checkService(probe.view(maxLag, timeout), timeout);
             if (nagios) {
                 globals().output().print(nagiosLine(view), json -> jsonFields(json, view));

@@ -23,9 +23,9 @@ final class ContextListCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ContextFile file = globals().contexts().file();
+        ContextFile file = globals().connection().contexts().file();
         Listing<ClusterContext> listing =
-                globals().output().listing(shape(globals().contexts().currentName()));
+                globals().output().listing(shape(globals().connection().contexts().currentName()));
         listing.add(file.all());
         listing.end();
         if (file.all().isEmpty()) {

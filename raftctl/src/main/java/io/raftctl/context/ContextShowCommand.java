@@ -35,30 +35,30 @@ final class ContextShowCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         if (name != null) {
-            globals().contexts().accept(name);
+            globals().connection().contexts().accept(name);
         }
-        ClusterContext context = globals().context();
-        TlsFiles tls = globals().tls().files();
+        ClusterContext context = globals().connection().context();
+        TlsFiles tls = globals().connection().tls().files();
         globals()
                 .output()
                 .print(new Choice(
                         context == null ? null : context.name(),
-                        globals().endpoints().stream().map(Endpoint::toString).toList(),
+                        globals().connection().endpoints().stream().map(Endpoint::toString).toList(),
                         source(),
                         tls == null ? null : Objects.toString(tls.certificate(), null),
                         context == null ? null : context.color(),
-                        globals().production() != null));
+                        globals().connection().production() != null));
         return 0;
     }
 
     private String source() {
-        ClusterContext source = globals().endpointsSource();
+        ClusterContext source = globals().connection().endpointsSource();
         if (source != null) {
             return source.file().toString();
         }
-        return globals().hasEndpoints()
+        return globals().connection().hasEndpoints()
                 ? "--endpoints"
-                : globals().hasAddresses() ? "RAFTCTL_ENDPOINTS" : "default";
+                : globals().connection().hasAddresses() ? "RAFTCTL_ENDPOINTS" : "default";
     }
 
     private record Row(String field, @Nullable String value) {}

@@ -33,12 +33,12 @@ final class ContextUseCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (globals().isNested()) {
+        if (globals().invocation().isNested()) {
             throw Failure.usage("a shell keeps the context that it started with")
                     .withNext("add --context " + ShellWord.of(name)
                             + " to a command, or to raftctl shell");
         }
-        ContextFile file = globals().contexts().file();
+        ContextFile file = globals().connection().contexts().file();
         ClusterContext context = file.get(name);
         boolean unchanged = file.current().equals(name);
         if (!unchanged) {
@@ -46,7 +46,7 @@ final class ContextUseCommand extends Verb implements Callable<Integer> {
                 out.write(file.withCurrent(name).getBytes(UTF_8));
                 out.publish();
             }
-            globals().changed();
+            globals().invocation().changed();
         }
         String result = context == null
                 ? "No context is current now"

@@ -126,7 +126,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
                                     + " 7 Locks"))
                     .withNext("--view 1");
         }
-        if (replay != null && (record != null || globals().hasEndpoints())) {
+        if (replay != null && (record != null || globals().connection().hasEndpoints())) {
             String other = record != null ? "--record" : "--endpoints";
             throw Failure.usage("--replay cannot be used with " + other).withNext("omit " + other);
         }
@@ -140,7 +140,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
     }
 
     private void checkTerminal() {
-        if (globals().isNested()) {
+        if (globals().invocation().isNested()) {
             throw Failure.usage("the dashboard cannot run inside raftctl shell")
                     .withNext("dashboard --once, or leave the shell first");
         }
@@ -159,7 +159,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
     }
 
     private DashboardRunner runner(@Nullable Playback playback, long refreshMs) {
-        ClusterContext context = playback == null ? globals().context() : null;
+        ClusterContext context = playback == null ? globals().connection().context() : null;
         DashboardOptions options = new DashboardOptions(
                 readonly || playback != null,
                 ascii || !terminal().isUtf8(),
@@ -173,7 +173,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
     }
 
     private int showCluster() {
-        globals().endpoints();
+        globals().connection().endpoints();
         DashboardRunner runner = runner(null, refresh.toMillis());
         if (once) {
             return printOnce(runner);

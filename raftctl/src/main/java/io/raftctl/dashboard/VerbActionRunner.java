@@ -1,5 +1,9 @@
 package io.raftctl.dashboard;
 
+import io.raftctl.output.TextPage;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Invocation;
+import io.raftd.text.TerminalText;
 import io.raftctl.cli.Console;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.VerbThread;
@@ -74,7 +78,7 @@ final class VerbActionRunner implements ActionRunner, Closeable {
 
     @Override
     public @Nullable String production() {
-        return globals.production();
+        return globals.connection().production();
     }
 
     private void submit(Action action, boolean planned) {
@@ -85,15 +89,15 @@ final class VerbActionRunner implements ActionRunner, Closeable {
                     action,
                     planned,
                     ErrorCode.BUSY.exit(),
-                    List.of("too many requests in progress; nothing changed"));
+                    List.of(), List.of(), new Problem(ErrorCode.BUSY.cause(), List.of()));
             answers.offer(new UiEvent.Answered(busy));
         }
     }
 
     private void run(Action action, boolean planned) {
-        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        Results results = new Results();
         String[] words = words(action, planned).toArray(String[]::new);
-        VerbThread verb = new VerbThread(() -> run(output, words));
+        VerbThread verb = new VerbThread(() -> run(results, words));
         verb.start();
         try {
             verb.join(timeout.toMillis());
@@ -102,11 +106,11 @@ final class VerbActionRunner implements ActionRunner, Closeable {
                 verb.join(EXIT_TIMEOUT.toMillis());
             }
             int exit = verb.isAlive() ? ErrorCode.UNKNOWN_OUTCOME.exit() : verb.exit();
-            answers.put(new UiEvent.Answered(new Answer(action, planned, exit, lines(output))));
+            answers.put(new UiEvent.Answered(results.answer(action, planned, exit)));
         } catch (InterruptedException leaving) {
             abort(verb);
             if (!planned) {
-                lines(output).forEach(globals::say);
+                results.transcript().forEach(globals::say);
             }
         }
     }
@@ -121,19 +125,52 @@ final class VerbActionRunner implements ActionRunner, Closeable {
         }
     }
 
-    private int run(ByteArrayOutputStream output, String... words) {
+    private int run(Results results, String... words) {
         Map<String, String> environment = new HashMap<>(globals.console().environment());
         environment.keySet().removeIf(name -> name.matches("RAFTCTL_(STDIN|STDOUT|STDERR)_TTY"));
         Console console = new Console(
                 new ByteArrayInputStream(new byte[0]),
-                output,
-                new PrintStream(output, true, StandardCharsets.UTF_8),
+                results.output,
+                new PrintStream(results.output, true, StandardCharsets.UTF_8),
                 environment);
-        return globals.runner().runNested(globals, console, "", words);
+        return globals.runner().runObserved(globals, console, results, words);
     }
 
-    private static List<String> lines(ByteArrayOutputStream output) {
-        return output.toString(StandardCharsets.UTF_8).lines().toList();
+    /** Collects what a command prints and reports on its own thread. */
+    private static final class Results implements Invocation.Listener {
+        private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+        private List<TextPage.Line> page = List.of();
+        private @Nullable Failure failure;
+
+        @Override
+        public synchronized void printed(TextPage printed) {
+            page = printed.lines();
+        }
+
+        @Override
+        public synchronized void failed(Failure reported) {
+            failure = reported;
+        }
+
+        synchronized Answer answer(Action action, boolean planned, int exit) {
+            Problem problem = failure == null
+                    ? null
+                    : new Problem(TerminalText.escape(failure.reason()), failure.reword(Failure.Step.RUN_AGAIN, "try again").explanation());
+            return new Answer(action, planned, exit, lines(), page, problem);
+        }
+
+        /** Returns the output and the error, as a terminal would show them. */
+        synchronized List<String> transcript() {
+            List<String> all = new ArrayList<>(lines());
+            if (failure != null) {
+                all.addAll(failure.text().lines().toList());
+            }
+            return all;
+        }
+
+        private List<String> lines() {
+            return output.toString(StandardCharsets.UTF_8).lines().toList();
+        }
     }
 
     /** Returns the raftctl arguments for an action. */

@@ -75,7 +75,7 @@ final class BundleCollector implements Closeable {
         this.globals = globals;
         this.timeout = timeout;
         this.patience = timeout.multipliedBy(TIMEOUTS / 2);
-        globals.preferDialTimeout(patience);
+        globals.connection().preferDialTimeout(patience);
         this.probe = new ClusterProbe(globals, timeout);
     }
 

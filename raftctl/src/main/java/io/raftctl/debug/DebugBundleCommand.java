@@ -56,7 +56,7 @@ final class DebugBundleCommand extends Verb implements Callable<Integer> {
             byte[] archive = bundle.archive();
             out.write(archive);
             out.publish();
-            globals().changed();
+            globals().invocation().changed();
             globals()
                     .output()
                     .print(

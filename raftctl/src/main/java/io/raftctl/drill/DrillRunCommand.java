@@ -95,7 +95,7 @@ final class DrillRunCommand extends Verb implements Callable<Integer> {
 
     private void cleanUp(Path clusterDir, boolean existed) {
         if (keep && Playground.exists(clusterDir)) {
-            globals().changed();
+            globals().invocation().changed();
             globals().say("The cluster stays in " + clusterDir);
             globals().say("  next: " + Playground.command(clusterDir, "status"));
             globals().say("  to delete it: " + Playground.command(clusterDir, "destroy"));

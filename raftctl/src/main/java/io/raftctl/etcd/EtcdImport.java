@@ -30,13 +30,13 @@ record EtcdImport(Globals globals, EtcdSource source, ImportTarget target) {
             KeyComparison comparison = compare("Checking", this::checkSize);
             if (!dryRun && !comparison.isComplete()) {
                 if (comparison.different.count() > 0) {
-                    globals.confirm(
+                    globals.confirmation().ask(
                             "Overwrite " + comparison.different + " in raftd?",
                             comparison.lines().toArray(String[]::new));
                 }
                 comparison.leases.forEach(id -> target.keepLease(id, source.ttlMs(id)));
                 copy(checked);
-                globals.changed();
+                globals.invocation().changed();
                 comparison = verify();
             }
             return new ImportReport(
@@ -121,16 +121,13 @@ record EtcdImport(Globals globals, EtcdSource source, ImportTarget target) {
         }
     }
 
-    private Failure explain(Failure failure) {
-        List<String> next = new ArrayList<>(failure.next());
-        Collections.replaceAll(
-                next,
-                Failure.CHECK_ENDPOINTS,
-                "check the network, and name raftd's nodes with --to");
+    private Failure explain(Failure cause) {
+        Failure failure = cause.reword(Failure.Step.CHECK_ENDPOINTS, "check the network, and name raftd's nodes with --to");
         if (target.written() == 0) {
-            return failure.withNext(next.toArray(String[]::new));
+            return failure;
         }
-        globals.changed();
+        globals.invocation().changed();
+        List<String> next = new ArrayList<>(failure.next());
         next.add("run this command again to continue");
         return new Failure(
                         ErrorCode.PARTLY_DONE,

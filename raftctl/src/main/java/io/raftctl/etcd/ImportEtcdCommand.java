@@ -54,9 +54,9 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
         Globals globals = globals();
         KeyRange range = KeyRange.prefix(prefix.getBytes(UTF_8));
         try (EtcdConnection etcd = new EtcdConnection(
-                        options.reach(globals.timeout(TIMEOUT), globals.dialTimeout()),
+                        options.reach(globals.timeout(TIMEOUT), globals.connection().dialTimeout()),
                         options.login(globals.console().environment()));
-                ClusterClient client = globals.client(TIMEOUT);
+                ClusterClient client = globals.clients().create(TIMEOUT);
                 ImportTarget target = new ImportTarget(client, range)) {
             ImportReport report =
                     new EtcdImport(globals, new EtcdSource(etcd, range), target).run(dryRun);

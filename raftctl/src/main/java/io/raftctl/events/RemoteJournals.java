@@ -32,7 +32,7 @@ final class RemoteJournals implements Journals {
 
     /** Creates a reader with one timeout for the first poll and another for later polls. */
     RemoteJournals(Globals globals, Duration first, Duration laterTimeout) {
-        this.client = globals.client();
+        this.client = globals.clients().create();
         this.timeout = first;
         this.laterTimeout = laterTimeout;
     }

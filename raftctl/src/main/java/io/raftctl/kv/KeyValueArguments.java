@@ -46,7 +46,7 @@ public final class KeyValueArguments {
     public ByteString value(Globals globals) {
         if (text == null && file == null && key.indexOf('=') > 0) {
             throw Failure.usage("VALUE is missing; put a space, not '=', between KEY and VALUE")
-                    .withNext(withKeySplit(globals.arguments()));
+                    .withNext(withKeySplit(globals.invocation().arguments()));
         }
         if ((text == null) == (file == null)) {
             throw Failure.usage(

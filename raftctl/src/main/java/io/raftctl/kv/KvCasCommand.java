@@ -70,7 +70,7 @@ final class KvCasCommand extends Verb implements Callable<Integer> {
             throw Failure.usage("--expect-revision " + expected.revision + " is less than 1")
                     .withNext("use --absent for a key that must not exist");
         }
-        try (ClusterClient client = globals().client()) {
+        try (ClusterClient client = globals().clients().create()) {
             CompareAndSet cas = expected.of(arguments.key()).build();
             Outcome outcome = fence.write(
                     globals(),

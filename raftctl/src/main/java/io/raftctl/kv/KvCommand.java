@@ -85,7 +85,7 @@ public final class KvCommand extends VerbGroup {
         if (!outcome.ok()) {
             throw KvFailures.ofWrite(outcome);
         }
-        globals.changed();
+        globals.invocation().changed();
         return outcome.response().getWritten();
     }
 

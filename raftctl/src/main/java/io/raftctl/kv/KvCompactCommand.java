@@ -43,7 +43,7 @@ final class KvCompactCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         KvCommand.revision("REVISION", revision);
-        try (ClusterClient client = globals().client()) {
+        try (ClusterClient client = globals().clients().create()) {
             KvRequests requests = new KvRequests(globals(), client);
             // Ask for the changes of an arbitrary key, because every such response includes the
             // oldest and the newest revision of the history.
@@ -80,7 +80,7 @@ final class KvCompactCommand extends Verb implements Callable<Integer> {
             globals().output().print("unchanged", members(false, rejection.getRevision()));
         } else {
             Failure.check(outcome);
-            globals().changed();
+            globals().invocation().changed();
             globals()
                     .output()
                     .print("The history begins at revision " + revision, members(true, revision));

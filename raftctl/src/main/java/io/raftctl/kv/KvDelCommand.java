@@ -51,7 +51,7 @@ final class KvDelCommand extends Verb implements Callable<Integer> {
         if (!prefix && (force || dryRun)) {
             throw Failure.usage((force ? "--force" : "--dry-run") + " needs --prefix");
         }
-        try (ClusterClient client = globals().client()) {
+        try (ClusterClient client = globals().clients().create()) {
             if (prefix) {
                 new PrefixDeletion(new KvRequests(globals(), client), key)
                         .run(fence, force, dryRun);

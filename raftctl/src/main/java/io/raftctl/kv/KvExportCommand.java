@@ -50,7 +50,7 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
                 .setKeys(KvRequests.prefix(prefix))
                 .setHold(true)
                 .setRevision(at == null ? 0 : KvCommand.revision("--at", at));
-        try (ClusterClient client = globals().client()) {
+        try (ClusterClient client = globals().clients().create()) {
             KvRequests requests = new KvRequests(globals(), client);
             TxnResult.OpResult page = requests.range(range, false);
             range.setRevision(at == null ? page.getRevision() : at);

@@ -66,7 +66,7 @@ final class KvGetCommand extends Verb implements Callable<Integer>, Consumer<Lon
             throw Failure.usage("--raw cannot be used with JSON output")
                     .withNext("omit --raw; valueBase64 has the exact bytes");
         }
-        try (ClusterClient client = globals().client()) {
+        try (ClusterClient client = globals().clients().create()) {
             KeyValue kv = at == null
                     ? current(client)
                     : new KvRequests(globals(), client)

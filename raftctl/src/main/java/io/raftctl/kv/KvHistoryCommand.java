@@ -47,7 +47,7 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
             throw Failure.usage(enable ? "KEY cannot be used with --enable" : "KEY is missing")
                     .withNext("raftctl kv history " + (enable ? "--enable" : "KEY"));
         }
-        try (ClusterClient client = globals().client()) {
+        try (ClusterClient client = globals().clients().create()) {
             KvRequests requests = new KvRequests(globals(), client);
             if (key == null) {
                 enable(requests);
@@ -64,7 +64,7 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
             Request.Builder request = Request.newBuilder();
             request.getHistoryBuilder().setEnable(HistoryOp.Enable.getDefaultInstance());
             requests.written(requests.client().call(request.build(), ByteString.EMPTY));
-            globals().changed();
+            globals().invocation().changed();
         }
         globals()
                 .output()

@@ -61,13 +61,13 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (InputFile.isStream(path)
-                && (globals().console().isTerminal("STDIN") || globals().isScriptOnStdin())) {
+                && (globals().console().isTerminal("STDIN") || globals().invocation().isScriptOnStdin())) {
             throw Failure.usage("standard input is not a file of keys")
                     .withNext("raftctl kv import FILE");
         }
         InputFile input = new InputFile(path, globals().console().in());
         try (ImportFile file = new ImportFile();
-                ClusterClient client = globals().client()) {
+                ClusterClient client = globals().clients().create()) {
             file.load(input);
             KvRequests requests = new KvRequests(globals(), client);
             Pass planned = new Pass(requests);

@@ -75,7 +75,7 @@ final class KvIncrCommand extends Verb implements Callable<Integer>, ParserSetti
     public Integer call() {
         checkKey();
         long by = amount();
-        try (ClusterClient client = globals().client()) {
+        try (ClusterClient client = globals().clients().create()) {
             Request.Builder increment = Request.newBuilder()
                     .setIncrement(
                             Increment.newBuilder().setKey(KvCommand.key(key)).setBy(by));

@@ -18,7 +18,7 @@ record KvPlan(String now, String after) {
     }
 
     void confirm(Globals globals, String question) {
-        globals.confirm(question, lines());
+        globals.confirmation().ask(question, lines());
     }
 
     /** Prints the plan as the result of a dry run. */

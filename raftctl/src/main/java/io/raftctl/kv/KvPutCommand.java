@@ -42,7 +42,7 @@ final class KvPutCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (ClusterClient client = globals().client()) {
+        try (ClusterClient client = globals().clients().create()) {
             long revision = put(client, arguments.key(), arguments.value(globals()));
             globals()
                     .output()

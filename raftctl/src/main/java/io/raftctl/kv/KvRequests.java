@@ -60,7 +60,7 @@ record KvRequests(Globals globals, ClusterClient client) {
                         globals, client, Request.newBuilder().setTxn(txn), ByteString.EMPTY))
                 .getTxn();
         if (!result.hasFailedCompare()) {
-            globals.changed();
+            globals.invocation().changed();
         }
         return result;
     }

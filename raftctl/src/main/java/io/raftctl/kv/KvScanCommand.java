@@ -67,7 +67,7 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
             throw Failure.usage("--limit " + limit + " is less than 1")
                     .withNext("omit --limit to list all keys");
         }
-        try (ClusterClient client = globals().client()) {
+        try (ClusterClient client = globals().clients().create()) {
             Listing<KeyValue> listing = globals().output().listing(SHAPE);
             long left = limit;
             ByteString after = ByteString.EMPTY;

@@ -73,7 +73,7 @@ final class KvTxnCommand extends Verb implements Callable<Integer> {
             throw Failure.usage("the transaction is empty; kv txn does not read standard input")
                     .withNext("add --put KEY VALUE, --del KEY, --expect KEY VALUE or --absent KEY");
         }
-        try (ClusterClient client = globals().client()) {
+        try (ClusterClient client = globals().clients().create()) {
             KvRequests requests = new KvRequests(globals(), client);
             TxnResult result =
                     txn.getThenCount() == 0 ? requests.read(txn) : requests.write(fence, txn);

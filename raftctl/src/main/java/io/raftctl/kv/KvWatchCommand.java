@@ -117,7 +117,7 @@ final class KvWatchCommand extends Verb implements Callable<Integer> {
             new PlaceKeeper(globals(), file).awaitFormer();
             saved = file.read();
         }
-        try (RaftdClient client = globals().raftdClient()) {
+        try (RaftdClient client = globals().clients().api()) {
             WatchReader reader = new WatchReader(globals(), client, prefix, handler);
             if (saved != null) {
                 reader.resume(saved);
@@ -136,7 +136,7 @@ final class KvWatchCommand extends Verb implements Callable<Integer> {
      */
     @Override
     protected List<String> userCommand() {
-        List<String> words = globals().arguments();
+        List<String> words = globals().invocation().arguments();
         int start = words.indexOf("--") + 1;
         if (start == words.size()) {
             throw Failure.usage("CMD is missing after --").withNext("name a command, or omit --");

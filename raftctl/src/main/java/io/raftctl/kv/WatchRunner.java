@@ -109,7 +109,7 @@ final class WatchRunner implements WatchHandler {
             file.storeValue(notice.value());
             file.prepare(after);
         }
-        globals.changed();
+        globals.invocation().changed();
         ChildCommand.Result result =
                 command.run(signals, file == null ? notice.value() : new byte[0]);
         if (result.status() == 0 && file != null) {

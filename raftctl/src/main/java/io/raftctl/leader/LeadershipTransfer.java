@@ -54,7 +54,7 @@ final class LeadershipTransfer {
                 warnOfHigherPriority(view, target);
             } else {
                 Transferred done = check(probe.client().transfer(target), view, target);
-                globals.changed();
+                globals.invocation().changed();
                 print(List.of(done.getLeader()), true, done.getLeader(), done.getTerm());
                 explain(done.getLeader() + " leads now, in term " + done.getTerm());
                 warnOfHigherPriority(view, done.getLeader());

@@ -54,7 +54,7 @@ public final class LeasesCommand extends VerbGroup implements Callable<Integer> 
 
     @Override
     public Integer call() {
-        try (ClusterClient client = globals().client()) {
+        try (ClusterClient client = globals().clients().create()) {
             LeasePages pages = new LeasePages(client);
             if (id == null) {
                 Listing<LeaseList.Entry> listing = globals()

@@ -61,10 +61,10 @@ final class LeasesRevokeCommand extends Verb implements Callable<Integer> {
                     .withNext("name a lease from 'raftctl leases', or give --empty or --owner");
         }
         List<Long> named = ids.stream().map(LeasePages::parseId).distinct().toList();
-        try (ClusterClient client = globals().client()) {
+        try (ClusterClient client = globals().clients().create()) {
             List<LeaseList.Entry> chosen = choose(new LeasePages(client), named);
             if (!dryRun && !chosen.isEmpty()) {
-                globals().confirm("Revoke " + describe(chosen) + "?");
+                globals().confirmation().ask("Revoke " + describe(chosen) + "?");
                 chosen = revoke(chosen, client.cluster());
             }
             print(chosen);
@@ -91,7 +91,7 @@ final class LeasesRevokeCommand extends Verb implements Callable<Integer> {
     private List<LeaseList.Entry> revoke(List<LeaseList.Entry> leases, @Nullable UUID cluster) {
         List<LeaseList.Entry> revoked = new ArrayList<>();
         try (AsyncClient client = new AsyncClient(
-                        globals().reach(Globals.REQUEST_TIMEOUT), cluster, new ClusterMemory());
+                        globals().clients().reach(Globals.REQUEST_TIMEOUT), cluster, new ClusterMemory());
                 ProgressReporter progress = globals().progress()) {
             for (int from = 0; from < leases.size(); from += AT_ONCE) {
                 Failure.checkInterrupted();
@@ -105,7 +105,7 @@ final class LeasesRevokeCommand extends Verb implements Callable<Integer> {
                     Outcome outcome = sent.get(i).join();
                     if (outcome.ok()) {
                         revoked.add(batch.get(i));
-                        globals().changed();
+                        globals().invocation().changed();
                     } else if (outcome.code() != ErrorCode.NOT_FOUND
                             && outcome.code() != ErrorCode.COMPARE_FAILED) {
                         failed = outcome;

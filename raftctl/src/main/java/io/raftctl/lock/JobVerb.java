@@ -93,7 +93,7 @@ abstract class JobVerb extends Verb implements Callable<Integer> {
      * option or for the lock's name.
      */
     private void checkSeparator() {
-        List<String> words = globals().arguments();
+        List<String> words = globals().invocation().arguments();
         int start = words.size() - command.size();
         int separator = words.indexOf("--");
         if (separator < 0

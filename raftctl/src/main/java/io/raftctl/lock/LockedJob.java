@@ -61,7 +61,7 @@ final class LockedJob implements AutoCloseable {
         this.signals = signals;
         program = words.get(0);
         command = new ChildCommand(globals, words, times.grace());
-        client = globals.raftdClient();
+        client = globals.clients().api();
     }
 
     String name() {
@@ -209,7 +209,7 @@ final class LockedJob implements AutoCloseable {
                     "RAFTCTL_LOCK_FENCE",
                     client.cluster().orElseThrow() + ":" + Long.toHexString(lock.id()));
         }
-        globals.changed();
+        globals.invocation().changed();
         return command.run(signals, () -> times.left(lock));
     }
 
@@ -227,7 +227,7 @@ final class LockedJob implements AutoCloseable {
         }
         // Inside "raftctl shell", a signal must end the whole script. So return the signal's exit
         // code even if the command handled the signal and succeeded.
-        return result.signalled() && result.status() == 0 && globals.isNested()
+        return result.signalled() && result.status() == 0 && globals.invocation().isNested()
                 ? signals.exit()
                 : result.status();
     }

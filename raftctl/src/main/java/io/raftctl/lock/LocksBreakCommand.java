@@ -61,7 +61,7 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (RaftdClient client = globals().raftdClient()) {
+        try (RaftdClient client = globals().clients().api()) {
             List<KeyItem> queue = new ArrayList<>(client.lockQueue(name));
             // If an earlier "locks break" is not finished, act on the same holder again. The next
             // holder must not lose the lock as well.
@@ -84,7 +84,7 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
             // lease, so a wait for it might never end.
             boolean waits = !force && holder.pid() != null && key.lease() != 0;
             globals()
-                    .confirm(
+                    .confirmation().ask(
                             "Break lock '" + name + "'? "
                                     + (waits
                                             ? "Its command will be stopped."
@@ -120,7 +120,7 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
                     .unchanged()
                     .withNext("raftctl locks");
         }
-        globals().changed();
+        globals().invocation().changed();
     }
 
     private void awaitStop(RaftdClient client, LockOwner holder) {

@@ -45,7 +45,7 @@ public final class LocksCommand extends VerbGroup implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (RaftdClient client = globals().raftdClient()) {
+        try (RaftdClient client = globals().clients().api()) {
             String wanted = name;
             if (wanted == null) {
                 list(LockQueue.of(client.list(Keys.prefix(LockKeys.PREFIX)).items()));

@@ -95,11 +95,11 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
             RebuildDocument document = new RebuildDocument(plan, dryRun);
             if (!plan.inProgress() && !dryRun) {
                 globals()
-                        .confirm(
+                        .confirmation().ask(
                                 "Drop the log of " + plan.node() + " in " + directory + "?",
                                 document.consequences().toArray(String[]::new));
                 Interrupts.holdOff(log::drop);
-                globals().changed();
+                globals().invocation().changed();
             }
             globals().output().print(document);
             if (plan.inProgress() && !globals().format().isJson()) {

@@ -48,11 +48,11 @@ final class LogRepairCommand extends Verb implements Callable<Integer> {
             TornTail torn = plan.torn();
             if (torn != null && !dryRun) {
                 globals()
-                        .confirm(
+                        .confirmation().ask(
                                 "Cut off the torn write? It was never acknowledged.",
                                 consequences(torn).toArray(String[]::new));
                 Interrupts.holdOff(log::cut);
-                globals().changed();
+                globals().invocation().changed();
             }
             globals().output().print(new RepairDocument(plan.node(), torn, dryRun));
             if (torn == null && !globals().format().isJson()) {

@@ -157,7 +157,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        String key = prefix == null ? globals().tls().takeStoreKey() : null;
+        String key = prefix == null ? globals().connection().tls().takeStoreKey() : null;
         if (key != null) {
             prefix = key.getBytes(StandardCharsets.UTF_8);
         }

@@ -85,7 +85,7 @@ public final class ChangeRequester implements Closeable {
     /** Shows the result of a dry run, asks the user to confirm, and then calls {@link #execute}. */
     int confirmAndExecute(
             ChangeMembers.Builder change, ChangeDescription description, String question) {
-        if (options.isDryRun() || globals.isConfirmed()) {
+        if (options.isDryRun() || globals.confirmation().isGiven()) {
             return execute(change, description);
         }
         MembersChanged plan = plan(change);
@@ -100,7 +100,7 @@ public final class ChangeRequester implements Closeable {
 
     /** Shows the plan and asks the question, unless {@code --yes} was given. */
     void confirm(ChangeDescription description, MembersChanged plan, String question) {
-        globals.confirm(question, description.plan(plan).toArray(String[]::new));
+        globals.confirmation().ask(question, description.plan(plan).toArray(String[]::new));
     }
 
     /**
@@ -207,7 +207,7 @@ public final class ChangeRequester implements Closeable {
         MembersChanged result =
                 Failure.check(client.changeMembers(change.build())).response().getMembersChanged();
         if (!change.getDryRun() && !result.getUnchanged()) {
-            globals.changed();
+            globals.invocation().changed();
         }
         return result;
     }

@@ -32,10 +32,10 @@ final class EndpointAdvice {
                 .map(NodeView::address)
                 .filter(address -> !remaining.contains(address))
                 .toList();
-        List<Endpoint> given = globals.endpoints();
+        List<Endpoint> given = globals.connection().endpoints();
         if (!remaining.isEmpty() && overlap(given, gone) && !overlap(given, remaining)) {
             globals.say("None of your endpoints is a member any more");
-            ClusterContext source = globals.endpointsSource();
+            ClusterContext source = globals.connection().endpointsSource();
             String step = source == null || source.name() == null
                     ? "export RAFTCTL_ENDPOINTS="
                     : "in " + source.source() + ", set endpoints to ";

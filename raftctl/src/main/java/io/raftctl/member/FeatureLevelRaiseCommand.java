@@ -33,7 +33,7 @@ final class FeatureLevelRaiseCommand extends Verb implements Callable<Integer> {
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             MembersChanged result = changes.plan(change);
             if (!result.getUnchanged() && !changes.isDryRun()) {
-                globals().confirm("Raise the feature level to " + LEVEL + "?", FINAL);
+                globals().confirmation().ask("Raise the feature level to " + LEVEL + "?", FINAL);
                 result = changes.request(change);
             }
             print(result, changes.isDryRun());

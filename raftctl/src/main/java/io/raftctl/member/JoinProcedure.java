@@ -114,12 +114,8 @@ final class JoinProcedure implements Closeable {
         }
         List<String> details = new ArrayList<>(cause.details());
         details.add(0, cause.problem());
-        List<String> next =
-                new ArrayList<>(cause.code() == ErrorCode.REFUSED ? cause.next() : List.of());
-        next.add("run this command again");
-        return new Failure(ErrorCode.PARTLY_DONE, names + state, cause.endpoints())
-                .withDetails(details)
-                .withNext(next.toArray(String[]::new));
+        Failure failure = new Failure(ErrorCode.PARTLY_DONE, names + state, cause.endpoints()).withDetails(details);
+        return (cause.code() == ErrorCode.REFUSED ? failure.withNextOf(cause) : failure).then(Failure.Step.RUN_AGAIN);
     }
 
     @Override

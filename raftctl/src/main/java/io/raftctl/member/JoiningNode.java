@@ -42,7 +42,7 @@ record JoiningNode(Endpoint address, Status status) {
         Status reported = isBehindTunnel(view) ? reported(view, address) : null;
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
         ClientOptions reach = new ClientOptions(
-                List.of(address), timeout, globals.dialTimeout(), globals.tls().credentials());
+                List.of(address), timeout, globals.connection().dialTimeout(), globals.connection().tls().credentials());
         try (ClusterClient client = new ClusterClient(reach)) {
             Outcome outcome =
                     client.ask(address.toString(), QUERY, reported == null ? timeout : BRIEFLY);

@@ -52,7 +52,7 @@ final class LeaderlessAddressUpdate implements Closeable {
                 places.add(new Place(member, Endpoint.parse(status.getAddress())));
             }
         }
-        client = globals.clientAt(places.stream().map(Place::address).toList());
+        client = globals.clients().at(places.stream().map(Place::address).toList());
     }
 
     /** Returns a client that uses the members' actual addresses. */
@@ -90,7 +90,7 @@ final class LeaderlessAddressUpdate implements Closeable {
                         .setMemberMoved(MemberMoved.newBuilder().setMember(member))
                         .build());
         if (outcome.ok()) {
-            globals.changed();
+            globals.invocation().changed();
         } else {
             globals.say(to.member.name() + " did not accept the address of " + other.member.name()
                     + ": " + outcome.message());

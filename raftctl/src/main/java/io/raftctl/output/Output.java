@@ -1,5 +1,6 @@
 package io.raftctl.output;
 
+import org.jspecify.annotations.Nullable;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,11 +15,17 @@ public final class Output {
     private final OutputFormat format;
     private final TextStyle style;
     private boolean indivisible;
+    private @Nullable Consumer<TextPage> observer;
 
     public Output(OutputStream stream, OutputFormat format, TextStyle style) {
         this.stream = new BufferedOutputStream(stream);
         this.format = format;
         this.style = style;
+    }
+
+    /** Shows each document's page of text to the observer, after it is printed. */
+    public void observe(Consumer<TextPage> observer) {
+        this.observer = observer;
     }
 
     public OutputFormat format() {
@@ -42,6 +49,9 @@ public final class Output {
             TextPage page = new TextPage(style);
             document.text(page);
             write(page.toString());
+            if (observer != null) {
+                observer.accept(page);
+            }
         }
         flush();
     }

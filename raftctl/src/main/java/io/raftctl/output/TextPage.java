@@ -1,5 +1,7 @@
 package io.raftctl.output;
 
+import java.util.Map;
+import java.util.HashMap;
 import io.raftd.text.TerminalText;
 
 import java.util.ArrayList;
@@ -9,6 +11,12 @@ import java.util.List;
 public final class TextPage {
     private final StringBuilder text = new StringBuilder();
     private final TextStyle style;
+
+    /** The tones of the lines that have one, by the line's offset in the text. */
+    private final Map<Integer, Tone> tones = new HashMap<>();
+
+    /** A line, and the tone of its first word. */
+    public record Line(Tone tone, String text) {}
 
     public TextPage(TextStyle style) {
         this.style = style;
@@ -22,6 +30,7 @@ public final class TextPage {
 
     /** Adds a line that starts with a coloured word. */
     public TextPage line(Tone tone, String word, String rest) {
+        tones.put(text.length(), tone);
         String safe = TerminalText.escape(word);
         text.append(style.color() ? tone.of(safe) : safe);
         return line(rest);
@@ -50,6 +59,16 @@ public final class TextPage {
     public <T> TextPage table(List<Column<T>> columns, List<T> rows) {
         text.append(new Table<>(columns, style).render(rows));
         return this;
+    }
+
+    public List<Line> lines() {
+        List<Line> lines = new ArrayList<>();
+        int offset = 0;
+        for (String line : toString().lines().toList()) {
+            lines.add(new Line(tones.getOrDefault(offset, Tone.PLAIN), line));
+            offset += line.length() + 1;
+        }
+        return lines;
     }
 
     public TextStyle style() {

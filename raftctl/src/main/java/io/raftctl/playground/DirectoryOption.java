@@ -60,7 +60,7 @@ public final class DirectoryOption {
     /** Prints {@code result} if something changed. Otherwise prints "unchanged" and the reason. */
     void print(boolean changed, String result, String reason) {
         if (changed) {
-            globals.get().changed();
+            globals.get().invocation().changed();
         }
         globals.get()
                 .output()

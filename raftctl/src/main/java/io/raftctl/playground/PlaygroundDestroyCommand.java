@@ -27,7 +27,7 @@ final class PlaygroundDestroyCommand extends Verb implements Callable<Integer> {
         boolean exists = Playground.exists(directory.path());
         if (exists) {
             globals()
-                    .confirm("Destroy the playground in " + directory.path()
+                    .confirmation().ask("Destroy the playground in " + directory.path()
                             + "? All its data is lost.");
             directory.open().destroy();
         }

@@ -61,7 +61,7 @@ final class UpOptions {
             globals.say("The cluster is already running");
             return 0;
         }
-        globals.changed();
+        globals.invocation().changed();
         if (detach) {
             launcher.get().detach();
         }
@@ -93,9 +93,9 @@ final class UpOptions {
     /** Returns whether a raftctl command without {@code -e} contacts only this playground. */
     private static boolean isReachedByDefault(Globals globals, Playground playground) {
         try {
-            return !globals.hasEndpoints()
-                    && globals.contexts().typed().isEmpty()
-                    && Endpoint.parseList(playground.endpoints()).containsAll(globals.endpoints());
+            return !globals.connection().hasEndpoints()
+                    && globals.connection().contexts().typed().isEmpty()
+                    && Endpoint.parseList(playground.endpoints()).containsAll(globals.connection().endpoints());
         } catch (Failure | IllegalArgumentException invalidEndpoints) {
             return false;
         }
@@ -152,6 +152,6 @@ final class UpOptions {
         if (admin != null) {
             return admin.toString();
         }
-        return globals.tls().files() == null ? null : TlsOptions.OFF;
+        return globals.connection().tls().files() == null ? null : TlsOptions.OFF;
     }
 }

@@ -31,24 +31,24 @@ final class CallerEnvironment {
      */
     static Map<String, String> of(Globals globals) {
         Map<String, String> variables = restore(globals.console().environment());
-        ClusterContext context = globals.context();
+        ClusterContext context = globals.connection().context();
         if (context != null && context.name() != null) {
             variables.put("RAFTCTL_CONTEXT", context.name());
-        } else if (!globals.contexts().typed().isEmpty()) {
+        } else if (!globals.connection().contexts().typed().isEmpty()) {
             variables.put("RAFTCTL_CONTEXT", ContextFile.NONE);
         }
-        if (globals.hasEndpoints() || globals.contexts().isExplicit()) {
+        if (globals.connection().hasEndpoints() || globals.connection().contexts().isExplicit()) {
             variables.put(
                     "RAFTCTL_ENDPOINTS",
                     String.join(
                             ",",
-                            globals.endpoints().stream().map(Endpoint::toString).toList()));
+                            globals.connection().endpoints().stream().map(Endpoint::toString).toList()));
         }
-        UUID cluster = globals.cluster();
+        UUID cluster = globals.connection().cluster();
         if (cluster != null) {
             variables.put("RAFTCTL_CLUSTER", cluster.toString());
         }
-        globals.tls().export(variables);
+        globals.connection().tls().export(variables);
         return variables;
     }
 

@@ -103,7 +103,7 @@ public final class ChildCommand {
      * command has left. It is called repeatedly and must not block.
      */
     public Result run(StopSignals signals, Supplier<@Nullable TimeLeft> limit) {
-        return run(signals, globals.isScriptOnStdin() ? new byte[0] : null, limit);
+        return run(signals, globals.invocation().isScriptOnStdin() ? new byte[0] : null, limit);
     }
 
     private Result run(

@@ -61,14 +61,14 @@ final class RecoverApplyCommand extends Verb implements Callable<Integer> {
             ApplyDocument document = new ApplyDocument(plan, recovery, dryRun);
             if (!dryRun && recovery.step() != Step.NOTHING) {
                 globals()
-                        .confirm(
+                        .confirmation().ask(
                                 document.question(),
                                 document.consequences().toArray(String[]::new));
-                if (globals().isConfirmed() && !globals().format().isJson()) {
+                if (globals().confirmation().isGiven() && !globals().format().isJson()) {
                     document.consequences().forEach(globals()::say);
                 }
                 Interrupts.holdOff(recovery::execute);
-                globals().changed();
+                globals().invocation().changed();
             }
             globals().output().print(document);
             if (recovery.step() == Step.NOTHING && !globals().format().isJson()) {

@@ -141,7 +141,7 @@ final class RecoverPlanCommand extends Verb implements Callable<Integer>, Parser
                 out.write(bytes);
                 out.publish();
             }
-            globals().changed();
+            globals().invocation().changed();
             globals().output().print(document);
         }
         return 0;

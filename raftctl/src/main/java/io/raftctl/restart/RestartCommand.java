@@ -85,7 +85,7 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<String> typed = globals().arguments();
+        List<String> typed = globals().invocation().arguments();
         if (typed.indexOf("--") != typed.size() - words.size() - 1) {
             throw Failure.usage("cannot tell where the command begins")
                     .withNext("write all options, then --, then the command");
@@ -95,7 +95,7 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
             globals().say("The command names no node: it has no {id}, {host} or {address}");
         }
         Duration request = Globals.REQUEST_TIMEOUT;
-        try (ClusterProbe probe = new ClusterProbe(globals().clientWithin(request))) {
+        try (ClusterProbe probe = new ClusterProbe(globals().clients().within(request))) {
             RollingRestart run =
                     new RollingRestart(globals(), probe, command, globals().timeout(TIMEOUT));
             ClusterView view = probe.view(ClusterProbe.MAX_LAG, request);
@@ -115,7 +115,7 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
             }
             if (!order.isEmpty()) {
                 globals()
-                        .confirm(
+                        .confirmation().ask(
                                 "Restart " + Phrases.and(names(order)) + ", one at a time?",
                                 lines.toArray(String[]::new));
             }
@@ -200,7 +200,7 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
 
     /** Returns the typed command, with the start of the first run as {@code --since}. */
     private String continuation(long nowMs) {
-        List<String> typed = globals().arguments();
+        List<String> typed = globals().invocation().arguments();
         List<String> line = new ArrayList<>(List.of("raftctl"));
         int end = typed.indexOf("--");
         for (int i = 0; i < end; i++) {

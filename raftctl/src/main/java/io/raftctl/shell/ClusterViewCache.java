@@ -38,7 +38,7 @@ final class ClusterViewCache implements Closeable {
         this.globals = globals;
         // Report unusable certificate files now, because the background thread has no way to report
         // an error.
-        globals.tls().credentials();
+        globals.connection().tls().credentials();
         this.changed = changed;
         thread.setDaemon(true);
         thread.start();

@@ -64,7 +64,7 @@ public final class ShellCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (globals().isNested()) {
+        if (globals().invocation().isNested()) {
             throw Failure.usage("cannot start a shell inside raftctl shell")
                     .withNext("type a verb such as status, or exit this shell first");
         }

@@ -45,9 +45,9 @@ final class ShellSession implements Closeable, LiveSuggestions {
     ShellSession(Globals globals) {
         this.globals = globals;
         // Validate the global options once now, instead of failing on every line.
-        globals.endpoints();
-        context = globals.context();
-        globals.dialTimeout();
+        globals.connection().endpoints();
+        context = globals.connection().context();
+        globals.connection().dialTimeout();
         globals.timeout(Globals.REQUEST_TIMEOUT);
         globals.format();
         globals.colors("STDOUT");
@@ -157,7 +157,7 @@ final class ShellSession implements Closeable, LiveSuggestions {
 
     @Override
     public List<String> contexts() {
-        return globals.contexts().names();
+        return globals.connection().contexts().names();
     }
 
     @Override
@@ -170,7 +170,7 @@ final class ShellSession implements Closeable, LiveSuggestions {
 
     private ClusterClient client() {
         if (client == null) {
-            client = globals.client();
+            client = globals.clients().create();
         }
         return client;
     }

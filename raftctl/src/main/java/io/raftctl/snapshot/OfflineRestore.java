@@ -59,12 +59,12 @@ final class OfflineRestore {
             NewCluster.checkEmpty(args.directory);
             NewCluster[] created = new NewCluster[1];
             if (!args.dryRun) {
-                globals.confirm(
+                globals.confirmation().ask(
                         "Create a new cluster in " + args.directory + "?",
                         consequences(args, address, contents).toArray(String[]::new));
                 Interrupts.holdOff(() -> created[0] = NewCluster.create(
                         file, contents, args.bump, args.directory, args.id, address));
-                globals.changed();
+                globals.invocation().changed();
             }
             globals.output().print(new Report(args, address, file.input(), contents, created[0]));
         }

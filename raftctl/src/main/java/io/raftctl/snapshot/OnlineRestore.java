@@ -47,11 +47,11 @@ final class OnlineRestore {
             if (dryRun) {
                 return plan;
             }
-            globals.confirm(
+            globals.confirmation().ask(
                     "Replace all keys of the cluster? Every later change is lost.",
                     plan.consequences().toArray(String[]::new));
             long revision = restore(probe, source, plan.revisionBefore());
-            globals.changed();
+            globals.invocation().changed();
             return new RestoreDocument(
                     plan.file(),
                     source,

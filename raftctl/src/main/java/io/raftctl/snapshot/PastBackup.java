@@ -143,7 +143,7 @@ record PastBackup(
             Replay.Written written = replay.writeTo(out::write);
             Contents contents = SnapshotSaveCommand.verify(out, target, written.checksum());
             out.publish();
-            globals.changed();
+            globals.invocation().changed();
             globals.output()
                     .print(
                             "Saved " + name + ": " + Phrases.size(written.bytes()) + ", "

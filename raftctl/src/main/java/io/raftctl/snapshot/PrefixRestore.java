@@ -86,7 +86,7 @@ final class PrefixRestore {
                 }
             });
         } else {
-            globals.confirm(
+            globals.confirmation().ask(
                     "Restore the keys" + scope() + "? Their later changes are lost.",
                     consequences(plan).toArray(String[]::new));
             Comparison done = restore(plan);
@@ -165,7 +165,7 @@ final class PrefixRestore {
         revision = result(outcome).getRevision();
         writes++;
         changesWritten += changes.size();
-        globals.changed();
+        globals.invocation().changed();
     }
 
     private TxnResult result(Outcome outcome) {

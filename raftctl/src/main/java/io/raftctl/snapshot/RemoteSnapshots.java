@@ -162,6 +162,6 @@ final class RemoteSnapshots {
                                 .filter(each -> !each.cause().isEmpty())
                                 .toList())
                 .withDetails(failure.details())
-                .withNext(failure.next().toArray(String[]::new));
+                .withNextOf(failure);
     }
 }

@@ -184,6 +184,6 @@ final class RestoreSteps {
         }
         return new Failure(code, "the restore stopped; no key has changed", failure.endpoints())
                 .withDetails(details)
-                .withNext(failure.next().toArray(String[]::new));
+                .withNextOf(failure);
     }
 }

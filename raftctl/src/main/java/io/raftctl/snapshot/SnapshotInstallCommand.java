@@ -72,7 +72,7 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
             SnapshotSent sent = send(probe, member);
             if (!sent.getUnchanged()) {
                 await(probe, member, sent.getSnapshot());
-                globals().changed();
+                globals().invocation().changed();
             }
             globals().output().print(document(member.name(), sent));
             if (sent.getUnchanged() && !globals().format().isJson()) {

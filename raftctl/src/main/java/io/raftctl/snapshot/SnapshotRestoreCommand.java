@@ -139,7 +139,7 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 OnlineRestore restore = new OnlineRestore(globals(), timeouts, opened.input());
                 globals().output().print(restore.execute(source, dryRun));
             } else {
-                try (ClusterClient client = globals().client()) {
+                try (ClusterClient client = globals().clients().create()) {
                     new PrefixRestore(globals(), client, opened.input(), source, prefix)
                             .run(dryRun);
                 }

@@ -128,11 +128,11 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
             throw Failure.usage(path + " has no address of a node")
                     .withNext("set listen in that file");
         }
-        if (globals().contexts().isExplicit()) {
+        if (globals().connection().contexts().isExplicit()) {
             throw Failure.usage("--config and --context both name a cluster")
                     .withNext("omit one of them");
         }
-        globals().useContext(cluster);
+        globals().connection().useContext(cluster);
         if (destination == null) {
             destination = settings.backupDirectory();
             toDirectory = true;
@@ -218,7 +218,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
             if (target == null) {
                 globals().say("Saved to stdout: " + document.summary());
             } else {
-                globals().changed();
+                globals().invocation().changed();
                 globals()
                         .output()
                         .print("Saved " + file + ": " + document.summary(), document::json);
@@ -322,7 +322,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
         Path file = directory.prepare(Instant.now());
         SnapshotDocument document = new SnapshotDocument(
                 file.toString(), save(snapshots, SnapshotNodeSelector.commit(view), file));
-        globals().changed();
+        globals().invocation().changed();
         if (probe.client().askAll(BACKUP_MADE, Globals.REQUEST_TIMEOUT).stream()
                 .noneMatch(reply -> reply.outcome().ok())) {
             globals().say("No node has recorded this backup, so raftctl health does not count it");

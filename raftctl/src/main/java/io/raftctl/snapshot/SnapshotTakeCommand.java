@@ -88,7 +88,7 @@ final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
                 new RemoteSnapshots(probe, from.name(), timeouts.begin(globals()));
         try (ProgressReporter progress = globals().progress()) {
             SnapshotInfo taken = snapshots.take(SnapshotNodeSelector.applied(from), progress);
-            globals().changed();
+            globals().invocation().changed();
             return SnapshotRow.of(from.name(), taken);
         }
     }
@@ -115,7 +115,7 @@ final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
             throw new Failure(
                             ErrorCode.PARTLY_DONE, "only " + Phrases.and(done) + " took a snapshot")
                     .withDetails(failed)
-                    .withNext("raftctl doctor, then run this command again");
+                    .withNext("raftctl doctor").then(Failure.Step.RUN_AGAIN);
         }
     }
 }

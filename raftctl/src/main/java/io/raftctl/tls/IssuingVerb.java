@@ -42,7 +42,7 @@ abstract class IssuingVerb extends Verb implements Callable<Integer> {
         try {
             IssueReport report = run(new CaDirectory(directory, days));
             if (!report.written().isEmpty()) {
-                globals().changed();
+                globals().invocation().changed();
             }
             globals().output().print(report);
             return 0;

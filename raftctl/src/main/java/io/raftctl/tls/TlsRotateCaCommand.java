@@ -119,16 +119,16 @@ final class TlsRotateCaCommand extends IssuingVerb {
 
     private ClusterView askNodes(CaDirectory ca) throws IOException {
         Map<String, Endpoint> nodes = ca.nodes();
-        TlsCredentials credentials = globals().tls().files() != null
-                ? globals().tls().credentials()
+        TlsCredentials credentials = globals().connection().tls().files() != null
+                ? globals().connection().tls().credentials()
                 : TlsCredentials.load(TlsFiles.in(ca.holder(CaDirectory.ADMIN)));
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         List<Endpoint> endpoints =
-                globals().hasEndpoints() || globals().contexts().isExplicit()
-                        ? globals().endpoints()
+                globals().connection().hasEndpoints() || globals().connection().contexts().isExplicit()
+                        ? globals().connection().endpoints()
                         : List.copyOf(nodes.values());
         try (ClusterProbe probe = new ClusterProbe(new ClusterClient(
-                new ClientOptions(endpoints, timeout, globals().dialTimeout(), credentials)))) {
+                new ClientOptions(endpoints, timeout, globals().connection().dialTimeout(), credentials)))) {
             return probe.tryView(ClusterProbe.MAX_LAG, timeout);
         }
     }

@@ -49,7 +49,7 @@ final class TracePutCommand extends Verb implements Callable<Integer> {
         Request.Builder put = Request.newBuilder()
                 .setTrace(true)
                 .setPut(Put.newBuilder().setKey(arguments.key()));
-        try (ClusterClient client = globals().client()) {
+        try (ClusterClient client = globals().clients().create()) {
             Outcome outcome = fence.write(globals(), client, put, arguments.value(globals()));
             long revision = KvCommand.written(globals(), outcome).getRevision();
             globals()

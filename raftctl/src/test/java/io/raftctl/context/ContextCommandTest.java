@@ -139,7 +139,7 @@ class ContextCommandTest {
     @Test
     void runningSessionIgnoresASwitchInAnotherTerminal() {
         Globals session = cli.globals();
-        assertThat(session.production()).isEqualTo("prod");
+        assertThat(session.connection().production()).isEqualTo("prod");
         run("context use test");
         assertThat(Cli.RUNNER.runNested(
                         session, session.console(), "", "member", "remove", "n3", "--yes"))

@@ -1,5 +1,7 @@
 package io.raftctl.dashboard;
 
+import io.raftctl.output.TextPage;
+import io.raftctl.output.Tone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -64,8 +66,8 @@ class VerbActionRunnerTest {
         try (VerbActionRunner actions = actions(Duration.ofMinutes(1))) {
             actions.plan(transfer);
             assertThat(answer())
-                    .isEqualTo(new ActionRunner.Answer(
-                            transfer, true, 0, List.of("Now    n1 leads", "After  n2 leads")));
+                    .extracting("action", "planned", "exit", "lines", "problem")
+                    .containsExactly(transfer, true, 0, List.of("Now    n1 leads", "After  n2 leads"), null);
             actions.plan(new Action.TakeSnapshot(null));
             assertThat(answer().lines()).hasSize(4);
             actions.plan(new Action.Remove("n3"));
@@ -74,8 +76,7 @@ class VerbActionRunnerTest {
             actions.plan(new Action.Remove("n9"));
             ActionRunner.Answer unknown = answer();
             assertThat(unknown.exit()).isEqualTo(7);
-            assertThat(unknown.lines())
-                    .containsExactly("raftctl: no member 'n9'", "  next: raftctl member list");
+            assertThat(unknown.problem()).isEqualTo(new ActionRunner.Problem("no member 'n9'", List.of("  next: raftctl member list")));
         }
         assertThat(cluster.changes()).isEmpty();
     }
@@ -102,7 +103,9 @@ class VerbActionRunnerTest {
     void runsDoctor() throws InterruptedException {
         try (VerbActionRunner actions = actions(Duration.ofMinutes(1))) {
             actions.plan(new Action.Doctor());
-            assertThat(answer().lines().get(0)).contains("leader n1");
+            TextPage.Line verdict = answer().page().get(0);
+assertThat(verdict.text()).contains("leader n1");
+assertThat(verdict.tone()).isEqualTo(Tone.GOOD);
         }
     }
 
@@ -113,7 +116,7 @@ class VerbActionRunnerTest {
             actions.perform(new Action.TransferLeadership("n2"));
             ActionRunner.Answer answer = answer();
             assertThat(answer.exit()).isIn(10, 130);
-            assertThat(answer.lines()).isNotEmpty();
+            assertThat(answer.problem()).isNotNull();
         }
     }
 

@@ -19,7 +19,7 @@ final class LaptopProgram {
     static Ended run(Map<String, String> environment, String name) throws InterruptedException {
         Cli settings = new Cli();
         environment.forEach(settings::with);
-        try (RaftdClient client = settings.globals().raftdClient()) {
+        try (RaftdClient client = settings.globals().clients().api()) {
             return new Ended(0, name.equals("count") ? count(client) : lockAndWatch(client), "");
         }
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class JournalTailTest {
     private final FakeCluster cluster = new FakeCluster();
     private final FakeJournals journals = new FakeJournals(cluster);
-    private final ClusterClient client = cluster.cli().globals().client();
+    private final ClusterClient client = cluster.cli().globals().clients().create();
     private final JournalTail tail = new JournalTail(client, Duration.ofSeconds(30));
     private final List<String> addresses = List.of(
             cluster.node(1).address(),

@@ -24,7 +24,7 @@ class CallerEnvironmentTest {
     @Test
     void contextNoneAlsoAppliesInsideTheCommand() {
         Globals outer = new Cli().with("RAFTCTL_CONTEXT", "prod").globals();
-        outer.contexts().accept("none");
+        outer.connection().contexts().accept("none");
         assertThat(CallerEnvironment.of(outer)).containsEntry("RAFTCTL_CONTEXT", "none");
     }
 
@@ -54,8 +54,8 @@ class CallerEnvironmentTest {
         Cli command = new Cli();
         CallerEnvironment.of(outer).forEach(command::with);
         Globals inner = command.globals();
-        assertThat(inner.endpoints()).isEqualTo(outer.endpoints());
-        assertThat(inner.tls().files()).isEqualTo(outer.tls().files());
-        assertThat(inner.production()).isEqualTo(outer.production());
+        assertThat(inner.connection().endpoints()).isEqualTo(outer.connection().endpoints());
+        assertThat(inner.connection().tls().files()).isEqualTo(outer.connection().tls().files());
+        assertThat(inner.connection().production()).isEqualTo(outer.connection().production());
     }
 }

@@ -1,5 +1,6 @@
 package io.raftctl.dashboard.model;
 
+import io.raftctl.output.TextPage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,11 +28,21 @@ public interface ActionRunner {
      *
      * @param planned true for a dry run
      * @param exit the command's exit code; for a dry run, 0 means that the action is allowed
-     * @param lines the command's output
+     * @param lines the command's output, without its error
+     * @param page the last page of text in that output, with the tone of each line
+     * @param problem the command's error, or null if it reported none
      */
-    record Answer(Action action, boolean planned, int exit, List<String> lines) {
+    record Answer(Action action, boolean planned, int exit, List<String> lines, List<TextPage.Line> page, @Nullable Problem problem) {
         public Answer {
             lines = List.copyOf(lines);
+            page = List.copyOf(page);
         }
     }
+
+    /**
+     * Why a command failed.
+     *
+     * @param explanation the details and the next steps, as indented lines
+     */
+    record Problem(String reason, List<String> explanation) {}
 }

@@ -1,5 +1,7 @@
 package io.raftctl.dashboard.popup;
 
+import io.raftctl.output.TextPage;
+import java.util.ArrayList;
 import com.googlecode.lanterna.input.KeyStroke;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.model.Action;
@@ -30,15 +32,23 @@ public final class DoctorPopup implements Popup {
     /** Shows the output of a finished command if that command was {@code doctor}. */
     public void take(ActionRunner.Answer answer) {
         if (answer.action() instanceof Action.Doctor) {
-            findings = answer.lines().stream().map(DoctorPopup::line).toList();
+            List<PopupLine> lines = new ArrayList<>();
+            answer.page().forEach(line -> lines.add(line(line)));
+            ActionRunner.Problem problem = answer.problem();
+            if (problem != null) {
+                lines.add(PopupLine.bad(problem.reason()));
+                problem.explanation().forEach(line -> lines.add(PopupLine.of(line)));
+            }
+            findings = lines;
         }
     }
 
-    private static PopupLine line(String text) {
-        if (text.startsWith("ERROR") || text.startsWith(FailureLines.PREFIX)) {
-            return PopupLine.bad(text.replace(FailureLines.PREFIX, ""));
-        }
-        return text.startsWith("WARNING") ? PopupLine.warning(text) : PopupLine.of(text);
+    private static PopupLine line(TextPage.Line line) {
+        return switch (line.tone()) {
+            case BAD -> PopupLine.bad(line.text());
+            case WARNING -> PopupLine.warning(line.text());
+            default -> PopupLine.of(line.text());
+        };
     }
 
     @Override

@@ -9,14 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Builds the text that a dashboard dialog shows when its raftctl command has failed. The text is
- * derived from the command's exit code and error message.
- */
+/** Builds the text that a dashboard dialog shows when its raftctl command has failed. */
 final class FailureLines {
-    /** The start of every error message of raftctl. */
-    static final String PREFIX = "raftctl: ";
-
     private FailureLines() {}
 
     /**
@@ -24,15 +18,8 @@ final class FailureLines {
      * starts the action.
      */
     static List<PopupLine> of(ActionRunner.Answer answer, char key) {
-        List<String> error = answer.lines().stream()
-                .dropWhile(line -> !line.startsWith(PREFIX))
-                .toList();
-        if (error.isEmpty()) {
-            error = answer.lines();
-        }
-        String reason = error.isEmpty()
-                ? "no answer"
-                : error.get(0).replace(PREFIX, "").replace("; nothing changed", "");
+        ActionRunner.Problem problem = answer.problem();
+        String reason = problem == null ? "no answer" : problem.reason();
         List<PopupLine> lines = new ArrayList<>();
         if (answer.planned() || changedNothing(answer)) {
             lines.add(PopupLine.bad(
@@ -48,10 +35,9 @@ final class FailureLines {
                                     CellStyle.WARNING));
             lines.add(PopupLine.detail(reason));
         }
-        error.stream()
-                .skip(1)
-                .forEach(line -> lines.add(
-                        PopupLine.of(line.replace("run this command again", "try again"))));
+        if (problem != null) {
+            problem.explanation().forEach(line -> lines.add(PopupLine.of(line)));
+        }
         return lines;
     }
 

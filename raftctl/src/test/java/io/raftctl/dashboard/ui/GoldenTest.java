@@ -1,5 +1,6 @@
 package io.raftctl.dashboard.ui;
 
+import io.raftctl.dashboard.model.ActionRunner.Problem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
@@ -327,6 +328,6 @@ class GoldenTest {
     }
 
     private static UiEvent answer(Action action, boolean planned, int exit, List<String> lines) {
-        return new UiEvent.Answered(new Answer(action, planned, exit, lines));
+        return new UiEvent.Answered(exit == 0 ? new Answer(action, planned, 0, lines, List.of(), null) : new Answer(action, planned, exit, List.of(), List.of(), new Problem(lines.get(0), lines.subList(1, lines.size()))));
     }
 }

@@ -1,0 +1,103 @@
+package io.raftctl.cli;
+
+import io.raftctl.cli.config.ClusterContext;
+import io.raftctl.output.Output;
+import io.raftctl.output.OutputFormat;
+import io.raftctl.output.TextStyle;
+import io.raftd.client.ClientOptions;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.ClusterMemory;
+import io.raftd.client.api.RaftdClient;
+import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.TerminalText;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Asks before a verb takes something away, unless {@code --yes} has answered already. */
+public final class Confirmation {
+    private final Console console;
+    private final ConnectionOptions connection;
+    private boolean yes;
+
+    Confirmation(Console console, ConnectionOptions connection) {
+        this.console = console;
+        this.connection = connection;
+    }
+
+    void describe(Syntax syntax) {
+        syntax.option("-y", "--yes")
+                .about("do not ask for confirmation")
+                .inherited()
+                .flag(on -> yes = on);
+    }
+
+    void inherit(Confirmation outer) {
+        yes = outer.yes;
+    }
+
+    /** Returns whether {@code --yes} was given. */
+    public boolean isGiven() {
+        return yes;
+    }
+
+    /**
+     * Asks the user to confirm an action, unless {@code --yes} was given. Throws a failure if the
+     * user declines or standard input is not a terminal. If the context is marked as production,
+     * the user must confirm by typing the context's name.
+     *
+     * @param question the whole question, such as "Remove n2? Its data can never join again."
+     * @param details lines to print before the question
+     */
+    public void ask(String question, String... details) {
+        if (yes) {
+            return;
+        }
+        if (!console.isTerminal("STDIN")) {
+            throw Failure.usage("no terminal to ask for confirmation")
+                    .unchanged()
+                    .withDetails(List.of(question))
+                    .withNext("add --yes to confirm");
+        }
+        for (String line : details) {
+            console.err().println(TerminalText.escape(line));
+        }
+        String name = connection.production();
+        String prompt = name == null
+                ? " [y/N] "
+                : "\nThe context " + name + " is marked as production. Type its name to confirm: ";
+        console.err().print(TerminalText.escape(question) + prompt);
+        console.err().flush();
+        String answer = answer().strip();
+        if (name == null
+                ? !answer.toLowerCase(Locale.ROOT).matches("y|yes")
+                : !answer.equals(name)) {
+            throw new Failure(ErrorCode.FAILED, "not confirmed").unchanged();
+        }
+    }
+
+    private String answer() {
+        try {
+            InputStreamReader in = new InputStreamReader(console.in(), StandardCharsets.UTF_8);
+            String line = new BufferedReader(in).readLine();
+            return line == null ? "" : line;
+        } catch (InterruptedIOException e) {
+            throw new Failure(ErrorCode.INTERRUPTED, "interrupted").unchanged();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

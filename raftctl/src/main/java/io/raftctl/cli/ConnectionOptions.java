@@ -1,0 +1,185 @@
+package io.raftctl.cli;
+
+import io.raftctl.cli.config.ClusterContext;
+import io.raftctl.output.Output;
+import io.raftctl.output.OutputFormat;
+import io.raftctl.output.TextStyle;
+import io.raftd.client.ClientOptions;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.ClusterMemory;
+import io.raftd.client.api.RaftdClient;
+import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.TerminalText;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The global options that say which cluster a command line talks to, and how. */
+public final class ConnectionOptions {
+    private static final String DEFAULT_ENDPOINTS = "127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003";
+    private static final Duration DEFAULT_DIAL_TIMEOUT = Duration.ofSeconds(2);
+
+    private final Console console;
+    private final Variables variables;
+    private final ContextOption contexts;
+    private final TlsOptions tls;
+    private @Nullable String endpoints;
+    private @Nullable UUID cluster;
+    private @Nullable Duration dialTimeout;
+
+    /** Shared by all commands of a shell session. */
+    private ClusterMemory memory = new ClusterMemory();
+
+    private @Nullable String memoryEndpoints;
+
+    ConnectionOptions(Console console, Invocation invocation) {
+        this.console = console;
+        variables = new Variables(console);
+        contexts = new ContextOption(console);
+        tls = new TlsOptions(console, invocation, this);
+    }
+
+    void describeAddresses(Syntax syntax) {
+        syntax.option("-e", "--endpoints")
+                .label("HOST:PORT,...")
+                .about("nodes to ask; one is enough (RAFTCTL_ENDPOINTS)")
+                .inherited()
+                .takes(String.class, list -> endpoints = list);
+        contexts.describe(syntax);
+    }
+
+    void describeDialTimeout(Syntax syntax) {
+        syntax.option("--dial-timeout")
+                .label("DURATION")
+                .about("connection timeout (default 2s)")
+                .inherited()
+                .takes(Duration.class, time -> dialTimeout = time);
+    }
+
+    void describeTrust(Syntax syntax) {
+        syntax.option("--cluster")
+                .label("CLUSTER-ID")
+                .about("refuse to talk to any other cluster")
+                .inherited()
+                .takes(UUID.class, OptionValues::cluster, id -> cluster = id);
+        tls.describe(syntax);
+    }
+
+    /** Takes over the enclosing line's options, but not its cluster if the words name a context. */
+    void inherit(ConnectionOptions outer, String... words) {
+        dialTimeout = outer.dialTimeout;
+        if (!ContextOption.isAmong(words)) {
+            contexts.inherit(outer.contexts);
+            endpoints = outer.endpoints;
+            cluster = outer.cluster;
+            tls.inherit(outer.tls);
+            memoryEndpoints = outer.endpoints;
+            memory = outer.memory;
+        }
+    }
+
+    /** Returns whether {@code --endpoints} was given. Ignores {@code RAFTCTL_ENDPOINTS}. */
+    public boolean hasEndpoints() {
+        return endpoints != null;
+    }
+
+    /** Returns the addresses of the nodes to contact first. */
+    public List<Endpoint> endpoints() {
+        ClusterContext source = endpointsSource();
+        return source == null ? addresses() : source.addresses();
+    }
+
+    /**
+     * Returns the context that supplies the endpoints, or null if the endpoints come from
+     * elsewhere.
+     */
+    public @Nullable ClusterContext endpointsSource() {
+        return hasEndpoints() || hasAddresses() && !contexts.isExplicit() ? null : context();
+    }
+
+    /** Returns the context that applies to this command line, or null. */
+    public @Nullable ClusterContext context() {
+        try {
+            return contexts.select(this);
+        } catch (InvalidInputException e) {
+            throw Failure.of(e);
+        }
+    }
+
+    public ContextOption contexts() {
+        return contexts;
+    }
+
+    /** Makes this command use a context, as if {@code --context} had selected it. */
+    public void useContext(ClusterContext context) {
+        contexts.set(context);
+        memory = new ClusterMemory();
+    }
+
+    /**
+     * Returns the context's name if the context is marked as production. Otherwise returns null.
+     */
+    public @Nullable String production() {
+        ClusterContext context = context();
+        return context != null && context.production() ? context.name() : null;
+    }
+
+    /** Returns whether {@code --endpoints} or {@code RAFTCTL_ENDPOINTS} is set. */
+    public boolean hasAddresses() {
+        return hasEndpoints()
+                || !console.environment().getOrDefault("RAFTCTL_ENDPOINTS", "").isEmpty();
+    }
+
+    /** Returns the endpoints without regard to contexts. */
+    List<Endpoint> addresses() {
+        String text = variables.or(endpoints, "ENDPOINTS", value -> value, DEFAULT_ENDPOINTS);
+        try {
+            return Endpoint.parseList(text);
+        } catch (InvalidInputException e) {
+            throw Failure.of(e.at(hasEndpoints() ? "--endpoints" : "RAFTCTL_ENDPOINTS"));
+        }
+    }
+
+    /** Returns the unparsed value of {@code --endpoints}, or null if it was not given. */
+    public @Nullable String endpointsOption() {
+        return endpoints;
+    }
+
+    public TlsOptions tls() {
+        return tls;
+    }
+
+    /** Returns the id of the required cluster, or null if any cluster is accepted. */
+    public @Nullable UUID cluster() {
+        return cluster != null ? cluster : variables.get("CLUSTER", OptionValues::cluster);
+    }
+
+    public Duration dialTimeout() {
+        return variables.or(dialTimeout, "DIAL_TIMEOUT", OptionValues::duration, DEFAULT_DIAL_TIMEOUT);
+    }
+
+    /** Sets the connection timeout of this command, unless the user has chosen one. */
+    public void preferDialTimeout(Duration preferred) {
+        dialTimeout = variables.or(dialTimeout, "DIAL_TIMEOUT", OptionValues::duration, preferred);
+    }
+
+    /** Returns what clients have learned about the cluster. */
+    ClusterMemory memory() {
+        // If a command in the shell names its own endpoints, they may belong to a different
+        // cluster. Such a command must not use the shared cache.
+        return Objects.equals(endpoints, memoryEndpoints) ? memory : new ClusterMemory();
+    }
+}

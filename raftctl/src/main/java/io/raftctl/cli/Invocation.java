@@ -1,0 +1,111 @@
+package io.raftctl.cli;
+
+import io.raftctl.cli.config.ClusterContext;
+import io.raftctl.output.Output;
+import io.raftctl.output.OutputFormat;
+import io.raftctl.output.TextStyle;
+import io.raftd.client.ClientOptions;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.ClusterMemory;
+import io.raftd.client.api.RaftdClient;
+import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.InvalidInputException;
+import io.raftd.text.TerminalText;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+import io.raftctl.output.TextPage;
+
+/** One command line as it runs: its words, its place in a script, and what it has done so far. */
+public final class Invocation {
+    /** Receives the results of a command line as values, for a verb that shows them its own way. */
+    public interface Listener {
+        /** Called for each page of text, which also goes to standard output. */
+        void printed(TextPage page);
+
+        /** Called instead of printing the error. */
+        void failed(Failure failure);
+    }
+
+    private final @Nullable Invocation parent;
+    private final String origin;
+    private final @Nullable Listener listener;
+    private final String[] args;
+    private boolean reported;
+    private volatile boolean changed;
+    private volatile boolean nestedLineChanged;
+
+    /** {@code origin} is the location of the line in a script, or empty outside scripts. */
+    Invocation(@Nullable Invocation parent, String origin, @Nullable Listener listener, String... args) {
+        this.parent = parent;
+        this.origin = origin;
+        this.listener = listener;
+        this.args = args;
+    }
+
+    String origin() {
+        return origin;
+    }
+
+    @Nullable Listener listener() {
+        return listener;
+    }
+
+    /** Returns the words of the command line. */
+    public List<String> arguments() {
+        return List.of(args);
+    }
+
+    /** Returns whether this line belongs to a script that the shell reads from standard input. */
+    public boolean isScriptOnStdin() {
+        return origin.startsWith("stdin:");
+    }
+
+    /**
+     * Records that the verb's change has taken effect. A later error, such as a failure to print
+     * the result, is then not reported as "nothing changed".
+     */
+    public void changed() {
+        changed = true;
+        if (parent != null) {
+            parent.nestedLineChanged = true;
+        }
+    }
+
+    /** Returns whether this line belongs to a script that has changed something. */
+    boolean hasScriptChanged() {
+        return !origin.isEmpty() && parent != null && parent.nestedLineChanged;
+    }
+
+    boolean hasChanged() {
+        return changed;
+    }
+
+    /** Records that an error message has been printed. */
+    void reported() {
+        reported = true;
+    }
+
+    /** Returns whether an error message has been printed. */
+    boolean isReported() {
+        return reported;
+    }
+
+    /** Returns whether another verb, such as {@code raftctl shell}, runs this command line. */
+    public boolean isNested() {
+        return parent != null;
+    }
+}
