@@ -1,5 +1,6 @@
 package io.raftctl.cluster;
 
+import io.raftd.text.Remedy;
 import java.util.List;
 
 /**
@@ -8,12 +9,11 @@ import java.util.List;
  * @param critical whether requests fail or data is at risk
  * @param brief the short form of the message, for {@code status} and {@code health}
  * @param message the full message, for the dashboard
- * @param advice the lines of advice, without indentation, such as "next: raftctl log compare". If a
- *     line contains a command, nothing follows the command on that line. The list is empty if the
- *     advice for another problem also solves this problem.
+ * @param remedy what to do; without lines if the remedy of another problem also solves this one
  */
-public record ClusterProblem(boolean critical, String brief, String message, List<String> advice) {
-    public ClusterProblem {
-        advice = List.copyOf(advice);
+public record ClusterProblem(boolean critical, String brief, String message, Remedy remedy) {
+    /** Returns the lines of the remedy. */
+    public List<String> advice() {
+        return remedy.lines();
     }
 }

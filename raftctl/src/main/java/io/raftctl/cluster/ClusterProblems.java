@@ -1,5 +1,6 @@
 package io.raftctl.cluster;
 
+import io.raftd.text.Remedy;
 import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.AlarmText;
 import io.raftd.client.view.ClusterView;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * dashboard. The list is empty exactly when {@link ClusterSummary} says "healthy".
  */
 public final class ClusterProblems {
+    private record Alarm(AlarmText text, Remedy remedy) {}
+
     private ClusterProblems() {}
 
     /** Returns all problems, critical ones first. */
@@ -84,15 +87,15 @@ public final class ClusterProblems {
     private static ClusterProblem explain(ProblemAdvice advice, Reason reason) {
         ClusterView view = advice.view();
         String brief = capitalize(view, reason.message());
-        AlarmText alarm = alarm(view, reason);
+        Alarm alarm = alarm(view, reason);
         if (alarm != null) {
             // A monitoring system shows only the brief message. For a TLS warning, the brief
             // message therefore includes the warning's code and the remedy.
             String line = reason.code().isTlsWarning()
                     ? reason.code() + ": " + reason.message() + "; "
-                            + alarm.advice().get(0)
+                            + alarm.remedy().firstStep()
                     : brief;
-            return new ClusterProblem(alarm.critical(), line, brief, alarm.advice());
+            return new ClusterProblem(alarm.text().critical(), line, brief, alarm.remedy());
         }
         NodeView node = MemberLookup.subject(view, reason);
         String message = switch (reason.code()) {
@@ -109,11 +112,11 @@ public final class ClusterProblems {
     }
 
     /** Returns the alarm that the reason reports, or null if the reason is not about an alarm. */
-    private static @Nullable AlarmText alarm(ClusterView view, Reason reason) {
+    private static @Nullable Alarm alarm(ClusterView view, Reason reason) {
         return view.nodes().stream()
                 .flatMap(node -> Stream.ofNullable(node.status()))
-                .flatMap(status -> AlarmText.of(status).stream())
-                .filter(alarm -> alarm.message().equals(reason.message()))
+                .flatMap(status -> status.getAlarmsList().stream().map(code -> new Alarm(AlarmText.of(code, status), AlarmText.remedy(code, status))))
+                .filter(alarm -> alarm.text().message().equals(reason.message()))
                 .findFirst()
                 .orElse(null);
     }

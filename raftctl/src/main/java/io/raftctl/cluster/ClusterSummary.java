@@ -34,20 +34,23 @@ public record ClusterSummary(String word, Tone tone, String leader, String voter
         String leader = view.leader() == null
                 ? "no leader"
                 : "leader " + view.leader() + ", term " + view.term();
-        return new ClusterSummary(verdict.word(), tone, leader, voters(view));
+        return new ClusterSummary(verdict.word(), tone, leader, voters(view, true));
     }
 
-    private static String voters(ClusterView view) {
+    /** Returns {@link #voters} for a narrow window, such as "2 of 3 up, can lose none". */
+    public static String briefVoters(ClusterView view) {
+        return view.isAnswered() ? voters(view, false) : "";
+    }
+
+    private static String voters(ClusterView view, boolean noun) {
         Quorum quorum = view.quorum();
         if (quorum == null) {
             return "";
         }
         Quorum up = new Quorum(quorum.voters(), view.votersUp());
-        if (!up.isThere()) {
-            return up.toString();
-        }
-        return up.reachable() + " of " + Phrases.count(quorum.voters(), "voter") + " up, can lose "
-                + (view.canLose() == 0 ? "none" : view.canLose());
+        String all = noun ? Phrases.count(up.voters(), "voter") : String.valueOf(up.voters());
+        String margin = up.isThere() ? "can lose " + (view.canLose() == 0 ? "none" : view.canLose()) : up.needed() + " needed";
+        return up.reachable() + " of " + all + " up, " + margin;
     }
 
     /** Returns a sentence for each member through which others were asked. */

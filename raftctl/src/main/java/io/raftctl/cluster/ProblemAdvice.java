@@ -1,5 +1,6 @@
 package io.raftctl.cluster;
 
+import io.raftd.text.Remedy;
 import io.raftctl.output.Tone;
 import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.ClusterView;
@@ -41,36 +42,32 @@ record ProblemAdvice(
         this(view, false, node -> null);
     }
 
-    List<String> of(Reason reason) {
+    Remedy of(Reason reason) {
         NodeView node = MemberLookup.subject(view, reason);
         return switch (reason.code()) {
             case NOT_FORMED -> notFormed();
             case NO_QUORUM, NO_LEADER -> unlessMoved(view.members(), noLeader());
-            case WRITES_REFUSED -> next("free disk space there, then: raftctl wait healthy");
-            case NOT_SERVING -> next("raftctl elections history --since 10m");
+            case WRITES_REFUSED -> next("free disk space there, then:", "wait healthy");
+            case NOT_SERVING -> run("elections history --since 10m");
             case UNREACHABLE ->
-                node == null ? List.of() : unlessMoved(List.of(node), unreachable(node));
-            case CUT_OFF -> node == null ? List.of() : unlessMoved(List.of(node), cutOff(node));
-            case LAGGING, REBUILDING -> next("raftctl wait caught-up=" + reason.node());
+                node == null ? new Remedy() : unlessMoved(List.of(node), unreachable(node));
+            case CUT_OFF -> node == null ? new Remedy() : unlessMoved(List.of(node), cutOff(node));
+            case LAGGING, REBUILDING -> run("wait caught-up=" + reason.node());
             case ALARM,
                     CERTIFICATE_EXPIRES,
                     CERTIFICATE_UNUSABLE,
                     ACCEPTS_PLAIN,
                     CERTIFICATE_CONSTRAINT,
                     RELOAD_FAILED,
-                    RULE_MATCHES_NOTHING -> List.of();
-            case DIVERGED -> next("raftctl log compare");
+                    RULE_MATCHES_NOTHING -> new Remedy();
+            case DIVERGED -> run("log compare");
             case BACKUP_OVERDUE ->
-                List.of(
-                        "next: find the cause: systemctl status raftd-backup.timer raftd-backup",
-                        "to make a backup now: raftctl snapshot save backups/");
+                next("find the cause: systemctl status raftd-backup.timer raftd-backup").line("to make a backup now:", "snapshot save backups/");
             case STATE_SIZE -> stateSize(reason, node);
             case HISTORY_SHORT ->
-                List.of(
-                        "next: give all nodes more heap or a larger --max-state",
-                        "a history above 64 MiB also needs: raftctl feature-level raise");
+                next("give all nodes more heap or a larger --max-state").line("a history above 64 MiB also needs:", "feature-level raise");
             case OTHER_CLUSTER -> next("stop that node, or remove its address from your endpoints");
-            case LOW_DISK -> node == null ? List.of() : lowDisk(node);
+            case LOW_DISK -> node == null ? new Remedy() : lowDisk(node);
         };
     }
 
@@ -78,90 +75,84 @@ record ProblemAdvice(
      * If one of the members has moved, returns the advice to update that member's address.
      * Otherwise returns {@code advice}.
      */
-    private List<String> unlessMoved(List<NodeView> members, List<String> advice) {
+    private Remedy unlessMoved(List<NodeView> members, Remedy advice) {
         for (NodeView member : members) {
             String address = MemberLookup.newAddress(view, member);
             if (address != null) {
-                return next("raftctl member update " + member.name() + " " + address);
+                return run("member update " + member.name() + " " + address);
             }
         }
         return advice;
     }
 
-    private List<String> notFormed() {
-        List<String> adds = view.nodes().stream()
+    private Remedy notFormed() {
+        List<NodeView> waiting = view.nodes().stream()
                 .filter(node ->
                         node.status() != null && node.status().getState().equals("waiting"))
-                .map(node -> "next: raftctl -e CLUSTER member add " + ShellWord.of(node.name())
-                        + " " + ShellWord.of(node.address()))
+                
                 .toList();
-        if (adds.isEmpty()) {
-            return next("start every node of the --bootstrap list, then: raftctl wait leader");
+        if (waiting.isEmpty()) {
+            return next("start every node of the --bootstrap list, then:", "wait leader");
         }
-        return Stream.concat(
-                        Stream.of("It waits to be added. CLUSTER is the address of any member."),
-                        adds.stream())
-                .toList();
+        Remedy remedy = line("It waits to be added. CLUSTER is the address of any member.");
+for (NodeView node : waiting) {
+remedy = remedy.run("-e CLUSTER member add " + ShellWord.of(node.name()) + " " + ShellWord.of(node.address()));
+}
+return remedy;
     }
 
-    private List<String> noLeader() {
+    private Remedy noLeader() {
         int votes = MemberLookup.missingVotes(view);
         if (votes == 0) {
-            return List.of(
-                    "If this lasts, check the network between the voters.",
-                    "next: raftctl events --since 5m --type election_timeout,prevote,vote");
+            return line("If this lasts, check the network between the voters.").run("events --since 5m --type election_timeout,prevote,vote");
         }
         List<String> stopped = MemberLookup.voters(
                 view, node -> !node.isReachable() && MemberLookup.onEmptyDisk(view, node) == null);
         if (stopped.size() < votes && !MemberLookup.reportsNoLeader(view)) {
-            return next("raftctl status");
+            return run("status");
         }
         if (stopped.size() < votes) {
-            return List.of(
-                    "Too few voters still have their logs to elect a leader.",
-                    "next: if the logs are lost for good: raftctl recover survey --help");
+            return line("Too few voters still have their logs to elect a leader.").next("if the logs are lost for good:", "recover survey --help");
         }
         String nodes = stopped.size() == votes
                 ? Phrases.and(stopped)
                 : votes == 1
                         ? Phrases.or(stopped) + " (one is enough)"
                         : "any " + votes + " of " + Phrases.and(stopped);
-        return next("start raftd on " + nodes + ", then: raftctl wait leader");
+        return next("start raftd on " + nodes + ", then:", "wait leader");
     }
 
-    private List<String> unreachable(NodeView node) {
+    private Remedy unreachable(NodeView node) {
         if (node.contact().obstacle() == Obstacle.DENIAL) {
-            return next("compare its certificate with yours: raftctl tls show " + node.address());
+            return next("compare its certificate with yours:", "tls show " + node.address());
         }
         if (node.witness() != null) {
             return next("check your network path to it, or upgrade " + node.witness()
                     + " so that it relays");
         }
         if (MemberLookup.missingVotes(view) > 0) {
-            return List.of();
+            return new Remedy();
         }
         String id = node.name();
-        String wait = ", then: raftctl wait caught-up=" + id;
+        String wait = "wait caught-up=" + id;
         String replace = node.isVoter()
-                ? "raftctl member replace " + id + " " + id
-                : "raftctl member remove " + id;
+                ? "member replace " + id + " " + id
+                : "member remove " + id;
         if (MemberLookup.onEmptyDisk(view, node) != null) {
-            return next("mount its old disk, or: " + replace);
+            return next("mount its old disk, or:", replace);
         }
         if (answersLeader(node)) {
-            return List.of(
-                    "It still answers the leader.", "next: check your network path to it" + wait);
+            return line("It still answers the leader.").next("check your network path to it, then:", wait);
         }
         NodeView learner = spareLearner(id);
         if (node.isVoter() && learner != null) {
-            return next("let " + learner.name() + " take its place: raftctl member replace " + id
+            return next("let " + learner.name() + " take its place:", "member replace " + id
                     + " " + learner.name());
         }
-        String start = "next: start raftd on that host" + wait;
+        Remedy start = next("start raftd on that host, then:", wait);
         Long silent = silentMs.apply(node);
         return silent != null && silent < RESTART_MS
-                ? List.of(start)
-                : List.of(start, "if its disk is lost: " + replace);
+                ? start : start.line("if its disk is lost:", replace);
     }
 
     private static boolean answersLeader(NodeView node) {
@@ -183,11 +174,8 @@ record ProblemAdvice(
                 .orElse(null);
     }
 
-    private List<String> cutOff(NodeView node) {
-        return List.of(
-                "next: check the network between " + node.name() + " and " + view.leader(),
-                "then: raftctl -e " + node.address() + " health --local",
-                "before you stop another voter: raftctl member can-stop ID");
+    private Remedy cutOff(NodeView node) {
+        return next("check the network between " + node.name() + " and " + view.leader()).line("then:", "-e " + node.address() + " health --local").line("before you stop another voter:", "member can-stop ID");
     }
 
     /** Returns whether leases without keys take at least a quarter of the state. */
@@ -201,7 +189,7 @@ record ProblemAdvice(
         return withoutKeys * LEASE_BYTES > status.getStateSize() / 4;
     }
 
-    private List<String> stateSize(Reason reason, @Nullable NodeView node) {
+    private Remedy stateSize(Reason reason, @Nullable NodeView node) {
         if (node != null && node.status() != null) {
             for (Status.Warning warning : node.status().getMemoryWarningsList()) {
                 if (warning.getProblem().equals(reason.message())) {
@@ -210,19 +198,14 @@ record ProblemAdvice(
             }
         }
         if (node == null && view.members().stream().anyMatch(ProblemAdvice::hasLeakedLeases)) {
-            return List.of(
-                    "Leases without keys take much of it. A program may be leaking them.",
-                    "next: raftctl leases",
-                    "then: raftctl leases revoke --empty");
+            return line("Leases without keys take much of it. A program may be leaking them.").run("leases").line("then:", "leases revoke --empty");
         }
         return node == null
                 ? next("delete keys, or give all nodes more heap or a larger --max-state")
-                : List.of(
-                        "A snapshot or a restore may need that copy.",
-                        "next: restart " + node.name() + " with a larger -Xmx in RAFTD_JAVA_OPTS");
+                : line("A snapshot or a restore may need that copy.").next("restart " + node.name() + " with a larger -Xmx in RAFTD_JAVA_OPTS");
     }
 
-    private List<String> lowDisk(NodeView node) {
+    private Remedy lowDisk(NodeView node) {
         String free = "free space on " + MemberLookup.host(node);
         if (!node.equals(view.leaderNode())) {
             return next(free);
@@ -230,13 +213,12 @@ record ProblemAdvice(
         String risk = "It is the leader: when its disk is full, ";
         String successor = successor();
         if (successor == null) {
-            return List.of(risk + "writes fail.", "next: " + free);
+            return line(risk + "writes fail.").next(free);
         }
         risk += "writes fail until it hands over.";
         return dashboard
-                ? List.of(
-                        risk, "next: press T to hand leadership to " + successor + ", then " + free)
-                : List.of(risk, "next: raftctl leader transfer " + successor, "then: " + free);
+                ? line(risk).next("press T to hand leadership to " + successor + ", then " + free)
+                : line(risk).run("leader transfer " + successor).line("then: " + free);
     }
 
     /**
@@ -252,7 +234,7 @@ record ProblemAdvice(
                 .orElse(null);
     }
 
-    List<String> noSpare() {
+    Remedy noSpare() {
         List<NodeView> usable = view.usableVoters();
         List<String> failed = MemberLookup.voters(view, node -> !usable.contains(node));
         String until = Phrases.or(failed) + " is back";
@@ -266,19 +248,31 @@ record ProblemAdvice(
     }
 
     /** Returns the error of each address, followed by the advice. */
-    List<String> noAnswer() {
-        List<String> lines = new ArrayList<>();
-        view.nodes().forEach(node -> lines.add(node.address() + "  " + node.error()));
-        lines.add("next: check the VPN, the network and the addresses (raftctl -e)");
-        view.nodes().stream()
-                .min(Comparator.comparingLong(
-                        node -> Objects.requireNonNullElse(silentMs.apply(node), Long.MAX_VALUE)))
-                .ifPresent(node -> lines.add("next: log in to a node and run: raftctl -e "
-                        + node.address() + " health --local"));
-        return lines;
+    Remedy noAnswer() {
+        Remedy errors = new Remedy();
+for (NodeView node : view.nodes()) {
+errors = errors.line(node.address() + "  " + node.error());
+}
+Remedy remedy = errors.next("check the VPN, the network and the addresses (raftctl -e)");
+return view.nodes().stream()
+.min(Comparator.comparingLong(node -> Objects.requireNonNullElse(silentMs.apply(node), Long.MAX_VALUE)))
+.map(node -> remedy.next("log in to a node and run:", "-e " + node.address() + " health --local"))
+.orElse(remedy);
     }
 
-    private static List<String> next(String step) {
-        return List.of("next: " + step);
+    private static Remedy line(String text) {
+        return new Remedy().line(text);
+    }
+
+    private static Remedy next(String step) {
+        return new Remedy().next(step);
+    }
+
+    private static Remedy next(String lead, String arguments) {
+        return new Remedy().next(lead, arguments);
+    }
+
+    private static Remedy run(String arguments) {
+        return new Remedy().run(arguments);
     }
 }

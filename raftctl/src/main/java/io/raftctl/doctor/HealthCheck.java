@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * {@link NonMemberCheck} handles nodes of other clusters.
  */
 final class HealthCheck implements DoctorCheck {
-    private static final String PROGRAM = "raftctl ";
     private static final Set<Reason.Code> HANDLED_ELSEWHERE =
             Set.of(Reason.Code.DIVERGED, Reason.Code.OTHER_CLUSTER);
 
@@ -43,9 +42,8 @@ final class HealthCheck implements DoctorCheck {
         ClusterProblem problem = ClusterProblems.explain(view, reason);
         NodeView node = MemberLookup.subject(view, reason);
         boolean unreachable = node != null && !node.isReachable();
-        // Drop the prefix "no quorum", because the code NO_QUORUM is printed just before the
-        // message.
-        String message = reason.message().replaceFirst("^no quorum: ", "");
+        // The code NO_QUORUM stands just before the message, which need not repeat it.
+        String message = reason.code() == Reason.Code.NO_QUORUM ? Objects.requireNonNull(view.quorum()).outage() : reason.message();
         Finding finding = Finding.of(
                         FindingCode.valueOf(reason.code().name()),
                         Stream.ofNullable(reason.node()).toList(),
@@ -65,11 +63,7 @@ final class HealthCheck implements DoctorCheck {
      * under the key {@code next}, and scripts may run the command.
      */
     private static String command(Reason reason, ClusterProblem problem) {
-        String advised = problem.advice().stream()
-                .filter(line -> line.contains(PROGRAM))
-                .map(line -> line.substring(line.indexOf(PROGRAM) + PROGRAM.length()))
-                .findFirst()
-                .orElse("wait caught-up=" + reason.node());
+        String advised = Objects.requireNonNullElse(problem.remedy().command(), "wait caught-up=" + reason.node());
         return switch (reason.code()) {
             case NOT_FORMED, STATE_SIZE, HISTORY_SHORT -> "status -o wide";
             case WRITES_REFUSED -> "log stats";

@@ -104,7 +104,7 @@ final class JournalCheck implements DoctorCheck {
     private static void unread(ClusterFacts facts, List<Finding> findings) {
         for (CollectedEvents.Unread unread : facts.journals().unread()) {
             for (Answer member : facts.members()) {
-                if (unread.isOf(member.node().address())) {
+                if (unread.place().equals(member.node().address())) {
                     findings.add(Finding.of(
                                     FindingCode.JOURNAL_UNREAD,
                                     member.name(),

@@ -21,17 +21,18 @@ public record CollectedEvents(
     /**
      * A journal that could not be read.
      *
-     * @param whose the journal's source: an address, {@code id (address)} or a data directory
+     * @param node the node's id, or empty if it is unknown
+     * @param place the node's address, or a data directory
      */
-    public record Unread(String whose, String cause) {
+    public record Unread(String node, String place, String cause) {
         /** Returns the node id if it is known, and the address or directory otherwise. */
         public String name() {
-            return whose.replaceFirst(" \\(\\S+:\\d+\\)$", "");
+            return node.isEmpty() ? place : node;
         }
 
-        /** Returns true if the journal belongs to the node at this address. */
-        public boolean isOf(String address) {
-            return whose.equals(address) || whose.endsWith("(" + address + ")");
+        /** Returns the journal's source, such as {@code n3 (10.0.0.3:7001)}. */
+        public String whose() {
+            return node.isEmpty() ? place : node + " (" + place + ")";
         }
     }
 
@@ -46,10 +47,9 @@ public record CollectedEvents(
         try (RemoteJournals journals = new RemoteJournals(globals, timeout, timeout)) {
             Journals.Batch batch = journals.next();
             Map<String, List<String>> flaws = new TreeMap<>();
-            for (String flaw : batch.flaws()) {
-                String[] parts = flaw.split(": ", 2);
-                flaws.computeIfAbsent(parts[0], node -> new ArrayList<>())
-                        .add(parts[parts.length - 1]);
+            for (Journals.Flaw flaw : batch.flaws()) {
+                flaws.computeIfAbsent(flaw.source(), node -> new ArrayList<>())
+                        .add(flaw.text());
             }
             return new CollectedEvents(batch.found(), batch.unread(), flaws);
         }

@@ -79,7 +79,7 @@ final class JournalSourceOptions {
         }
         warned.removeIf(
                 whose -> batch.unread().stream().noneMatch(u -> u.whose().equals(whose)));
-        batch.flaws().forEach(flaw -> globals.say("some events are missing from " + flaw));
+        batch.flaws().forEach(flaw -> globals.say("some events are missing from " + flaw.source() + ": " + flaw.text()));
         return batch;
     }
 }

@@ -17,12 +17,15 @@ interface Journals extends Closeable {
      * @param unread the journals that could not be read at all
      * @param flaws descriptions of any damage in the journals that were read
      */
-    record Batch(List<NodeEvent> found, int read, List<Unread> unread, List<String> flaws) {
+    record Batch(List<NodeEvent> found, int read, List<Unread> unread, List<Flaw> flaws) {
         /** Returns false if this node's journal is known to be missing from the batch. */
         boolean hasRead(String node) {
             return unread.stream().noneMatch(journal -> journal.name().equals(node));
         }
     }
+
+    /** Damage in the journal of a node or data directory. */
+    record Flaw(String source, String text) {}
 
     Batch next();
 

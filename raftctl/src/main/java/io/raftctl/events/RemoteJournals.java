@@ -56,7 +56,7 @@ final class RemoteJournals implements Journals {
     private Batch poll(int maxBytes, boolean wanted) {
         List<NodeEvent> found = new ArrayList<>();
         List<Unread> unread = new ArrayList<>();
-        List<String> flaws = new ArrayList<>();
+        List<Flaw> flaws = new ArrayList<>();
         int read = 0;
         for (NodeReply reply :
                 Failure.checkAdmitted(client.askAll(cursors.request(maxBytes), timeout))) {
@@ -72,16 +72,11 @@ final class RemoteJournals implements Journals {
             if (failure.isEmpty()) {
                 read++;
             } else {
-                unread.add(new Unread(name(reply), failure));
+                unread.add(new Unread(reply.node(), from.toString(), failure));
             }
         }
         timeout = laterTimeout;
         return new Batch(found, read, unread, flaws);
-    }
-
-    private static String name(NodeReply reply) {
-        String address = reply.endpoint().toString();
-        return reply.node().isEmpty() ? address : reply.node() + " (" + address + ")";
     }
 
     /**
@@ -89,7 +84,7 @@ final class RemoteJournals implements Journals {
      * or an empty string on success.
      */
     private String takeAll(
-            Endpoint from, EventsPage first, List<NodeEvent> found, List<String> flaws) {
+            Endpoint from, EventsPage first, List<NodeEvent> found, List<Flaw> flaws) {
         EventsPage page = first;
         take(page, found, flaws);
         while (page.getMore() && page.getEventsCount() > 0) {
@@ -103,8 +98,8 @@ final class RemoteJournals implements Journals {
         return "";
     }
 
-    private void take(EventsPage page, List<NodeEvent> found, List<String> flaws) {
-        page.getFlawsList().forEach(flaw -> flaws.add(page.getNode() + ": " + flaw));
+    private void take(EventsPage page, List<NodeEvent> found, List<Flaw> flaws) {
+        page.getFlawsList().forEach(flaw -> flaws.add(new Flaw(page.getNode(), flaw)));
         found.addAll(cursors.take(page));
     }
 

@@ -17,24 +17,24 @@ record StoredJournals(List<Path> directories) implements Journals {
     public Batch next() {
         List<NodeEvent> found = new ArrayList<>();
         List<Unread> unread = new ArrayList<>();
-        List<String> flaws = new ArrayList<>();
+        List<Flaw> flaws = new ArrayList<>();
         for (Path directory : directories) {
             try {
                 read(directory, found, flaws);
             } catch (DirectoryException | DamageException e) {
-                unread.add(new Unread(directory.toString(), String.valueOf(e.getMessage())));
+                unread.add(new Unread("", directory.toString(), String.valueOf(e.getMessage())));
             }
         }
         return new Batch(found, directories.size() - unread.size(), unread, flaws);
     }
 
-    private static void read(Path directory, List<NodeEvent> found, List<String> flaws) {
+    private static void read(Path directory, List<NodeEvent> found, List<Flaw> flaws) {
         StoredEvents.Contents contents = StoredEvents.read(directory);
-        contents.flaws().forEach(flaw -> flaws.add(directory + ": " + flaw));
+        contents.flaws().forEach(flaw -> flaws.add(new Flaw(directory.toString(), flaw)));
         for (StoredEvents.Event event : contents.events()) {
             JournalEvent decoded = EventDecoder.parse(event.bytes());
             if (decoded == null) {
-                flaws.add(directory + ": event " + event.seq() + " has an unknown format");
+                flaws.add(new Flaw(directory.toString(), "event " + event.seq() + " has an unknown format"));
             } else {
                 found.add(EventDecoder.toNodeEvent(decoded, event.seq()));
             }

@@ -197,8 +197,8 @@ final class FactsFixture {
         return this;
     }
 
-    FactsFixture unread(String whose, String cause) {
-        unread.add(new CollectedEvents.Unread(whose, cause));
+    FactsFixture unread(String node, String address, String cause) {
+        unread.add(new CollectedEvents.Unread(node, address, cause));
         return this;
     }
 

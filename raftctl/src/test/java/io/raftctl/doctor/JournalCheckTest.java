@@ -100,14 +100,14 @@ class JournalCheckTest {
     @Test
     void reportsUnreadJournalUnlessNodeIsDown() {
         assertThat(new FactsFixture()
-                        .unread("n3 (127.0.0.1:7003)", "no answer in time")
+                        .unread("n3", "127.0.0.1:7003", "no answer in time")
                         .codes())
                 .containsExactly(FindingCode.JOURNAL_UNREAD);
-        assertThat(new FactsFixture().unread("127.0.0.1:7002", "no answer").codes())
+        assertThat(new FactsFixture().unread("", "127.0.0.1:7002", "no answer").codes())
                 .containsExactly(FindingCode.JOURNAL_UNREAD);
         assertThat(new FactsFixture()
                         .silent("n3")
-                        .unread("n3 (127.0.0.1:7003)", "connection refused")
+                        .unread("n3", "127.0.0.1:7003", "connection refused")
                         .codes())
                 .doesNotContain(FindingCode.JOURNAL_UNREAD);
     }

@@ -407,9 +407,7 @@ final class ClusterViewBuilder {
             add(
                     Code.NO_QUORUM,
                     null,
-                    "no quorum: writes and linearizable reads fail until " + quorum.needed()
-                            + " of " + quorum.voters()
-                            + (quorum.voters() == 1 ? " voter is up" : " voters are up"));
+                    "no quorum: " + quorum.outage());
         } else if (claim == null) {
             add(Code.NO_LEADER, null, "enough voters are up, but they have not elected a leader");
         } else {

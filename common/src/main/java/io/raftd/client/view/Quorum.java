@@ -23,6 +23,11 @@ public record Quorum(int voters, int reachable) {
         return Math.max(0, reachable - needed());
     }
 
+    /** Says what fails, and until when, if there is no quorum. */
+    public String outage() {
+        return "writes and linearizable reads fail until " + needed() + " of " + voters + (voters == 1 ? " voter is up" : " voters are up");
+    }
+
     @Override
     public String toString() {
         return reachable + " of " + Phrases.count(voters, "voter") + " up, " + needed() + " needed";

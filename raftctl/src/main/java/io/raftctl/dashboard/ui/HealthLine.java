@@ -84,7 +84,7 @@ final class HealthLine {
 
         String voters = state.isSilent()
                 ? lastKnown()
-                : narrow ? summary.voters().replaceFirst(" voters?", "") : summary.voters();
+                : narrow ? ClusterSummary.briefVoters(view) : summary.voters();
         int gap = narrow ? 2 : 3;
         int column = word.length() + gap;
         int space = line.columns() - column - gap - voters.length();

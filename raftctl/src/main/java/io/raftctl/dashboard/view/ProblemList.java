@@ -1,5 +1,6 @@
 package io.raftctl.dashboard.view;
 
+import java.util.stream.Stream;
 import io.raftctl.cluster.ClusterProblem;
 import io.raftctl.cluster.ClusterProblems;
 import io.raftctl.dashboard.canvas.Canvas;
@@ -83,10 +84,7 @@ final class ProblemList {
                 state.isSilent() ? Glyph.UNKNOWN : problem.critical() ? Glyph.DOWN : Glyph.WARNING;
         String prefix = canvas.glyph(glyph) + " ";
         CellStyle style = problem.critical() ? CellStyle.BAD : CellStyle.WARNING;
-        List<String> next = problem.advice().stream()
-                .filter(line -> line.startsWith("next"))
-                .limit(1)
-                .toList();
+        List<String> next = Stream.ofNullable(problem.remedy().firstStep()).toList();
         int start = block.rows();
         for (boolean full : List.of(true, false)) {
             block.wrap(canvas, prefix, full ? problem.message() : problem.brief(), style);
