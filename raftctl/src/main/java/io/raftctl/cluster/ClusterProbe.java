@@ -71,7 +71,7 @@ public final class ClusterProbe implements Closeable {
     Failure noAnswer(ClusterView view, ErrorCode code) {
         return new Failure(
                         code,
-                        "no node answers this machine; the cluster may still serve others",
+                        "cannot reach any node from here; the cluster may still serve others",
                         view.nodes().stream()
                                 .map(n -> new Failure.Endpoint(
                                         n.address(), String.valueOf(n.error())))

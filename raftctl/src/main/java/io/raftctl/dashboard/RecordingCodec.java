@@ -133,7 +133,7 @@ final class RecordingCodec {
         if (poll.has("locks")) {
             previousLocks = LockSurvey.read(poll.member("locks"));
         }
-        // Recordings made by the first release of raftctl have no cluster id.
+        // Older recordings have no cluster id.
         String clusterId = poll.has("clusterId") ? poll.stringOrNull("clusterId") : null;
         return Poll.of(
                         clusterId == null ? null : UUID.fromString(clusterId),

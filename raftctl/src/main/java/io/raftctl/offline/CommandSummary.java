@@ -54,10 +54,10 @@ final class CommandSummary implements Command.Handler<String> {
 
     @Override
     public String mvcc(MvccCommand command) {
-        return command.visit(new CoordinationSummary());
+        return command.visit(new MvccSummary());
     }
 
-    private static final class CoordinationSummary implements MvccCommand.Visitor<String> {
+    private static final class MvccSummary implements MvccCommand.Visitor<String> {
         @Override
         public String transaction(Transaction t) {
             return "txn"

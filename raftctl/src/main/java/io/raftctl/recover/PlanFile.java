@@ -56,7 +56,13 @@ record PlanFile(Instructions instructions, List<MemberInfo> others, boolean mayH
         SurveyFile.lastEntry(json, survivor.last());
         json.put("snapshotIndex", survivor.log().snapshotIndex())
                 .put("voter", plan.isVoter(survivor))
-                .put("state", RecoveryPlan.state(survivor));
+                .put("state", state(survivor));
+    }
+
+    /** The file's word for an intact survivor is "sound". */
+    private static String state(Survivor survivor) {
+ String state = RecoveryPlan.state(survivor);
+ return state.equals(RecoveryPlan.INTACT) ? "sound" : state;
     }
 
     /** Reads a plan, or fails as described at {@link ChecksummedJson#decode}. */

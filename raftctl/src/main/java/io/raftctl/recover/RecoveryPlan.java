@@ -33,6 +33,7 @@ import java.util.UUID;
 record RecoveryPlan(
         List<Survivor> ranked, Survivor chosen, List<Group> halves, List<MemberInfo> missing) {
     static final String DAMAGED = "damaged";
+    static final String INTACT = "intact";
     private static final String UNLISTED = "unlisted";
 
     /** The size of a voter set, and the number of its voters that survived intact. */
@@ -169,7 +170,7 @@ record RecoveryPlan(
         if (survivor.member() == null) {
             return UNLISTED;
         }
-        return survivor.replica().rebuilding() ? "rebuilding" : "sound";
+        return survivor.replica().rebuilding() ? "rebuilding" : INTACT;
     }
 
     /** Describes how many voters exist, how many are needed, and how many survived intact. */

@@ -199,7 +199,7 @@ class OwnCertificatesIT {
         List<String> inside = pki.options("inside", "ca");
         configure("");
 
-        // Earlier releases ignored the CA's constraints, so such a node must still start.
+        // Older nodes ignore the CA's constraints, so such a node must still start.
         daemons.bootstrap(1, node -> node.setExtraOptions(with(pki.options("outside", "ca"))));
         awaitOutput(app, "health", 5, "CERTIFICATE_CONSTRAINT", "'outside'");
         LiveNode n1 = daemons.get("n1");

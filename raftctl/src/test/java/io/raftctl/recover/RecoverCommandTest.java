@@ -308,7 +308,7 @@ class RecoverCommandTest {
         assertThat(result.out().lines())
                 .contains(
                         "NODE  STATE  LAST-INDEX  TERM  LAST-ENTRY",
-                        "n1    sound  40          1     2023-11-14 22:13:20Z",
+                        "n1    intact  40          1     2023-11-14 22:13:20Z",
                         "1 of 3 voters is left, 2 are needed; n2 and n3 are missing",
                         "Kept      everything on n1 up to index 40 (2023-11-14 22:13:20Z),"
                                 + " acknowledged or not",

@@ -74,8 +74,8 @@ final class FileNames {
     }
 
     /**
-     * Parses the path of the data directory. When run without a UTF-8 locale, raftd 0.1.0 garbled
-     * non-ASCII paths: given {@code /größe/d}, it stored the data in {@code /gr????e/d}. This
+     * Parses the path of the data directory. When run without a UTF-8 locale, an older raftd garbles
+     * non-ASCII paths: given {@code /größe/d}, it stores the data in {@code /gr????e/d}. This
      * method throws an exception if the node's data is at the garbled path instead of the correct
      * path. Without this check, the node would start without its data.
      */
@@ -85,7 +85,7 @@ final class FileNames {
         if (!holdsData(data) && holdsData(mistaken)) {
             throw new InvalidInputException(
                     data + " has no data, but " + mistaken
-                            + " has: raftd 0.1.0 used that name without a UTF-8 locale",
+                            + " has: an older raftd uses that name without a UTF-8 locale",
                     "move that directory to " + data + ", or rename it if it is another node's");
         }
         return data;

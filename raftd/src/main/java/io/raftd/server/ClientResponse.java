@@ -32,7 +32,7 @@ import java.util.List;
  * @param encoded more fields of the header, which are encoded already
  */
 record ClientResponse(Response.Builder header, ByteString encoded, byte[] body) {
-    /** The highest error code that clients of the first release understand. */
+    /** The highest error code that clients of feature level 1 understand. */
     private static final ErrorCode KNOWN_TO_ALL = ErrorCode.REMOVED;
 
     private static final int DEFAULT_PAGE_BYTES = 256 << 10;

@@ -59,7 +59,7 @@ final class ClusterCalls {
     }
 
     /**
-     * Sends a transaction, lease or history request. Nodes of raftd's first release do not support
+     * Sends a transaction, lease or history request. Nodes of feature level 1 do not support
      * these requests. If such nodes make the request fail, the error names those nodes.
      */
     CompletableFuture<Response> send(Request.Builder request) {

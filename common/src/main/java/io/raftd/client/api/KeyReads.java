@@ -42,7 +42,7 @@ final class KeyReads {
     }
 
     /**
-     * Reads a key with a plain Get request, because nodes of an old release do not support
+     * Reads a key with a plain Get request, because older nodes do not support
      * transactions. The answer lacks the key's lease, which is harmless because a cluster with an
      * old node has no leases.
      */

@@ -9,7 +9,7 @@ public enum Verdict {
     UNAVAILABLE,
     /** Replicas have conflicting data. */
     DIVERGED,
-    /** No node answers this machine. The cluster may still serve others. */
+    /** No node is reachable from this machine. The cluster may still serve others. */
     NO_ANSWER;
 
     /** Returns the verdict as users read it, such as "no answer". */

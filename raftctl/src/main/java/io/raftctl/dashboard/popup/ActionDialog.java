@@ -323,7 +323,7 @@ public final class ActionDialog implements Popup {
 
     private String keys() {
         return switch (phase) {
-            case RUNNING -> "Esc close (the change goes on)";
+            case RUNNING -> "Esc close (the change continues)";
             case DONE -> "Enter close";
             default -> "Tab next   Enter choose   Esc cancel";
         };

@@ -43,7 +43,7 @@ public final class SnapshotForm extends ActionForm {
     @Override
     List<PopupLine> plan(List<String> output, ClusterView cluster) {
         List<PopupLine> lines = lines(output);
-        lines.add(PopupLine.of("Reads and writes go on meanwhile."));
+        lines.add(PopupLine.of("Reads and writes are not interrupted."));
         return lines;
     }
 

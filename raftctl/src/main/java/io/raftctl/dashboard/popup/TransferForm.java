@@ -96,9 +96,9 @@ public final class TransferForm extends ActionForm {
         }
         String leader = Objects.requireNonNullElse(cluster.leader(), "the leader");
         return lines(List.of(
-                "Writes wait meanwhile: usually milliseconds, at worst seconds.",
+                "Writes pause, usually for milliseconds, at worst for seconds.",
                 leader + " stays a voter and follows " + target() + ".",
-                "If " + target() + " does not take over, " + leader + " goes on leading."));
+                "If " + target() + " does not take over, " + leader + " remains the leader."));
     }
 
     @Override

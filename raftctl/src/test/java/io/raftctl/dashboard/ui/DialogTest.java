@@ -84,7 +84,7 @@ class DialogTest {
                 10,
                 unknown,
                 11,
-                "▲ Half done: press T again to go on",
+                "▲ Half done: press T again to continue",
                 77,
                 unknown);
         for (int exit : endings.keySet()) {

@@ -27,8 +27,7 @@ public record Configuration(
         @Nullable ReadLease lease,
         int featureLevel) {
     /**
-     * The feature level at which every cluster starts. The first version of raftd supports only
-     * this level.
+     * The feature level at which every cluster starts. The oldest nodes support no other.
      */
     public static final int FIRST_LEVEL = 1;
 

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Version 2 ends before the lease. It is written if there is no read lease.
  *   <li>Version 3 includes the lease.
  *   <li>Version 4 adds {@link Configuration#featureLevel} and is written if that level exceeds 1.
- *       The first release of raftd cannot read this version.
+ *       A node of feature level 1 cannot read this version.
  * </ul>
  */
 public final class ConfigurationCodec {
