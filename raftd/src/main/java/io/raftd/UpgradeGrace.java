@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Temporarily relaxes the size limit of the replicated state, so that a cluster still accepts
- * writes after an upgrade. The first raftd release had no such limit, so an upgraded node's state
+ * writes after an upgrade. Nodes of feature level 1 have no such limit, so an upgraded node's state
  * may already be near or above the default limit.
  *
  * <p>An upgraded node gets a grace period, during which the state may grow to twice the limit. The

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param firstStep the first line that says what to do next, for places with little room
  * @param command the arguments of the first raftctl command in the lines
  */
-public record Remedy(List<String> lines, @Nullable String firstStep, @Nullable String command) {
+public record Remedy(
+        List<String> lines,
+        @Nullable String firstStep,
+        @Nullable String command) {
     public Remedy {
         lines = List.copyOf(lines);
     }

@@ -1,31 +1,12 @@
 package io.raftctl.cli;
 
-import io.raftctl.cli.config.ClusterContext;
-import io.raftctl.output.Output;
-import io.raftctl.output.OutputFormat;
-import io.raftctl.output.TextStyle;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.ClusterMemory;
 import io.raftd.client.api.RaftdClient;
 import io.raftd.protocol.Endpoint;
-import io.raftd.protocol.ErrorCode;
-import io.raftd.text.InvalidInputException;
-import io.raftd.text.TerminalText;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.InterruptedIOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Creates clients with the addresses, certificates and timeouts of a command line. */
 public final class Clients {
@@ -54,27 +35,40 @@ public final class Clients {
      */
     public ClusterClient within(Duration limit) {
         return watchedClient(
-                new ClientOptions(connection.endpoints(), limit, connection.dialTimeout(), connection.tls().credentials()), connection.memory());
+                new ClientOptions(
+                        connection.endpoints(),
+                        limit,
+                        connection.dialTimeout(),
+                        connection.tls().credentials()),
+                connection.memory());
     }
 
     /** Creates a client that contacts these addresses instead of the user's endpoints. */
     public ClusterClient at(List<Endpoint> addresses) {
         return watchedClient(
                 new ClientOptions(
-                        addresses, globals.timeout(Globals.REQUEST_TIMEOUT), connection.dialTimeout(), connection.tls().credentials()),
+                        addresses,
+                        globals.timeout(Globals.REQUEST_TIMEOUT),
+                        connection.dialTimeout(),
+                        connection.tls().credentials()),
                 new ClusterMemory());
     }
 
     /** Creates a client for transactions, locks and watches. */
     public RaftdClient api() {
-        return RaftdClient.connect(reach(Globals.REQUEST_TIMEOUT), connection.cluster(), connection.memory());
+        return RaftdClient.connect(
+                reach(Globals.REQUEST_TIMEOUT), connection.cluster(), connection.memory());
     }
 
     /**
      * Returns the endpoints and timeouts for a client. The timeout defaults to {@code fallback}.
      */
     public ClientOptions reach(Duration fallback) {
-        return new ClientOptions(connection.endpoints(), globals.timeout(fallback), connection.dialTimeout(), connection.tls().credentials());
+        return new ClientOptions(
+                connection.endpoints(),
+                globals.timeout(fallback),
+                connection.dialTimeout(),
+                connection.tls().credentials());
     }
 
     private ClusterClient watchedClient(ClientOptions options, ClusterMemory known) {

@@ -1,6 +1,5 @@
 package io.raftctl.cli;
 
-import java.util.function.Function;
 import io.raftd.protocol.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -45,7 +45,9 @@ public final class CommandRunner {
         CommandLine parser = parser(globals, List.of(args));
         try {
             int exit = new VerbExecution(globals, parser, List.of(args)).run();
-            if (exit != 0 && !globals.invocation().isReported() && !globals.invocation().origin().isEmpty()) {
+            if (exit != 0
+                    && !globals.invocation().isReported()
+                    && !globals.invocation().origin().isEmpty()) {
                 new ErrorReporter(globals)
                         .report(new Failure(codeOf(exit), "the command exited with code " + exit));
             }
@@ -99,7 +101,8 @@ public final class CommandRunner {
     }
 
     /** Runs a nested command line whose error goes to the listener, and returns its exit code. */
-    public int runObserved(Globals parent, Console console, Invocation.Listener listener, String... args) {
+    public int runObserved(
+            Globals parent, Console console, Invocation.Listener listener, String... args) {
         return run(words -> parent.nested(console, "", listener, words), args);
     }
 

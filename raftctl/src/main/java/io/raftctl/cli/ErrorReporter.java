@@ -67,11 +67,13 @@ record ErrorReporter(Globals globals) {
 
     int report(Failure failure) {
         if (failure.code() != ErrorCode.OK) {
-            Failure located =
-                    withConnectionOptions(afterEarlierLines(failure)).at(globals.invocation().origin());
+            Failure located = withConnectionOptions(afterEarlierLines(failure))
+                    .at(globals.invocation().origin());
             Invocation.Listener listener = globals.invocation().listener();
             if (listener == null) {
-                globals.console().err().println(globals.wantsJson() ? located.json() : located.text());
+                globals.console()
+                        .err()
+                        .println(globals.wantsJson() ? located.json() : located.text());
             } else {
                 listener.failed(located);
             }
@@ -88,6 +90,8 @@ record ErrorReporter(Globals globals) {
     }
 
     private Failure withConnectionOptions(Failure failure) {
-        return failure.code() == ErrorCode.USAGE ? failure : failure.addressed(SuggestedCommands.of(globals));
+        return failure.code() == ErrorCode.USAGE
+                ? failure
+                : failure.addressed(SuggestedCommands.of(globals));
     }
 }

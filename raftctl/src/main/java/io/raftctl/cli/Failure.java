@@ -116,7 +116,8 @@ public final class Failure extends CodedException {
     }
 
     private Failure withEffect(@Nullable Effect actual) {
-        return new Failure(code(), problem, actual, endpoints, details(), next(), last, commandExit);
+        return new Failure(
+                code(), problem, actual, endpoints, details(), next(), last, commandExit);
     }
 
     /** Returns a copy of this failure with lines that explain the message. */
@@ -161,7 +162,8 @@ public final class Failure extends CodedException {
     }
 
     private Failure withSteps(List<String> steps, @Nullable Step general) {
-        return new Failure(code(), problem, effect, endpoints, details(), steps, general, commandExit);
+        return new Failure(
+                code(), problem, effect, endpoints, details(), steps, general, commandExit);
     }
 
     /**
@@ -190,7 +192,9 @@ public final class Failure extends CodedException {
                         .map(c -> new Endpoint(c.endpoint().toString(), c.cause()))
                         .toList(),
                 List.of(),
-                reported.steps(), null, null);
+                reported.steps(),
+                null,
+                null);
         return reported.steps().isEmpty() ? failure.withGeneralAdvice() : failure;
     }
 
@@ -280,7 +284,8 @@ public final class Failure extends CodedException {
                     null,
                     List.of(),
                     coded.details(),
-                    coded.next(), null,
+                    coded.next(),
+                    null,
                     null);
         }
         if (e instanceof InvalidInputException input) {

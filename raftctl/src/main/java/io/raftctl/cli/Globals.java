@@ -1,30 +1,11 @@
 package io.raftctl.cli;
 
-import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.output.Output;
 import io.raftctl.output.OutputFormat;
 import io.raftctl.output.TextStyle;
-import io.raftd.client.ClientOptions;
-import io.raftd.client.ClusterClient;
-import io.raftd.client.ClusterMemory;
-import io.raftd.client.api.RaftdClient;
-import io.raftd.protocol.Endpoint;
-import io.raftd.protocol.ErrorCode;
-import io.raftd.text.InvalidInputException;
 import io.raftd.text.TerminalText;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.InterruptedIOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +25,6 @@ public final class Globals {
 
     /** The default timeout of a single request. */
     public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
-
 
     private final Console console;
     private final Variables variables;
@@ -119,8 +99,13 @@ public final class Globals {
      *
      * @param lineOrigin the location of the line, for error messages; may be empty
      */
-    Globals nested(Console lineConsole, String lineOrigin, Invocation.@Nullable Listener listener, String... words) {
-        Globals line = new Globals(lineConsole, runner, new Invocation(invocation, lineOrigin, listener, words));
+    Globals nested(
+            Console lineConsole,
+            String lineOrigin,
+            Invocation.@Nullable Listener listener,
+            String... words) {
+        Globals line = new Globals(
+                lineConsole, runner, new Invocation(invocation, lineOrigin, listener, words));
         line.connection.inherit(connection, words);
         line.confirmation.inherit(confirmation);
         line.interruptNotice = interruptNotice;
@@ -236,5 +221,4 @@ public final class Globals {
         return new ProgressReporter(
                 console.err(), terminal, quiet || !terminal && format().isJson());
     }
-
 }

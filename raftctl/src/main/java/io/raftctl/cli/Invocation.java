@@ -1,33 +1,8 @@
 package io.raftctl.cli;
 
-import io.raftctl.cli.config.ClusterContext;
-import io.raftctl.output.Output;
-import io.raftctl.output.OutputFormat;
-import io.raftctl.output.TextStyle;
-import io.raftd.client.ClientOptions;
-import io.raftd.client.ClusterClient;
-import io.raftd.client.ClusterMemory;
-import io.raftd.client.api.RaftdClient;
-import io.raftd.protocol.Endpoint;
-import io.raftd.protocol.ErrorCode;
-import io.raftd.text.InvalidInputException;
-import io.raftd.text.TerminalText;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.InterruptedIOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
-
 import io.raftctl.output.TextPage;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** One command line as it runs: its words, its place in a script, and what it has done so far. */
 public final class Invocation {
@@ -49,7 +24,11 @@ public final class Invocation {
     private volatile boolean nestedLineChanged;
 
     /** {@code origin} is the location of the line in a script, or empty outside scripts. */
-    Invocation(@Nullable Invocation parent, String origin, @Nullable Listener listener, String... args) {
+    Invocation(
+            @Nullable Invocation parent,
+            String origin,
+            @Nullable Listener listener,
+            String... args) {
         this.parent = parent;
         this.origin = origin;
         this.listener = listener;
@@ -60,7 +39,8 @@ public final class Invocation {
         return origin;
     }
 
-    @Nullable Listener listener() {
+    @Nullable
+    Listener listener() {
         return listener;
     }
 

@@ -32,7 +32,8 @@ public record SuggestedCommands(@Nullable String endpoints, String tls) {
         String typed = globals.connection().endpointsOption();
         return new SuggestedCommands(
                 typed == null ? null : String.join(",", TypedText.items(typed)),
-                globals.connection().contexts().typed() + globals.connection().tls().typed());
+                globals.connection().contexts().typed()
+                        + globals.connection().tls().typed());
     }
 
     /**

@@ -28,8 +28,8 @@ public final class TlsOptions {
 
     TlsOptions(Console console, Invocation invocation, ConnectionOptions connection) {
         this.console = console;
-this.invocation = invocation;
-this.connection = connection;
+        this.invocation = invocation;
+        this.connection = connection;
     }
 
     void describe(Syntax syntax) {
@@ -178,8 +178,9 @@ this.connection = connection;
      */
     private @Nullable ClusterContext source() {
         boolean explicit = connection.contexts().isExplicit();
-        ClusterContext context =
-                directory == null && (explicit || variable().isEmpty()) ? connection.context() : null;
+        ClusterContext context = directory == null && (explicit || variable().isEmpty())
+                ? connection.context()
+                : null;
         if (context == null || context.tls().isEmpty()) {
             return null;
         }

@@ -1,29 +1,6 @@
 package io.raftctl.cli;
 
-import io.raftctl.cli.config.ClusterContext;
-import io.raftctl.output.Output;
-import io.raftctl.output.OutputFormat;
-import io.raftctl.output.TextStyle;
-import io.raftd.client.ClientOptions;
-import io.raftd.client.ClusterClient;
-import io.raftd.client.ClusterMemory;
-import io.raftd.client.api.RaftdClient;
-import io.raftd.protocol.Endpoint;
-import io.raftd.protocol.ErrorCode;
 import io.raftd.text.InvalidInputException;
-import io.raftd.text.TerminalText;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.InterruptedIOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

@@ -89,7 +89,9 @@ final class VerbExecution {
     private Failure outOfMemory() {
         long heap = Runtime.getRuntime().maxMemory();
         return new Failure(
-                        globals.invocation().hasChanged() ? ErrorCode.PARTLY_DONE : ErrorCode.FAILED,
+                        globals.invocation().hasChanged()
+                                ? ErrorCode.PARTLY_DONE
+                                : ErrorCode.FAILED,
                         "out of memory: raftctl's heap has " + Phrases.size(heap))
                 .withNext("check the input, or raise the heap: RAFTCTL_JAVA_OPTS=-Xmx"
                         + 4 * (heap >> 20) + "m");

@@ -1,7 +1,6 @@
 package io.raftctl.cluster;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftd.client.ClusterClient;
@@ -17,7 +16,6 @@ import io.raftd.protocol.wire.Barrier;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
-
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.raftctl.cluster;
 
-import io.raftd.text.Remedy;
 import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.AlarmText;
 import io.raftd.client.view.ClusterView;
@@ -10,6 +9,7 @@ import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Reason;
 import io.raftd.text.Phrases;
+import io.raftd.text.Remedy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -115,7 +115,9 @@ public final class ClusterProblems {
     private static @Nullable Alarm alarm(ClusterView view, Reason reason) {
         return view.nodes().stream()
                 .flatMap(node -> Stream.ofNullable(node.status()))
-                .flatMap(status -> status.getAlarmsList().stream().map(code -> new Alarm(AlarmText.of(code, status), AlarmText.remedy(code, status))))
+                .flatMap(status -> status.getAlarmsList().stream()
+                        .map(code -> new Alarm(
+                                AlarmText.of(code, status), AlarmText.remedy(code, status))))
                 .filter(alarm -> alarm.text().message().equals(reason.message()))
                 .findFirst()
                 .orElse(null);

@@ -6,7 +6,6 @@ import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Verdict;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +48,9 @@ public record ClusterSummary(String word, Tone tone, String leader, String voter
         }
         Quorum up = new Quorum(quorum.voters(), view.votersUp());
         String all = noun ? Phrases.count(up.voters(), "voter") : String.valueOf(up.voters());
-        String margin = up.isThere() ? "can lose " + (view.canLose() == 0 ? "none" : view.canLose()) : up.needed() + " needed";
+        String margin = up.isThere()
+                ? "can lose " + (view.canLose() == 0 ? "none" : view.canLose())
+                : up.needed() + " needed";
         return up.reachable() + " of " + all + " up, " + margin;
     }
 

@@ -13,7 +13,6 @@ import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
-
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -67,7 +66,8 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             ClusterView view = local
-                    ? ClusterView.ofNode(probe.ask(globals().connection().endpoints().get(0).toString()), maxLag)
+                    ? ClusterView.ofNode(
+                            probe.ask(globals().connection().endpoints().get(0).toString()), maxLag)
                     : probe.checkService(probe.view(maxLag, timeout), timeout);
             if (nagios) {
                 globals().output().print(nagiosLine(view), json -> jsonFields(json, view));

@@ -1,6 +1,5 @@
 package io.raftctl.cluster;
 
-import io.raftd.text.Remedy;
 import io.raftctl.output.Tone;
 import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.ClusterView;
@@ -8,13 +7,12 @@ import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
+import io.raftd.text.Remedy;
 import io.raftd.text.ShellWord;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,10 +60,12 @@ record ProblemAdvice(
                     RULE_MATCHES_NOTHING -> new Remedy();
             case DIVERGED -> run("log compare");
             case BACKUP_OVERDUE ->
-                next("find the cause: systemctl status raftd-backup.timer raftd-backup").line("to make a backup now:", "snapshot save backups/");
+                next("find the cause: systemctl status raftd-backup.timer raftd-backup")
+                        .line("to make a backup now:", "snapshot save backups/");
             case STATE_SIZE -> stateSize(reason, node);
             case HISTORY_SHORT ->
-                next("give all nodes more heap or a larger --max-state").line("a history above 64 MiB also needs:", "feature-level raise");
+                next("give all nodes more heap or a larger --max-state")
+                        .line("a history above 64 MiB also needs:", "feature-level raise");
             case OTHER_CLUSTER -> next("stop that node, or remove its address from your endpoints");
             case LOW_DISK -> node == null ? new Remedy() : lowDisk(node);
         };
@@ -89,22 +89,23 @@ record ProblemAdvice(
         List<NodeView> waiting = view.nodes().stream()
                 .filter(node ->
                         node.status() != null && node.status().getState().equals("waiting"))
-                
                 .toList();
         if (waiting.isEmpty()) {
             return next("start every node of the --bootstrap list, then:", "wait leader");
         }
         Remedy remedy = line("It waits to be added. CLUSTER is the address of any member.");
-for (NodeView node : waiting) {
-remedy = remedy.run("-e CLUSTER member add " + ShellWord.of(node.name()) + " " + ShellWord.of(node.address()));
-}
-return remedy;
+        for (NodeView node : waiting) {
+            remedy = remedy.run("-e CLUSTER member add " + ShellWord.of(node.name()) + " "
+                    + ShellWord.of(node.address()));
+        }
+        return remedy;
     }
 
     private Remedy noLeader() {
         int votes = MemberLookup.missingVotes(view);
         if (votes == 0) {
-            return line("If this lasts, check the network between the voters.").run("events --since 5m --type election_timeout,prevote,vote");
+            return line("If this lasts, check the network between the voters.")
+                    .run("events --since 5m --type election_timeout,prevote,vote");
         }
         List<String> stopped = MemberLookup.voters(
                 view, node -> !node.isReachable() && MemberLookup.onEmptyDisk(view, node) == null);
@@ -112,7 +113,8 @@ return remedy;
             return run("status");
         }
         if (stopped.size() < votes) {
-            return line("Too few voters still have their logs to elect a leader.").next("if the logs are lost for good:", "recover survey --help");
+            return line("Too few voters still have their logs to elect a leader.")
+                    .next("if the logs are lost for good:", "recover survey --help");
         }
         String nodes = stopped.size() == votes
                 ? Phrases.and(stopped)
@@ -135,24 +137,25 @@ return remedy;
         }
         String id = node.name();
         String wait = "wait caught-up=" + id;
-        String replace = node.isVoter()
-                ? "member replace " + id + " " + id
-                : "member remove " + id;
+        String replace = node.isVoter() ? "member replace " + id + " " + id : "member remove " + id;
         if (MemberLookup.onEmptyDisk(view, node) != null) {
             return next("mount its old disk, or:", replace);
         }
         if (answersLeader(node)) {
-            return line("It still answers the leader.").next("check your network path to it, then:", wait);
+            return line("It still answers the leader.")
+                    .next("check your network path to it, then:", wait);
         }
         NodeView learner = spareLearner(id);
         if (node.isVoter() && learner != null) {
-            return next("let " + learner.name() + " take its place:", "member replace " + id
-                    + " " + learner.name());
+            return next(
+                    "let " + learner.name() + " take its place:",
+                    "member replace " + id + " " + learner.name());
         }
         Remedy start = next("start raftd on that host, then:", wait);
         Long silent = silentMs.apply(node);
         return silent != null && silent < RESTART_MS
-                ? start : start.line("if its disk is lost:", replace);
+                ? start
+                : start.line("if its disk is lost:", replace);
     }
 
     private static boolean answersLeader(NodeView node) {
@@ -175,7 +178,9 @@ return remedy;
     }
 
     private Remedy cutOff(NodeView node) {
-        return next("check the network between " + node.name() + " and " + view.leader()).line("then:", "-e " + node.address() + " health --local").line("before you stop another voter:", "member can-stop ID");
+        return next("check the network between " + node.name() + " and " + view.leader())
+                .line("then:", "-e " + node.address() + " health --local")
+                .line("before you stop another voter:", "member can-stop ID");
     }
 
     /** Returns whether leases without keys take at least a quarter of the state. */
@@ -198,11 +203,14 @@ return remedy;
             }
         }
         if (node == null && view.members().stream().anyMatch(ProblemAdvice::hasLeakedLeases)) {
-            return line("Leases without keys take much of it. A program may be leaking them.").run("leases").line("then:", "leases revoke --empty");
+            return line("Leases without keys take much of it. A program may be leaking them.")
+                    .run("leases")
+                    .line("then:", "leases revoke --empty");
         }
         return node == null
                 ? next("delete keys, or give all nodes more heap or a larger --max-state")
-                : line("A snapshot or a restore may need that copy.").next("restart " + node.name() + " with a larger -Xmx in RAFTD_JAVA_OPTS");
+                : line("A snapshot or a restore may need that copy.")
+                        .next("restart " + node.name() + " with a larger -Xmx in RAFTD_JAVA_OPTS");
     }
 
     private Remedy lowDisk(NodeView node) {
@@ -250,14 +258,16 @@ return remedy;
     /** Returns the error of each address, followed by the advice. */
     Remedy noAnswer() {
         Remedy errors = new Remedy();
-for (NodeView node : view.nodes()) {
-errors = errors.line(node.address() + "  " + node.error());
-}
-Remedy remedy = errors.next("check the VPN, the network and the addresses (raftctl -e)");
-return view.nodes().stream()
-.min(Comparator.comparingLong(node -> Objects.requireNonNullElse(silentMs.apply(node), Long.MAX_VALUE)))
-.map(node -> remedy.next("log in to a node and run:", "-e " + node.address() + " health --local"))
-.orElse(remedy);
+        for (NodeView node : view.nodes()) {
+            errors = errors.line(node.address() + "  " + node.error());
+        }
+        Remedy remedy = errors.next("check the VPN, the network and the addresses (raftctl -e)");
+        return view.nodes().stream()
+                .min(Comparator.comparingLong(
+                        node -> Objects.requireNonNullElse(silentMs.apply(node), Long.MAX_VALUE)))
+                .map(node -> remedy.next(
+                        "log in to a node and run:", "-e " + node.address() + " health --local"))
+                .orElse(remedy);
     }
 
     private static Remedy line(String text) {

@@ -6,7 +6,6 @@ import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.cli.config.ContextFile;
 import io.raftctl.output.Column;
 import io.raftctl.output.Listing;
-
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -24,8 +23,9 @@ final class ContextListCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         ContextFile file = globals().connection().contexts().file();
-        Listing<ClusterContext> listing =
-                globals().output().listing(shape(globals().connection().contexts().currentName()));
+        Listing<ClusterContext> listing = globals()
+                .output()
+                .listing(shape(globals().connection().contexts().currentName()));
         listing.add(file.all());
         listing.end();
         if (file.all().isEmpty()) {

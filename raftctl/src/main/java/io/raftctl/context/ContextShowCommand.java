@@ -43,7 +43,9 @@ final class ContextShowCommand extends Verb implements Callable<Integer> {
                 .output()
                 .print(new Choice(
                         context == null ? null : context.name(),
-                        globals().connection().endpoints().stream().map(Endpoint::toString).toList(),
+                        globals().connection().endpoints().stream()
+                                .map(Endpoint::toString)
+                                .toList(),
                         source(),
                         tls == null ? null : Objects.toString(tls.certificate(), null),
                         context == null ? null : context.color(),

@@ -1,17 +1,17 @@
 package io.raftctl.dashboard;
 
-import io.raftctl.output.TextPage;
-import io.raftctl.cli.Failure;
-import io.raftctl.cli.Invocation;
-import io.raftd.text.TerminalText;
 import io.raftctl.cli.Console;
+import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Invocation;
 import io.raftctl.cli.VerbThread;
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.UiEventQueue;
+import io.raftctl.output.TextPage;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.TerminalText;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -89,7 +89,9 @@ final class VerbActionRunner implements ActionRunner, Closeable {
                     action,
                     planned,
                     ErrorCode.BUSY.exit(),
-                    List.of(), List.of(), new Problem(ErrorCode.BUSY.cause(), List.of()));
+                    List.of(),
+                    List.of(),
+                    new Problem(ErrorCode.BUSY.cause(), List.of()));
             answers.offer(new UiEvent.Answered(busy));
         }
     }
@@ -155,7 +157,9 @@ final class VerbActionRunner implements ActionRunner, Closeable {
         synchronized Answer answer(Action action, boolean planned, int exit) {
             Problem problem = failure == null
                     ? null
-                    : new Problem(TerminalText.escape(failure.reason()), failure.reword(Failure.Step.RUN_AGAIN, "try again").explanation());
+                    : new Problem(
+                            TerminalText.escape(failure.reason()),
+                            failure.reword(Failure.Step.RUN_AGAIN, "try again").explanation());
             return new Answer(action, planned, exit, lines(), page, problem);
         }
 

@@ -43,7 +43,9 @@ final class HealthCheck implements DoctorCheck {
         NodeView node = MemberLookup.subject(view, reason);
         boolean unreachable = node != null && !node.isReachable();
         // The code NO_QUORUM stands just before the message, which need not repeat it.
-        String message = reason.code() == Reason.Code.NO_QUORUM ? Objects.requireNonNull(view.quorum()).outage() : reason.message();
+        String message = reason.code() == Reason.Code.NO_QUORUM
+                ? Objects.requireNonNull(view.quorum()).outage()
+                : reason.message();
         Finding finding = Finding.of(
                         FindingCode.valueOf(reason.code().name()),
                         Stream.ofNullable(reason.node()).toList(),
@@ -63,7 +65,8 @@ final class HealthCheck implements DoctorCheck {
      * under the key {@code next}, and scripts may run the command.
      */
     private static String command(Reason reason, ClusterProblem problem) {
-        String advised = Objects.requireNonNullElse(problem.remedy().command(), "wait caught-up=" + reason.node());
+        String advised = Objects.requireNonNullElse(
+                problem.remedy().command(), "wait caught-up=" + reason.node());
         return switch (reason.code()) {
             case NOT_FORMED, STATE_SIZE, HISTORY_SHORT -> "status -o wide";
             case WRITES_REFUSED -> "log stats";

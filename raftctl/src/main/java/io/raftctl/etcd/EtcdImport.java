@@ -1,16 +1,13 @@
 package io.raftctl.etcd;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
@@ -30,9 +27,10 @@ record EtcdImport(Globals globals, EtcdSource source, ImportTarget target) {
             KeyComparison comparison = compare("Checking", this::checkSize);
             if (!dryRun && !comparison.isComplete()) {
                 if (comparison.different.count() > 0) {
-                    globals.confirmation().ask(
-                            "Overwrite " + comparison.different + " in raftd?",
-                            comparison.lines().toArray(String[]::new));
+                    globals.confirmation()
+                            .ask(
+                                    "Overwrite " + comparison.different + " in raftd?",
+                                    comparison.lines().toArray(String[]::new));
                 }
                 comparison.leases.forEach(id -> target.keepLease(id, source.ttlMs(id)));
                 copy(checked);
@@ -122,7 +120,9 @@ record EtcdImport(Globals globals, EtcdSource source, ImportTarget target) {
     }
 
     private Failure explain(Failure cause) {
-        Failure failure = cause.reword(Failure.Step.CHECK_ENDPOINTS, "check the network, and name raftd's nodes with --to");
+        Failure failure = cause.reword(
+                Failure.Step.CHECK_ENDPOINTS,
+                "check the network, and name raftd's nodes with --to");
         if (target.written() == 0) {
             return failure;
         }

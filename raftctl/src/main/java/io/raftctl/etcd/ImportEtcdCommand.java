@@ -54,7 +54,8 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
         Globals globals = globals();
         KeyRange range = KeyRange.prefix(prefix.getBytes(UTF_8));
         try (EtcdConnection etcd = new EtcdConnection(
-                        options.reach(globals.timeout(TIMEOUT), globals.connection().dialTimeout()),
+                        options.reach(
+                                globals.timeout(TIMEOUT), globals.connection().dialTimeout()),
                         options.login(globals.console().environment()));
                 ClusterClient client = globals.clients().create(TIMEOUT);
                 ImportTarget target = new ImportTarget(client, range)) {

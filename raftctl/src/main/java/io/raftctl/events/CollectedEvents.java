@@ -2,7 +2,6 @@ package io.raftctl.events;
 
 import io.raftctl.cli.Globals;
 import io.raftctl.events.timeline.NodeEvent;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,8 +47,7 @@ public record CollectedEvents(
             Journals.Batch batch = journals.next();
             Map<String, List<String>> flaws = new TreeMap<>();
             for (Journals.Flaw flaw : batch.flaws()) {
-                flaws.computeIfAbsent(flaw.source(), node -> new ArrayList<>())
-                        .add(flaw.text());
+                flaws.computeIfAbsent(flaw.source(), node -> new ArrayList<>()).add(flaw.text());
             }
             return new CollectedEvents(batch.found(), batch.unread(), flaws);
         }

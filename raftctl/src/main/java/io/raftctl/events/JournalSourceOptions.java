@@ -5,7 +5,6 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.events.CollectedEvents.Unread;
 import io.raftd.protocol.ErrorCode;
-
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -79,7 +78,9 @@ final class JournalSourceOptions {
         }
         warned.removeIf(
                 whose -> batch.unread().stream().noneMatch(u -> u.whose().equals(whose)));
-        batch.flaws().forEach(flaw -> globals.say("some events are missing from " + flaw.source() + ": " + flaw.text()));
+        batch.flaws()
+                .forEach(flaw -> globals.say(
+                        "some events are missing from " + flaw.source() + ": " + flaw.text()));
         return batch;
     }
 }

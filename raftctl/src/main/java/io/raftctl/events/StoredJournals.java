@@ -6,7 +6,6 @@ import io.raftctl.offline.DamageException;
 import io.raftctl.offline.DirectoryException;
 import io.raftctl.offline.StoredEvents;
 import io.raftd.protocol.wire.JournalEvent;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +33,8 @@ record StoredJournals(List<Path> directories) implements Journals {
         for (StoredEvents.Event event : contents.events()) {
             JournalEvent decoded = EventDecoder.parse(event.bytes());
             if (decoded == null) {
-                flaws.add(new Flaw(directory.toString(), "event " + event.seq() + " has an unknown format"));
+                flaws.add(new Flaw(
+                        directory.toString(), "event " + event.seq() + " has an unknown format"));
             } else {
                 found.add(EventDecoder.toNodeEvent(decoded, event.seq()));
             }

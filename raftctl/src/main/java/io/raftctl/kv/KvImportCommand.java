@@ -61,7 +61,8 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (InputFile.isStream(path)
-                && (globals().console().isTerminal("STDIN") || globals().invocation().isScriptOnStdin())) {
+                && (globals().console().isTerminal("STDIN")
+                        || globals().invocation().isScriptOnStdin())) {
             throw Failure.usage("standard input is not a file of keys")
                     .withNext("raftctl kv import FILE");
         }

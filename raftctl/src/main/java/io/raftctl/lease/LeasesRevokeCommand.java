@@ -91,7 +91,9 @@ final class LeasesRevokeCommand extends Verb implements Callable<Integer> {
     private List<LeaseList.Entry> revoke(List<LeaseList.Entry> leases, @Nullable UUID cluster) {
         List<LeaseList.Entry> revoked = new ArrayList<>();
         try (AsyncClient client = new AsyncClient(
-                        globals().clients().reach(Globals.REQUEST_TIMEOUT), cluster, new ClusterMemory());
+                        globals().clients().reach(Globals.REQUEST_TIMEOUT),
+                        cluster,
+                        new ClusterMemory());
                 ProgressReporter progress = globals().progress()) {
             for (int from = 0; from < leases.size(); from += AT_ONCE) {
                 Failure.checkInterrupted();

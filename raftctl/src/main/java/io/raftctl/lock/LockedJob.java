@@ -17,7 +17,6 @@ import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -227,7 +226,9 @@ final class LockedJob implements AutoCloseable {
         }
         // Inside "raftctl shell", a signal must end the whole script. So return the signal's exit
         // code even if the command handled the signal and succeeded.
-        return result.signalled() && result.status() == 0 && globals.invocation().isNested()
+        return result.signalled()
+                        && result.status() == 0
+                        && globals.invocation().isNested()
                 ? signals.exit()
                 : result.status();
     }

@@ -15,7 +15,6 @@ import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.ShellWord;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,7 +83,8 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
             // lease, so a wait for it might never end.
             boolean waits = !force && holder.pid() != null && key.lease() != 0;
             globals()
-                    .confirmation().ask(
+                    .confirmation()
+                    .ask(
                             "Break lock '" + name + "'? "
                                     + (waits
                                             ? "Its command will be stopped."

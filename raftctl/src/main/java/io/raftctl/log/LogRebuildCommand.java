@@ -7,7 +7,6 @@ import io.raftctl.offline.LogMaintenance;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
-
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,7 +94,8 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
             RebuildDocument document = new RebuildDocument(plan, dryRun);
             if (!plan.inProgress() && !dryRun) {
                 globals()
-                        .confirmation().ask(
+                        .confirmation()
+                        .ask(
                                 "Drop the log of " + plan.node() + " in " + directory + "?",
                                 document.consequences().toArray(String[]::new));
                 Interrupts.holdOff(log::drop);

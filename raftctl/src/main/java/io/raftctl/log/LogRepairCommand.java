@@ -48,7 +48,8 @@ final class LogRepairCommand extends Verb implements Callable<Integer> {
             TornTail torn = plan.torn();
             if (torn != null && !dryRun) {
                 globals()
-                        .confirmation().ask(
+                        .confirmation()
+                        .ask(
                                 "Cut off the torn write? It was never acknowledged.",
                                 consequences(torn).toArray(String[]::new));
                 Interrupts.holdOff(log::cut);

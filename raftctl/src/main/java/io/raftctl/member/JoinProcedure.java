@@ -114,8 +114,10 @@ final class JoinProcedure implements Closeable {
         }
         List<String> details = new ArrayList<>(cause.details());
         details.add(0, cause.problem());
-        Failure failure = new Failure(ErrorCode.PARTLY_DONE, names + state, cause.endpoints()).withDetails(details);
-        return (cause.code() == ErrorCode.REFUSED ? failure.withNextOf(cause) : failure).then(Failure.Step.RUN_AGAIN);
+        Failure failure = new Failure(ErrorCode.PARTLY_DONE, names + state, cause.endpoints())
+                .withDetails(details);
+        return (cause.code() == ErrorCode.REFUSED ? failure.withNextOf(cause) : failure)
+                .then(Failure.Step.RUN_AGAIN);
     }
 
     @Override

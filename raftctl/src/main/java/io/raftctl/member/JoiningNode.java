@@ -28,7 +28,7 @@ record JoiningNode(Endpoint address, Status status) {
     private static final Request QUERY =
             Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
 
-    /** Nodes of the first raftd release report no feature level, so this level is assumed. */
+    /** The level of a node that reports none. */
     private static final int FIRST_LEVEL = 1;
 
     private static final Duration BRIEFLY = Duration.ofSeconds(1);
@@ -42,7 +42,10 @@ record JoiningNode(Endpoint address, Status status) {
         Status reported = isBehindTunnel(view) ? reported(view, address) : null;
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
         ClientOptions reach = new ClientOptions(
-                List.of(address), timeout, globals.connection().dialTimeout(), globals.connection().tls().credentials());
+                List.of(address),
+                timeout,
+                globals.connection().dialTimeout(),
+                globals.connection().tls().credentials());
         try (ClusterClient client = new ClusterClient(reach)) {
             Outcome outcome =
                     client.ask(address.toString(), QUERY, reported == null ? timeout : BRIEFLY);

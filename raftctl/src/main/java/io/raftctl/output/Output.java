@@ -1,11 +1,11 @@
 package io.raftctl.output;
 
-import org.jspecify.annotations.Nullable;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the results of a command to standard output, in the selected format. Text is always UTF-8.

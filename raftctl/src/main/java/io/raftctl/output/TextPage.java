@@ -1,11 +1,10 @@
 package io.raftctl.output;
 
-import java.util.Map;
-import java.util.HashMap;
 import io.raftd.text.TerminalText;
-
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Builds the text output of a command from lines and tables. */
 public final class TextPage {

@@ -2,7 +2,6 @@ package io.raftctl.playground;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
-
 import java.util.concurrent.Callable;
 
 /** {@code raftctl playground destroy} stops a local cluster and deletes its data. */
@@ -27,7 +26,8 @@ final class PlaygroundDestroyCommand extends Verb implements Callable<Integer> {
         boolean exists = Playground.exists(directory.path());
         if (exists) {
             globals()
-                    .confirmation().ask("Destroy the playground in " + directory.path()
+                    .confirmation()
+                    .ask("Destroy the playground in " + directory.path()
                             + "? All its data is lost.");
             directory.open().destroy();
         }

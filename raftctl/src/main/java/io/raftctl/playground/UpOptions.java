@@ -95,7 +95,8 @@ final class UpOptions {
         try {
             return !globals.connection().hasEndpoints()
                     && globals.connection().contexts().typed().isEmpty()
-                    && Endpoint.parseList(playground.endpoints()).containsAll(globals.connection().endpoints());
+                    && Endpoint.parseList(playground.endpoints())
+                            .containsAll(globals.connection().endpoints());
         } catch (Failure | IllegalArgumentException invalidEndpoints) {
             return false;
         }

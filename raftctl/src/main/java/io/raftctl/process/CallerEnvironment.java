@@ -37,12 +37,15 @@ final class CallerEnvironment {
         } else if (!globals.connection().contexts().typed().isEmpty()) {
             variables.put("RAFTCTL_CONTEXT", ContextFile.NONE);
         }
-        if (globals.connection().hasEndpoints() || globals.connection().contexts().isExplicit()) {
+        if (globals.connection().hasEndpoints()
+                || globals.connection().contexts().isExplicit()) {
             variables.put(
                     "RAFTCTL_ENDPOINTS",
                     String.join(
                             ",",
-                            globals.connection().endpoints().stream().map(Endpoint::toString).toList()));
+                            globals.connection().endpoints().stream()
+                                    .map(Endpoint::toString)
+                                    .toList()));
         }
         UUID cluster = globals.connection().cluster();
         if (cluster != null) {

@@ -8,7 +8,6 @@ import io.raftctl.recover.RecoverApply.SurveyedNode;
 import io.raftctl.recover.Survivor.MemberInfo;
 import io.raftctl.recover.Survivor.Parent;
 import io.raftctl.recover.Survivor.Position;
-
 import java.util.List;
 import java.util.Objects;
 
@@ -61,8 +60,8 @@ record PlanFile(Instructions instructions, List<MemberInfo> others, boolean mayH
 
     /** The file's word for an intact survivor is "sound". */
     private static String state(Survivor survivor) {
- String state = RecoveryPlan.state(survivor);
- return state.equals(RecoveryPlan.INTACT) ? "sound" : state;
+        String state = RecoveryPlan.state(survivor);
+        return state.equals(RecoveryPlan.INTACT) ? "sound" : state;
     }
 
     /** Reads a plan, or fails as described at {@link ChecksummedJson#decode}. */

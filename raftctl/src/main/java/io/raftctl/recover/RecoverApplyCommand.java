@@ -5,7 +5,6 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.InputFile;
 import io.raftctl.recover.RecoverApply.Step;
-
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
@@ -61,9 +60,8 @@ final class RecoverApplyCommand extends Verb implements Callable<Integer> {
             ApplyDocument document = new ApplyDocument(plan, recovery, dryRun);
             if (!dryRun && recovery.step() != Step.NOTHING) {
                 globals()
-                        .confirmation().ask(
-                                document.question(),
-                                document.consequences().toArray(String[]::new));
+                        .confirmation()
+                        .ask(document.question(), document.consequences().toArray(String[]::new));
                 if (globals().confirmation().isGiven() && !globals().format().isJson()) {
                     document.consequences().forEach(globals()::say);
                 }

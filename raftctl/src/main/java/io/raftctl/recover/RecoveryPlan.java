@@ -5,7 +5,6 @@ import io.raftctl.recover.Survivor.MemberInfo;
 import io.raftd.node.ClusterIds;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

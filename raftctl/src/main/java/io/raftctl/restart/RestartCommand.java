@@ -115,7 +115,8 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
             }
             if (!order.isEmpty()) {
                 globals()
-                        .confirmation().ask(
+                        .confirmation()
+                        .ask(
                                 "Restart " + Phrases.and(names(order)) + ", one at a time?",
                                 lines.toArray(String[]::new));
             }

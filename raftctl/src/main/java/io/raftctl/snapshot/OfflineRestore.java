@@ -59,9 +59,10 @@ final class OfflineRestore {
             NewCluster.checkEmpty(args.directory);
             NewCluster[] created = new NewCluster[1];
             if (!args.dryRun) {
-                globals.confirmation().ask(
-                        "Create a new cluster in " + args.directory + "?",
-                        consequences(args, address, contents).toArray(String[]::new));
+                globals.confirmation()
+                        .ask(
+                                "Create a new cluster in " + args.directory + "?",
+                                consequences(args, address, contents).toArray(String[]::new));
                 Interrupts.holdOff(() -> created[0] = NewCluster.create(
                         file, contents, args.bump, args.directory, args.id, address));
                 globals.invocation().changed();

@@ -12,7 +12,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Page;
 import io.raftd.protocol.wire.Scan;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -47,9 +46,10 @@ final class OnlineRestore {
             if (dryRun) {
                 return plan;
             }
-            globals.confirmation().ask(
-                    "Replace all keys of the cluster? Every later change is lost.",
-                    plan.consequences().toArray(String[]::new));
+            globals.confirmation()
+                    .ask(
+                            "Replace all keys of the cluster? Every later change is lost.",
+                            plan.consequences().toArray(String[]::new));
             long revision = restore(probe, source, plan.revisionBefore());
             globals.invocation().changed();
             return new RestoreDocument(

@@ -86,9 +86,10 @@ final class PrefixRestore {
                 }
             });
         } else {
-            globals.confirmation().ask(
-                    "Restore the keys" + scope() + "? Their later changes are lost.",
-                    consequences(plan).toArray(String[]::new));
+            globals.confirmation()
+                    .ask(
+                            "Restore the keys" + scope() + "? Their later changes are lost.",
+                            consequences(plan).toArray(String[]::new));
             Comparison done = restore(plan);
             globals.output()
                     .print(

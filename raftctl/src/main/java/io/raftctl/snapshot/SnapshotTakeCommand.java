@@ -13,7 +13,6 @@ import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -115,7 +114,8 @@ final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
             throw new Failure(
                             ErrorCode.PARTLY_DONE, "only " + Phrases.and(done) + " took a snapshot")
                     .withDetails(failed)
-                    .withNext("raftctl doctor").then(Failure.Step.RUN_AGAIN);
+                    .withNext("raftctl doctor")
+                    .then(Failure.Step.RUN_AGAIN);
         }
     }
 }

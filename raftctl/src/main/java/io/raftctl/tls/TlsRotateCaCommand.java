@@ -14,7 +14,6 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsFiles;
-
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -123,12 +122,12 @@ final class TlsRotateCaCommand extends IssuingVerb {
                 ? globals().connection().tls().credentials()
                 : TlsCredentials.load(TlsFiles.in(ca.holder(CaDirectory.ADMIN)));
         Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
-        List<Endpoint> endpoints =
-                globals().connection().hasEndpoints() || globals().connection().contexts().isExplicit()
-                        ? globals().connection().endpoints()
-                        : List.copyOf(nodes.values());
-        try (ClusterProbe probe = new ClusterProbe(new ClusterClient(
-                new ClientOptions(endpoints, timeout, globals().connection().dialTimeout(), credentials)))) {
+        List<Endpoint> endpoints = globals().connection().hasEndpoints()
+                        || globals().connection().contexts().isExplicit()
+                ? globals().connection().endpoints()
+                : List.copyOf(nodes.values());
+        try (ClusterProbe probe = new ClusterProbe(new ClusterClient(new ClientOptions(
+                endpoints, timeout, globals().connection().dialTimeout(), credentials)))) {
             return probe.tryView(ClusterProbe.MAX_LAG, timeout);
         }
     }

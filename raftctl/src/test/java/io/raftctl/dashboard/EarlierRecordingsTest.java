@@ -73,8 +73,8 @@ class EarlierRecordingsTest {
 
     private static void answer(Replay replay, String scene, Action action, boolean planned) {
         List<String> output = Objects.requireNonNull(replay.index.outputs().get(scene));
-        replay.dashboard.on(
-                new UiEvent.Answered(new ActionRunner.Answer(action, planned, 0, output, List.of(), null)));
+        replay.dashboard.on(new UiEvent.Answered(
+                new ActionRunner.Answer(action, planned, 0, output, List.of(), null)));
     }
 
     private void capture(Replay replay, String name) {

@@ -1,7 +1,5 @@
 package io.raftctl.dashboard;
 
-import io.raftctl.output.TextPage;
-import io.raftctl.output.Tone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -11,6 +9,8 @@ import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.UiEventQueue;
+import io.raftctl.output.TextPage;
+import io.raftctl.output.Tone;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
@@ -67,7 +67,8 @@ class VerbActionRunnerTest {
             actions.plan(transfer);
             assertThat(answer())
                     .extracting("action", "planned", "exit", "lines", "problem")
-                    .containsExactly(transfer, true, 0, List.of("Now    n1 leads", "After  n2 leads"), null);
+                    .containsExactly(
+                            transfer, true, 0, List.of("Now    n1 leads", "After  n2 leads"), null);
             actions.plan(new Action.TakeSnapshot(null));
             assertThat(answer().lines()).hasSize(4);
             actions.plan(new Action.Remove("n3"));
@@ -76,7 +77,9 @@ class VerbActionRunnerTest {
             actions.plan(new Action.Remove("n9"));
             ActionRunner.Answer unknown = answer();
             assertThat(unknown.exit()).isEqualTo(7);
-            assertThat(unknown.problem()).isEqualTo(new ActionRunner.Problem("no member 'n9'", List.of("  next: raftctl member list")));
+            assertThat(unknown.problem())
+                    .isEqualTo(new ActionRunner.Problem(
+                            "no member 'n9'", List.of("  next: raftctl member list")));
         }
         assertThat(cluster.changes()).isEmpty();
     }
@@ -104,8 +107,8 @@ class VerbActionRunnerTest {
         try (VerbActionRunner actions = actions(Duration.ofMinutes(1))) {
             actions.plan(new Action.Doctor());
             TextPage.Line verdict = answer().page().get(0);
-assertThat(verdict.text()).contains("leader n1");
-assertThat(verdict.tone()).isEqualTo(Tone.GOOD);
+            assertThat(verdict.text()).contains("leader n1");
+            assertThat(verdict.tone()).isEqualTo(Tone.GOOD);
         }
     }
 

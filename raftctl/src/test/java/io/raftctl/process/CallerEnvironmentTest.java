@@ -55,7 +55,8 @@ class CallerEnvironmentTest {
         CallerEnvironment.of(outer).forEach(command::with);
         Globals inner = command.globals();
         assertThat(inner.connection().endpoints()).isEqualTo(outer.connection().endpoints());
-        assertThat(inner.connection().tls().files()).isEqualTo(outer.connection().tls().files());
+        assertThat(inner.connection().tls().files())
+                .isEqualTo(outer.connection().tls().files());
         assertThat(inner.connection().production()).isEqualTo(outer.connection().production());
     }
 }

@@ -74,10 +74,10 @@ final class FileNames {
     }
 
     /**
-     * Parses the path of the data directory. When run without a UTF-8 locale, an older raftd garbles
-     * non-ASCII paths: given {@code /größe/d}, it stores the data in {@code /gr????e/d}. This
-     * method throws an exception if the node's data is at the garbled path instead of the correct
-     * path. Without this check, the node would start without its data.
+     * Parses the path of the data directory. When run without a UTF-8 locale, an older raftd
+     * garbles non-ASCII paths: given {@code /größe/d}, it stores the data in {@code /gr????e/d}.
+     * This method throws an exception if the node's data is at the garbled path instead of the
+     * correct path. Without this check, the node would start without its data.
      */
     static Path data(String text) {
         Path data = parse(text).toAbsolutePath();

@@ -80,7 +80,7 @@ public enum Fault {
     DEATH_IN_RECOVERY(ProcessFaults::deathInRecovery),
     /** A process is killed and started over and over. */
     RESTART_LOOP(ProcessFaults::restartLoop),
-    /** The operator temporarily downgrades one node or all nodes to the first release. */
+    /** The operator temporarily downgrades one node or all nodes to feature level 1. */
     DOWNGRADE(ProcessFaults::downgrade),
     /** A process receives SIGTERM, and is restarted some time after it exits. */
     STOP(ProcessFaults::stop),

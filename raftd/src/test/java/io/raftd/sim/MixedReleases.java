@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Simulates a cluster in which some nodes run the first release of raftd and others run the current
+ * Simulates a cluster in which some nodes support only feature level 1 and others run the current
  * release. A feature level is a version number for replicated data, and each release has a highest
  * supported level. This class checks that no node receives or stores data of an unsupported level.
  */

@@ -62,7 +62,7 @@ final class Scenario {
         return new Scenario(SimPlan.calm(nodes, nodes).withEagerSnapshots());
     }
 
-    /** Returns a cluster whose nodes can be downgraded to the first release. */
+    /** Returns a cluster whose nodes can be downgraded to feature level 1. */
     static Scenario ofReleases(int nodes) {
         return new Scenario(SimPlan.calm(nodes, nodes).withFaults(EnumSet.of(Fault.DOWNGRADE)));
     }

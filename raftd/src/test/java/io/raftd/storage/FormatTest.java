@@ -68,8 +68,7 @@ class FormatTest {
 
     /**
      * The format number equals the feature level, which says what kinds of entry the log may
-     * contain. A node of feature level 1 reads only format 1, so it rejects a directory at level
-     * 2.
+     * contain. A node of feature level 1 reads only format 1, so it rejects a directory at level 2.
      */
     @Test
     void theFormatIsTheFeatureLevel() {

@@ -1,7 +1,6 @@
 package io.raftd.client.api;
 
 import com.google.protobuf.ByteString;
-
 import io.raftd.client.AsyncClient;
 import io.raftd.client.ChangeFeed;
 import io.raftd.client.Outcome;
@@ -9,7 +8,6 @@ import io.raftd.client.view.UpgradeAdvice;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
-
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -59,8 +57,8 @@ final class ClusterCalls {
     }
 
     /**
-     * Sends a transaction, lease or history request. Nodes of feature level 1 do not support
-     * these requests. If such nodes make the request fail, the error names those nodes.
+     * Sends a transaction, lease or history request. Nodes of feature level 1 do not support these
+     * requests. If such nodes make the request fail, the error names those nodes.
      */
     CompletableFuture<Response> send(Request.Builder request) {
         return wire.call(request.build(), ByteString.EMPTY)

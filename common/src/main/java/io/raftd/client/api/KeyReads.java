@@ -1,7 +1,6 @@
 package io.raftd.client.api;
 
 import com.google.protobuf.ByteString;
-
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangePage;
 import io.raftd.protocol.wire.Get;
@@ -9,7 +8,6 @@ import io.raftd.protocol.wire.Got;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Txn;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,9 +40,9 @@ final class KeyReads {
     }
 
     /**
-     * Reads a key with a plain Get request, because older nodes do not support
-     * transactions. The answer lacks the key's lease, which is harmless because a cluster with an
-     * old node has no leases.
+     * Reads a key with a plain Get request, because older nodes do not support transactions. The
+     * answer lacks the key's lease, which is harmless because a cluster with an old node has no
+     * leases.
      */
     private CompletableFuture<Optional<KeyItem>> getFromOldNode(Bytes key) {
         Request request =

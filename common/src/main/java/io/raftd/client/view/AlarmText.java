@@ -1,8 +1,8 @@
 package io.raftd.client.view;
 
-import io.raftd.text.Remedy;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
+import io.raftd.text.Remedy;
 import io.raftd.text.WireText;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,11 +28,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
         List<String> advice = remedy(code, node).lines();
         return switch (code) {
             case "NO_SPACE" ->
-                new AlarmText(
-                        "disk full",
-                        true,
-                        "the disk of " + id + " is full",
-                        advice);
+                new AlarmText("disk full", true, "the disk of " + id + " is full", advice);
             case "DIVERGED" ->
                 new AlarmText(
                         "diverged",
@@ -41,10 +37,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                         advice);
             case "CERTIFICATE_EXPIRES" ->
                 new AlarmText(
-                        "cert expires",
-                        false,
-                        "the certificate of " + id + expiry(node),
-                        advice);
+                        "cert expires", false, "the certificate of " + id + expiry(node), advice);
             case "CERTIFICATE_UNUSABLE" ->
                 new AlarmText(
                         "cert unusable",
@@ -54,10 +47,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                         advice);
             case "ACCEPTS_PLAIN" ->
                 new AlarmText(
-                        "accepts plain",
-                        false,
-                        id + " accepts connections without TLS",
-                        advice);
+                        "accepts plain", false, id + " accepts connections without TLS", advice);
             case "CERTIFICATE_CONSTRAINT" ->
                 new AlarmText(
                         "cert breaks CA",
@@ -79,12 +69,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                         false,
                         "on " + id + ", " + node.getTls().getFlawedRule(),
                         advice);
-            default ->
-                new AlarmText(
-                        "alarm",
-                        false,
-                        id + " reports the alarm " + code,
-                        advice);
+            default -> new AlarmText("alarm", false, id + " reports the alarm " + code, advice);
         };
     }
 
@@ -94,19 +79,32 @@ public record AlarmText(String state, boolean critical, String message, List<Str
         String noRestart = "do not restart " + id + " before that: it would not start";
         Remedy remedy = new Remedy();
         return switch (code) {
-            case "NO_SPACE" -> remedy.next("free space on that disk, then:", "wait caught-up=" + id);
-            case "DIVERGED" -> remedy.line("A data directory was probably restored from an old copy.")
-                .run("log compare")
-                .line("if the log of " + id + " is wrong: restart it on an empty directory")
-                .line("then:", "member replace " + id + " " + id);
-            case "CERTIFICATE_EXPIRES" -> node.getTls().getSigner().startsWith("raftd CA ")
-                ? remedy.run("tls renew DIR " + id)
-                : remedy.next("have your CA renew it, and replace the files on " + id);
-            case "CERTIFICATE_UNUSABLE" -> remedy.next("copy all three files to " + id + " again, then:", "health").line(noRestart);
-            case "ACCEPTS_PLAIN" -> remedy.next("once all nodes and clients use TLS, restart " + id + " without --accept-plain");
-            case "CERTIFICATE_CONSTRAINT" -> remedy.next("replace that certificate, then restart each node with" + " --enforce-ca-constraints");
-            case "RELOAD_FAILED" -> remedy.next("correct the file (raftd check tests it), then send " + id + " SIGHUP").line(noRestart);
-            case "RULE_MATCHES_NOTHING" -> remedy.next("copy a name or a subject from:", "tls show FILE -o wide").line("then: send " + id + " SIGHUP");
+            case "NO_SPACE" ->
+                remedy.next("free space on that disk, then:", "wait caught-up=" + id);
+            case "DIVERGED" ->
+                remedy.line("A data directory was probably restored from an old copy.")
+                        .run("log compare")
+                        .line("if the log of " + id + " is wrong: restart it on an empty directory")
+                        .line("then:", "member replace " + id + " " + id);
+            case "CERTIFICATE_EXPIRES" ->
+                node.getTls().getSigner().startsWith("raftd CA ")
+                        ? remedy.run("tls renew DIR " + id)
+                        : remedy.next("have your CA renew it, and replace the files on " + id);
+            case "CERTIFICATE_UNUSABLE" ->
+                remedy.next("copy all three files to " + id + " again, then:", "health")
+                        .line(noRestart);
+            case "ACCEPTS_PLAIN" ->
+                remedy.next("once all nodes and clients use TLS, restart " + id
+                        + " without --accept-plain");
+            case "CERTIFICATE_CONSTRAINT" ->
+                remedy.next("replace that certificate, then restart each node with"
+                        + " --enforce-ca-constraints");
+            case "RELOAD_FAILED" ->
+                remedy.next("correct the file (raftd check tests it), then send " + id + " SIGHUP")
+                        .line(noRestart);
+            case "RULE_MATCHES_NOTHING" ->
+                remedy.next("copy a name or a subject from:", "tls show FILE -o wide")
+                        .line("then: send " + id + " SIGHUP");
             default -> remedy.run("events --since 1h");
         };
     }

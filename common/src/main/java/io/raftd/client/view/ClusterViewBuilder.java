@@ -404,10 +404,7 @@ final class ClusterViewBuilder {
         if (quorum == null) {
             add(Code.NOT_FORMED, null, "no reachable node belongs to a cluster yet");
         } else if (!quorum.isThere() && claim == null) {
-            add(
-                    Code.NO_QUORUM,
-                    null,
-                    "no quorum: " + quorum.outage());
+            add(Code.NO_QUORUM, null, "no quorum: " + quorum.outage());
         } else if (claim == null) {
             add(Code.NO_LEADER, null, "enough voters are up, but they have not elected a leader");
         } else {

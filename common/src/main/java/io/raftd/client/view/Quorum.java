@@ -25,7 +25,8 @@ public record Quorum(int voters, int reachable) {
 
     /** Says what fails, and until when, if there is no quorum. */
     public String outage() {
-        return "writes and linearizable reads fail until " + needed() + " of " + voters + (voters == 1 ? " voter is up" : " voters are up");
+        return "writes and linearizable reads fail until " + needed() + " of " + voters
+                + (voters == 1 ? " voter is up" : " voters are up");
     }
 
     @Override

@@ -32,7 +32,13 @@ public interface ActionRunner {
      * @param page the last page of text in that output, with the tone of each line
      * @param problem the command's error, or null if it reported none
      */
-    record Answer(Action action, boolean planned, int exit, List<String> lines, List<TextPage.Line> page, @Nullable Problem problem) {
+    record Answer(
+            Action action,
+            boolean planned,
+            int exit,
+            List<String> lines,
+            List<TextPage.Line> page,
+            @Nullable Problem problem) {
         public Answer {
             lines = List.copyOf(lines);
             page = List.copyOf(page);

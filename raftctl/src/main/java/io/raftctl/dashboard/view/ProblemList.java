@@ -1,6 +1,5 @@
 package io.raftctl.dashboard.view;
 
-import java.util.stream.Stream;
 import io.raftctl.cluster.ClusterProblem;
 import io.raftctl.cluster.ClusterProblems;
 import io.raftctl.dashboard.canvas.Canvas;
@@ -13,6 +12,7 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,15 +1,15 @@
 package io.raftctl.dashboard.ui;
 
-import io.raftctl.dashboard.model.ActionRunner.Problem;
-import io.raftctl.output.TextPage;
-import io.raftctl.output.Tone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.googlecode.lanterna.input.KeyType;
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner.Answer;
+import io.raftctl.dashboard.model.ActionRunner.Problem;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.UiEvent;
+import io.raftctl.output.TextPage;
+import io.raftctl.output.Tone;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -30,11 +30,13 @@ class DialogTest {
     }
 
     private static UiEvent planned(Action action, int exit, String... lines) {
-        return new UiEvent.Answered(new Answer(action, true, exit, List.of(lines), List.of(), null));
+        return new UiEvent.Answered(
+                new Answer(action, true, exit, List.of(lines), List.of(), null));
     }
 
     private static UiEvent done(Action action, int exit, String... lines) {
-        return new UiEvent.Answered(new Answer(action, false, exit, List.of(lines), List.of(), null));
+        return new UiEvent.Answered(
+                new Answer(action, false, exit, List.of(lines), List.of(), null));
     }
 
     private String bottom() {
@@ -92,7 +94,8 @@ class DialogTest {
             assertThat(screen.text()).contains("Handing leadership to n2...", "▸[ Close ]");
             List<String> output = exit == 0 ? List.of() : List.of("old progress");
             Problem problem = exit == 0 ? null : new Problem("a line", List.of("  next: a step"));
-            screen.on(new UiEvent.Answered(new Answer(transfer, false, exit, output, List.of(), problem)));
+            screen.on(new UiEvent.Answered(
+                    new Answer(transfer, false, exit, output, List.of(), problem)));
             assertThat(screen.text())
                     .contains(endings.get(exit), "▸[ Close ]")
                     .doesNotContain("old progress", "(" + exit + ")");
@@ -166,7 +169,14 @@ class DialogTest {
 
     @Test
     void refusedPlanBlocksAction() {
-        screen.type("jjR").on(new UiEvent.Answered(new Answer(REMOVE, true, 6, List.of(), List.of(), new Problem("2 needed", List.of()))));
+        screen.type("jjR")
+                .on(new UiEvent.Answered(new Answer(
+                        REMOVE,
+                        true,
+                        6,
+                        List.of(),
+                        List.of(),
+                        new Problem("2 needed", List.of()))));
         assertThat(screen.text()).contains("✖ Not possible: 2 needed");
         screen.type("n3").press(KeyType.Tab, KeyType.Tab, KeyType.Enter);
         assertThat(actions.performed).isEmpty();
@@ -307,7 +317,15 @@ class DialogTest {
         Action doctor = new Action.Doctor();
         TestScreen readonly = open(new DashboardOptions(true, false, false, null, 500, null));
         assertThat(readonly.type("dd").text()).contains("Checking all nodes");
-        readonly.on(new UiEvent.Answered(new Answer(doctor, true, 5, List.of(), List.of(new TextPage.Line(Tone.WARNING, "WARNING NO_SPARE: a risk"), new TextPage.Line(Tone.PLAIN, "  next: a step")), null)));
+        readonly.on(new UiEvent.Answered(new Answer(
+                doctor,
+                true,
+                5,
+                List.of(),
+                List.of(
+                        new TextPage.Line(Tone.WARNING, "WARNING NO_SPARE: a risk"),
+                        new TextPage.Line(Tone.PLAIN, "  next: a step")),
+                null)));
         assertThat(readonly.text()).contains("▲ WARNING NO_SPARE: a risk", "  next: a step");
         assertThat(readonly.type("d").press(KeyType.Escape).text()).doesNotContain("Doctor");
         open(new DashboardOptions(false, false, false, new FakePlayback(), 500, null))

@@ -1,12 +1,12 @@
 package io.raftctl.dashboard.ui;
 
-import io.raftctl.dashboard.model.ActionRunner.Problem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.googlecode.lanterna.input.KeyType;
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner.Answer;
+import io.raftctl.dashboard.model.ActionRunner.Problem;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.house.Sources;
@@ -328,6 +328,15 @@ class GoldenTest {
     }
 
     private static UiEvent answer(Action action, boolean planned, int exit, List<String> lines) {
-        return new UiEvent.Answered(exit == 0 ? new Answer(action, planned, 0, lines, List.of(), null) : new Answer(action, planned, exit, List.of(), List.of(), new Problem(lines.get(0), lines.subList(1, lines.size()))));
+        return new UiEvent.Answered(
+                exit == 0
+                        ? new Answer(action, planned, 0, lines, List.of(), null)
+                        : new Answer(
+                                action,
+                                planned,
+                                exit,
+                                List.of(),
+                                List.of(),
+                                new Problem(lines.get(0), lines.subList(1, lines.size()))));
     }
 }

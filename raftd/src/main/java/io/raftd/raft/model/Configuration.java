@@ -26,9 +26,7 @@ public record Configuration(
         List<ReplicaId> removed,
         @Nullable ReadLease lease,
         int featureLevel) {
-    /**
-     * The feature level at which every cluster starts. The oldest nodes support no other.
-     */
+    /** The feature level at which every cluster starts. The oldest nodes support no other. */
     public static final int FIRST_LEVEL = 1;
 
     /** The highest feature level that this version of raftd supports. */

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Version 1 ends before the removed replicas. It is read but never written.
  *   <li>Version 2 ends before the lease. It is written if there is no read lease.
  *   <li>Version 3 includes the lease.
- *   <li>Version 4 adds {@link Configuration#featureLevel} and is written if that level exceeds 1.
- *       A node of feature level 1 cannot read this version.
+ *   <li>Version 4 adds {@link Configuration#featureLevel} and is written if that level exceeds 1. A
+ *       node of feature level 1 cannot read this version.
  * </ul>
  */
 public final class ConfigurationCodec {
