@@ -1,5 +1,6 @@
 package io.raftd;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -33,7 +34,7 @@ class StartErrorsTranscriptTest {
 
     @Test
     void emptyDirectory() {
-        assertThat(ExitException.usage(String.valueOf(config("127.0.0.1:7001").missingSeeds()))
+        assertThat(ExitException.usage(requireNonNull(config("127.0.0.1:7001").missingSeeds()))
                         .text())
                 .isEqualTo("""
                 raftd: /d is empty

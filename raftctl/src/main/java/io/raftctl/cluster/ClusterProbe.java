@@ -69,7 +69,7 @@ public final class ClusterProbe implements Closeable {
     Failure noAnswer(ClusterView view, ErrorCode code) {
         return new Failure(
                         code,
-                        "cannot reach any node from here; the cluster may still serve others",
+                        "no node answers from here; the cluster may still serve others",
                         view.nodes().stream()
                                 .map(n -> new Failure.Endpoint(
                                         n.address(), String.valueOf(n.error())))

@@ -65,7 +65,7 @@ public final class ClusterProblems {
 
     private static List<ClusterProblem> causes(ProblemAdvice advice) {
         if (!advice.view().isAnswered()) {
-            String message = "Cannot reach any node from here. The cluster may still serve others.";
+            String message = "No node answers from here. The cluster may still serve others.";
             return List.of(new ClusterProblem(true, message, message, advice.noAnswer()));
         }
         return advice.view().reasons().stream()

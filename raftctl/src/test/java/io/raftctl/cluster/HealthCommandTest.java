@@ -164,7 +164,7 @@ class HealthCommandTest {
         Result unknown = cluster.cli().run("health", "--nagios", "--timeout", "500ms");
         assertThat(unknown.exit()).isEqualTo(3);
         assertThat(unknown.out())
-                .isEqualTo("RAFTD UNKNOWN - cannot reach any node from here;"
+                .isEqualTo("RAFTD UNKNOWN - no node answers from here;"
                         + " the cluster may still serve others\n");
     }
 

@@ -317,7 +317,7 @@ class StatusCommandTest {
         assertThat(text.exit()).isEqualTo(3);
         assertThat(text.out()).isEmpty();
         assertThat(text.err())
-                .startsWith("raftctl: cannot reach any node from here;"
+                .startsWith("raftctl: no node answers from here;"
                         + " the cluster may still serve others\n  127.0.0.1:");
         Result json = new Cli().run("-o", "jsonl", "status", "-e", endpoints, "--timeout", "1s");
         assertThat(json.exit()).isEqualTo(3);

@@ -35,7 +35,11 @@ class HealthCheckTest {
         FactsFixture fixture = new FactsFixture().healthReason(new Reason(code, "n2", "it is so"));
         Finding finding = fixture.finding(FindingCode.valueOf(code.name()));
         assertThat(finding.nodes()).containsExactly("n2");
-        assertThat(finding.message()).isEqualTo("it is so");
+        assertThat(finding.message())
+                .isEqualTo(
+                        code == Reason.Code.NO_QUORUM
+                                ? "writes and linearizable reads fail until 2 of 3 voters are up"
+                                : "it is so");
         assertThat(fixture.verdict().name()).isEqualTo(fixture.view().health().name());
         assertThat(fixture.exit()).isEqualTo(5);
     }

@@ -307,7 +307,7 @@ class RecoverCommandTest {
         Result result = succeed("recover", "plan", survey(n1), "-o", plan);
         assertThat(result.out().lines())
                 .contains(
-                        "NODE  STATE  LAST-INDEX  TERM  LAST-ENTRY",
+                        "NODE  STATE   LAST-INDEX  TERM  LAST-ENTRY",
                         "n1    intact  40          1     2023-11-14 22:13:20Z",
                         "1 of 3 voters is left, 2 are needed; n2 and n3 are missing",
                         "Kept      everything on n1 up to index 40 (2023-11-14 22:13:20Z),"
