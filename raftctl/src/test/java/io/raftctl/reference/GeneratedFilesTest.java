@@ -68,10 +68,11 @@ class GeneratedFilesTest {
     void manualPageListsEveryEnvironmentVariable() throws IOException {
         Path cli = Sources.ROOT.resolve("raftctl/src/main/java/io/raftctl/cli");
         TreeSet<String> read = new TreeSet<>();
-        Pattern.compile("\\b(?:or\\(\\w+, |variable\\("
+        Pattern.compile("\\b(?:or\\(\\w+, |variables\\.get\\("
                         + "|(?:getOrDefault\\(|fileVariable\\(|put\\(\\s*|JOB = )(?=\"RAFT))"
                         + "\"(?:RAFTCTL_)?([A-Z_]+)\"")
                 .matcher(Files.readString(cli.resolve("Globals.java"))
+                        + Files.readString(cli.resolve("ConnectionOptions.java"))
                         + Files.readString(cli.resolve("ContextOption.java"))
                         + Files.readString(cli.resolve("TlsOptions.java"))
                         + Files.readString(cli.resolveSibling("kv/WatchRunner.java"))
