@@ -1,19 +1,19 @@
 package io.raftd.cluster;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
-import static io.raftd.etcd.EtcdTestClient.BOUND;
-import static io.raftd.etcd.EtcdTestClient.next;
+import static io.raftd.fixture.EtcdTestClient.BOUND;
+import static io.raftd.fixture.EtcdTestClient.next;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.raftd.etcd.EtcdTestClient;
 import io.raftd.etcd.grpc.GrpcStream;
 import io.raftd.etcd.wire.PutRequest;
 import io.raftd.etcd.wire.PutResponse;
 import io.raftd.etcd.wire.WatchCreateRequest;
 import io.raftd.etcd.wire.WatchEvent;
 import io.raftd.etcd.wire.WatchResponse;
+import io.raftd.fixture.EtcdTestClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

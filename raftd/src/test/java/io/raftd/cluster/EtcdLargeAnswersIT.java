@@ -4,7 +4,6 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.raftd.etcd.EtcdTestClient;
 import io.raftd.etcd.wire.Compare;
 import io.raftd.etcd.wire.DeleteRangeRequest;
 import io.raftd.etcd.wire.DeleteRangeResponse;
@@ -18,6 +17,7 @@ import io.raftd.etcd.wire.TxnResponse;
 import io.raftd.etcd.wire.WatchCreateRequest;
 import io.raftd.etcd.wire.WatchEvent;
 import io.raftd.etcd.wire.WatchResponse;
+import io.raftd.fixture.EtcdTestClient;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;

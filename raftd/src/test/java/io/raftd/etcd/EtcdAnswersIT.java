@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.wire.StatusResponse;
 import io.raftd.fixture.DaemonProcess;
+import io.raftd.fixture.EtcdTestClient;
 import io.raftd.protocol.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;

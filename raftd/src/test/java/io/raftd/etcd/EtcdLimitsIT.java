@@ -1,8 +1,8 @@
 package io.raftd.etcd;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
-import static io.raftd.etcd.EtcdTestClient.next;
-import static io.raftd.etcd.EtcdTestClient.prefix;
+import static io.raftd.fixture.EtcdTestClient.next;
+import static io.raftd.fixture.EtcdTestClient.prefix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,6 +23,7 @@ import io.raftd.etcd.wire.TxnResponse;
 import io.raftd.etcd.wire.WatchCreateRequest;
 import io.raftd.etcd.wire.WatchResponse;
 import io.raftd.fixture.DaemonProcess;
+import io.raftd.fixture.EtcdTestClient;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.StatusQuery;

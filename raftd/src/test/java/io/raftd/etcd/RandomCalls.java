@@ -15,6 +15,7 @@ import io.raftd.etcd.wire.PutRequest;
 import io.raftd.etcd.wire.RangeRequest;
 import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.etcd.wire.TxnRequest;
+import io.raftd.fixture.EtcdTestClient;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;

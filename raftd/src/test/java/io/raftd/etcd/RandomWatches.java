@@ -11,6 +11,7 @@ import io.raftd.etcd.wire.WatchCreateRequest;
 import io.raftd.etcd.wire.WatchProgressRequest;
 import io.raftd.etcd.wire.WatchRequest;
 import io.raftd.etcd.wire.WatchResponse;
+import io.raftd.fixture.EtcdTestClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

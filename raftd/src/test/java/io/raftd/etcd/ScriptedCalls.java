@@ -1,8 +1,8 @@
 package io.raftd.etcd;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
-import static io.raftd.etcd.EtcdTestClient.BOUND;
-import static io.raftd.etcd.EtcdTestClient.next;
+import static io.raftd.fixture.EtcdTestClient.BOUND;
+import static io.raftd.fixture.EtcdTestClient.next;
 import static java.util.Objects.requireNonNull;
 import static org.awaitility.Awaitility.await;
 
@@ -26,6 +26,7 @@ import io.raftd.etcd.wire.ResignResponse;
 import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.etcd.wire.UnlockRequest;
 import io.raftd.etcd.wire.UnlockResponse;
+import io.raftd.fixture.EtcdTestClient;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,23 +1,23 @@
-package io.raftd.etcd;
+package io.raftctl.storm;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
-import static io.raftd.etcd.EtcdTestClient.BOUND;
-import static java.util.stream.Collectors.joining;
+import static io.raftd.fixture.EtcdTestClient.BOUND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.raftctl.e2e.OperatedCluster;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.etcd.wire.LockRequest;
 import io.raftd.etcd.wire.LockResponse;
-import io.raftd.fixture.DaemonProcess;
+import io.raftd.fixture.EtcdTestClient;
+import io.raftd.fixture.LiveNode;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,11 +29,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Throws heavy requests at three nodes whose store is 95 % full, and pauses a follower now and
@@ -44,8 +44,6 @@ import org.junit.jupiter.api.io.TempDir;
 class StormIT {
     private static final long SECONDS = Long.getLong("storm.seconds", 900);
     private static final long SEED = Long.getLong("storm.seed", 1);
-    private static final String ELECTION_TIMEOUT =
-            System.getProperty("storm.electionTimeout", "1s");
     private static final String LOCK = "/v3lockpb.Lock/Lock";
     private static final int CLIENTS = 4;
     private static final int VALUE_BYTES = 64 << 10;
@@ -55,11 +53,10 @@ class StormIT {
     private static final Request STATUS =
             Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
 
-    @TempDir
-    private Path directory;
+    @RegisterExtension
+    private final OperatedCluster cluster = new OperatedCluster();
 
     private final List<Endpoint> nodes = new ArrayList<>();
-    private final List<DaemonProcess> daemons = new ArrayList<>();
     private final CountDownLatch calm = new CountDownLatch(CLIENTS);
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<String, Integer> outcomes = new ConcurrentSkipListMap<>();
@@ -68,19 +65,23 @@ class StormIT {
     void stop() {
         threads.shutdownNow();
         outcomes.forEach((outcome, count) -> System.out.println(count + " x " + outcome));
-        daemons.stream()
-                .filter(d -> !d.isAlive())
-                .forEach(d -> System.out.println(d.out() + d.err()));
-        daemons.forEach(DaemonProcess::close);
     }
 
-    @Test
-    void noRequestHurtsTheCluster() throws Exception {
-        start();
+    static String[] heaps() {
+        return System.getProperty("storm.heaps", "128m,1g").split(",", -1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("heaps")
+    void noRequestHurtsTheCluster(String heap) throws Exception {
+        cluster.bootstrap(3, node -> node.setVariable("RAFTD_JAVA_OPTS", "-Xmx" + heap));
+        List<LiveNode> daemons = cluster.nodes().stream().map(cluster::get).toList();
+        daemons.forEach(node -> nodes.add(Endpoint.parse(node.address())));
         try (ClusterClient plain = new ClusterClient(new ClientOptions(nodes, BOUND, BOUND))) {
             assertThat(plain.put(copyFromUtf8("plain"), copyFromUtf8("x")).ok()).isTrue();
             Status before = status(plain);
-            int leader = Integer.parseInt(before.getLeader().substring(1));
+            int leader = cluster.nodes().indexOf(before.getLeader());
+            LiveNode follower = daemons.get((leader + 1) % nodes.size());
             try (EtcdTestClient client = EtcdTestClient.connect(nodes.get(leader))) {
                 for (long i = 0; i < before.getStateLimit() * 0.95 / (VALUE_BYTES + 140); i++) {
                     client.put("data/" + i, VALUE_BYTES);
@@ -102,17 +103,17 @@ class StormIT {
                     assertThatThrownBy(
                                     () -> rival.next(Duration.ZERO), "the second Lock call waits")
                             .hasMessageStartingWith("no answer");
-                    assertThat(daemons).allMatch(DaemonProcess::isAlive);
-                    pauseOrResume(round, daemons.get((leader + 1) % nodes.size()));
+                    assertThat(daemons).allMatch(LiveNode::isAlive);
+                    pauseOrResume(round, follower);
                 }
-                daemons.get((leader + 1) % nodes.size()).signal("CONT");
+                follower.resume();
                 for (Future<?> storm : storms) {
                     storm.get();
                 }
                 assertThat(plain.get(held.getKey(), false).ok()).isTrue();
             }
             assertThat(status(plain).getTerm()).isEqualTo(before.getTerm());
-            assertThat(daemons).allMatch(DaemonProcess::isAlive);
+            assertThat(daemons).allMatch(LiveNode::isAlive);
         }
     }
 
@@ -121,32 +122,12 @@ class StormIT {
     }
 
     /** Lets the follower stand still for the last rounds of each cycle. */
-    private static void pauseOrResume(long round, DaemonProcess follower) throws Exception {
+    private static void pauseOrResume(long round, LiveNode follower) {
         if (round % ROUNDS_PER_PAUSE == 0) {
-            follower.signal("CONT");
+            follower.resume();
         } else if ((round + PAUSED_ROUNDS) % ROUNDS_PER_PAUSE == 0) {
-            follower.signal("STOP");
+            follower.pause();
         }
-    }
-
-    private void start() throws Exception {
-        for (int i = 0; i < 3; i++) {
-            nodes.add(new Endpoint("127.0.0.1", DaemonProcess.freePort()));
-        }
-        String members = IntStream.range(0, 3)
-                .mapToObj(i -> "n" + i + "=" + nodes.get(i))
-                .collect(joining(","));
-        for (int i = 0; i < 3; i++) {
-            daemons.add(new DaemonProcess(
-                    directory,
-                    "n" + i,
-                    "--id=n" + i,
-                    "--listen=" + nodes.get(i),
-                    "--data=" + directory.resolve("n" + i),
-                    "--election-timeout=" + ELECTION_TIMEOUT,
-                    "--bootstrap=" + members));
-        }
-        daemons.forEach(DaemonProcess::awaitReady);
     }
 
     private static LockRequest lock(long lease) {

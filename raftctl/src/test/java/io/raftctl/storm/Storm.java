@@ -1,8 +1,8 @@
-package io.raftd.etcd;
+package io.raftctl.storm;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
-import static io.raftd.etcd.EtcdTestClient.BOUND;
-import static io.raftd.etcd.EtcdTestClient.prefix;
+import static io.raftd.fixture.EtcdTestClient.BOUND;
+import static io.raftd.fixture.EtcdTestClient.prefix;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,6 +20,7 @@ import io.raftd.etcd.wire.TxnRequest;
 import io.raftd.etcd.wire.TxnResponse;
 import io.raftd.etcd.wire.WatchCreateRequest;
 import io.raftd.etcd.wire.WatchRequest;
+import io.raftd.fixture.EtcdTestClient;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Scan;
