@@ -60,8 +60,8 @@ final class Comparison {
         if (!read.isEmpty()) {
             figures.add("One read from the command line (ms)", name, medianMs(read));
         }
-        figures.add(
-                "Failover after the leader is killed (ms)", name, cluster.failoverMs(FAILOVERS));
+        cluster.failoverMs(FAILOVERS)
+                .ifPresent(ms -> figures.add("Failover after the leader is killed (ms)", name, ms));
     }
 
     private static double medianMs(List<String> command) throws IOException {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -92,7 +93,7 @@ final class PeerCluster implements Subject.Cluster {
     }
 
     @Override
-    public double failoverMs(int trials) throws Exception {
+    public OptionalDouble failoverMs(int trials) throws Exception {
         List<Double> times = new ArrayList<>();
         for (int trial = 0; trial < trials; trial++) {
             int leader = leader();
@@ -107,7 +108,7 @@ final class PeerCluster implements Subject.Cluster {
                 awaitRead(back);
             }
         }
-        return Figures.median(times);
+        return OptionalDouble.of(Figures.median(times));
     }
 
     private static void awaitRead(Peer.Client client) {

@@ -2,6 +2,7 @@ package io.raftd.benchmarks;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,13 +12,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A cluster of raftd that {@code raftctl playground} runs, with the history on. */
 final class Playground implements Subject.Cluster {
-    private static final Pattern EXPORT = Pattern.compile("export (\\w+)='?([^'\\n]*)");
     private static final Pattern PAUSE = Pattern.compile(" Pause .* ([0-9.]+)ms\\n");
 
     private final Raftd raftd;
@@ -35,8 +36,10 @@ final class Playground implements Subject.Cluster {
         playground(("up --detach --base-port auto --nodes " + nodes + " "
                         + String.join(" ", raftd.options()))
                 .strip());
-        for (Matcher export = EXPORT.matcher(playground("env")); export.find(); ) {
-            environment.put(export.group(1), export.group(2));
+        JsonObject access = raftd.json(environment, "playground env", "--dir", directory.toString());
+        environment.put("RAFTCTL_ENDPOINTS", access.get("endpoints").getAsString());
+        if (access.get("tls") instanceof JsonPrimitive tls) {
+            environment.put("RAFTCTL_TLS", tls.getAsString());
         }
         // The first lock turns the history on, as the first watch or etcd call would.
         raftd.run(environment, "lock bench", "--", "true");
@@ -100,8 +103,11 @@ final class Playground implements Subject.Cluster {
     }
 
     @Override
-    public double failoverMs(int trials) throws IOException {
-        return raftd.trialsMs("W7 --trials " + trials, directory);
+    public OptionalDouble failoverMs(int trials) throws IOException {
+        // W7 starts a cluster of its own, which takes no options.
+        return raftd.options().length > 0
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(raftd.trialsMs("W7 --trials " + trials, directory));
     }
 
     @Override

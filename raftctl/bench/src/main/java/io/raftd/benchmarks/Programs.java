@@ -38,6 +38,7 @@ final class Programs {
         List<String> command = new ArrayList<>(List.of(
                 System.getProperty("java.home") + "/bin/java",
                 "-Xmx2g",
+                "--add-opens=java.base/java.lang=ALL-UNNAMED",
                 "-cp",
                 System.getProperty("java.class.path"),
                 main.getName()));
@@ -64,7 +65,7 @@ final class Programs {
      */
     static void endAll(Path work) {
         ProcessHandle.allProcesses()
-                .filter(process -> process.info().commandLine().orElse("").contains(work + "/"))
+                .filter(process -> process.info().commandLine().orElse("").contains(work.toString()))
                 .filter(ProcessHandle::destroyForcibly)
                 .toList()
                 .forEach(process -> process.onExit().join());

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalDouble;
 
 /** A system under measurement. */
 interface Subject {
@@ -19,8 +20,11 @@ interface Subject {
     interface Cluster extends AutoCloseable {
         Rate load(Workload workload, Duration warmup, Duration measured) throws Exception;
 
-        /** Returns the median time from killing the leader to the next successful write. */
-        double failoverMs(int trials) throws Exception;
+        /**
+         * Returns the median time from killing the leader to the next successful write, if this
+         * kind of cluster can measure it.
+         */
+        OptionalDouble failoverMs(int trials) throws Exception;
 
         List<Long> pids() throws IOException;
 
