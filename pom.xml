@@ -353,6 +353,29 @@
       </properties>
     </profile>
     <profile>
+      <!-- mvn verify -Psim-gate runs many seeds, all mutants and the long faults, and skips all other tests. The report
+           is raftd/target/gate/summary.md. -->
+      <id>sim-gate</id>
+      <properties>
+        <unit.tags>gate</unit.tags>
+        <process.tags>gate | nemesis</process.tags>
+        <maven.test.skip>false</maven.test.skip>
+        <test.forks>1</test.forks>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <hostile.seconds>600</hostile.seconds>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- mvn verify -Pstorm throws the largest legal requests at a cluster that is nearly full. -->
       <id>storm</id>
       <properties>

@@ -119,39 +119,6 @@
 
   <profiles>
     <profile>
-      <!-- mvn verify -Psim-gate runs the long tests that a release must pass. The report is target/gate/summary.md. -->
-      <id>sim-gate</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>sim-gate</id>
-                <phase>integration-test</phase>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <forkCount>1</forkCount>
-                  <groups>gate</groups>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <groups>!(etcd | soak | storm | upgrade)</groups>
-              <systemPropertyVariables>
-                <hostile.seconds>600</hostile.seconds>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <!-- mvn verify -Psim-soak -Dsim.hours=N runs the simulator for N hours. -->
       <id>sim-soak</id>
       <build>

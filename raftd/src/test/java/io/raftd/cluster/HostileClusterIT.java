@@ -3,6 +3,7 @@ package io.raftd.cluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -11,11 +12,12 @@ import org.junit.jupiter.api.Timeout;
  * The clients' history must be linearizable. After the faults, the cluster must recover by itself
  * without data loss.
  */
+@Tag("nemesis")
 @Timeout(1800)
 class HostileClusterIT {
     /**
-     * The total time for injecting faults, split evenly between the two tests. Set
-     * {@code -Dhostile.seconds=600} for a long run.
+     * The total time for injecting faults, split evenly between the two tests. The release gate
+     * raises it.
      */
     private static final int SECONDS = Integer.getInteger("hostile.seconds", 60);
 

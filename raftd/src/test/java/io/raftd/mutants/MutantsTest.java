@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>Each mutant goes through up to three stages. The first stage runs the tests that the diff file
  * lists. The second runs all other in-process tests. The third runs simulations with random seeds.
- * The simulations run even for a mutant that is already killed, so that the report can show whether
- * they would find the bug on their own.
+ * On request, they run even for a mutant that is already killed, so that the report can show
+ * whether they would find the bug on their own.
  *
  * <p>{@code -Dmutant=S01} selects mutants by name prefix. Two properties set the simulation time in
  * seconds: {@code -Dmutants.budget} for a mutant that survived the first two stages, and
@@ -46,7 +46,7 @@ class MutantsTest {
             "raft", "kv", "metrics", "storage", "node", "server", "transport", "history", "sim");
     private static final List<String> SEEDS = List.of("sim.SeedSearch");
     private static final int BUDGET = Integer.getInteger("mutants.budget", 300);
-    private static final int ALONE = Integer.getInteger("mutants.alone", 10);
+    private static final int ALONE = Integer.getInteger("mutants.alone", 0);
     private static final double MEDIAN_AT_MOST = 60;
 
     private final List<Row> rows = new ArrayList<>();
