@@ -104,6 +104,7 @@ class StormIT {
                                     () -> rival.next(Duration.ZERO), "the second Lock call waits")
                             .hasMessageStartingWith("no answer");
                     assertThat(daemons).allMatch(LiveNode::isAlive);
+                    assertThat(client.status().getRaftTerm()).isEqualTo(before.getTerm());
                     pauseOrResume(round, follower);
                 }
                 follower.resume();

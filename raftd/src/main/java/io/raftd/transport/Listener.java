@@ -5,6 +5,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.unix.Errors;
 import io.raftd.budget.Pool;
@@ -41,6 +42,13 @@ public final class Listener {
     public static final int MAX_UNIDENTIFIED = 512;
 
     private static final Logger log = LoggerFactory.getLogger(Listener.class);
+
+    /**
+     * How many buffers of up to 64 KiB are read from one client before the other sockets and the
+     * timers get their turn. With Netty's 16, a few clients that pipeline transactions hold up the
+     * heartbeats while the node parses and checks several megabytes.
+     */
+    private static final int CLIENT_READS = 1;
 
     private static final long CLIENT_BYTES = 64 << 20;
     private static final long PEER_BYTES = 256 << 20;
@@ -203,6 +211,9 @@ public final class Listener {
         if (!account.take(1)) {
             return account.refusal();
         }
+        accepted.config()
+                .<MaxMessagesRecvByteBufAllocator>getRecvByteBufAllocator()
+                .maxMessagesPerRead(CLIENT_READS);
         if (!named) {
             clientsWithoutCluster.add(accepted);
         }
