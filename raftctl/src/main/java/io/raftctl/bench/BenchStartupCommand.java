@@ -13,6 +13,7 @@ import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.text.Phrases;
 import io.raftd.tls.TlsFiles;
+
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;

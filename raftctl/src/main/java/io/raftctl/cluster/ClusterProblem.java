@@ -1,6 +1,7 @@
 package io.raftctl.cluster;
 
 import io.raftd.text.Remedy;
+
 import java.util.List;
 
 /**

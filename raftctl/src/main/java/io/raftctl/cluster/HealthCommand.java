@@ -13,6 +13,7 @@ import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
+
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;

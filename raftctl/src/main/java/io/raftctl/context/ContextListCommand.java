@@ -6,6 +6,7 @@ import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.cli.config.ContextFile;
 import io.raftctl.output.Column;
 import io.raftctl.output.Listing;
+
 import java.util.List;
 import java.util.concurrent.Callable;
 

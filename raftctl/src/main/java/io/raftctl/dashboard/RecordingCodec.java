@@ -1,6 +1,7 @@
 package io.raftctl.dashboard;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.events.EventDecoder;
 import io.raftctl.events.timeline.NodeEvent;
@@ -13,6 +14,7 @@ import io.raftd.client.Contact;
 import io.raftd.client.view.Sighting;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.WireText;
+
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;

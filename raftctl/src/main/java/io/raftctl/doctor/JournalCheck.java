@@ -7,6 +7,7 @@ import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.LeaderChange.Cause;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.text.Phrases;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

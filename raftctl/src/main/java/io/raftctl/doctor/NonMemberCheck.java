@@ -6,6 +6,7 @@ import io.raftd.client.view.ClusterView.Removed;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Membership;
 import io.raftd.text.WireText;
+
 import java.util.List;
 
 /**

@@ -1,12 +1,14 @@
 package io.raftctl.etcd;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.raftctl.events;
 
 import io.raftctl.cli.Globals;
 import io.raftctl.events.timeline.NodeEvent;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.events.CollectedEvents.Unread;
 import io.raftd.protocol.ErrorCode;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;

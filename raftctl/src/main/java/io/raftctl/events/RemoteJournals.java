@@ -9,6 +9,7 @@ import io.raftd.client.NodeReply;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.EventsPage;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

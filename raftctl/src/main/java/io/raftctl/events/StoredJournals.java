@@ -6,6 +6,7 @@ import io.raftctl.offline.DamageException;
 import io.raftctl.offline.DirectoryException;
 import io.raftctl.offline.StoredEvents;
 import io.raftd.protocol.wire.JournalEvent;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.SuggestedCommands;
@@ -10,6 +11,7 @@ import io.raftctl.cli.VerbGroup;
 import io.raftctl.output.OutputFormat;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.wire.Written;
+
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@code raftctl kv}, which groups the subcommands that read and write keys. */

@@ -1,6 +1,7 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -8,6 +9,7 @@ import io.raftd.client.ClusterClient;
 import io.raftd.protocol.wire.Delete;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Written;
+
 import java.util.concurrent.Callable;
 
 /**

@@ -4,6 +4,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
+
 import java.util.List;
 import java.util.function.Consumer;
 

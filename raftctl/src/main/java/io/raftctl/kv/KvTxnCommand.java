@@ -1,6 +1,7 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -10,6 +11,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.ShellWord;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

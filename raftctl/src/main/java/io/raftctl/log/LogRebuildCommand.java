@@ -7,6 +7,7 @@ import io.raftctl.offline.LogMaintenance;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

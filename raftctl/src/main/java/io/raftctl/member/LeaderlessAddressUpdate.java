@@ -12,6 +12,7 @@ import io.raftd.protocol.wire.MemberMoved;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
+
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.List;

@@ -14,6 +14,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import io.raftd.text.WireText;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -2,6 +2,7 @@ package io.raftctl.playground;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+
 import java.util.concurrent.Callable;
 
 /** {@code raftctl playground destroy} stops a local cluster and deletes its data. */

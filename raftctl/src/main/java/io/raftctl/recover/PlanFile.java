@@ -8,6 +8,7 @@ import io.raftctl.recover.RecoverApply.SurveyedNode;
 import io.raftctl.recover.Survivor.MemberInfo;
 import io.raftctl.recover.Survivor.Parent;
 import io.raftctl.recover.Survivor.Position;
+
 import java.util.List;
 import java.util.Objects;
 

@@ -5,6 +5,7 @@ import io.raftctl.recover.Survivor.MemberInfo;
 import io.raftd.node.ClusterIds;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

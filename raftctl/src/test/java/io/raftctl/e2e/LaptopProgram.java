@@ -6,6 +6,7 @@ import io.raftd.client.api.HeldLock;
 import io.raftd.client.api.KeyWatch;
 import io.raftd.client.api.Keys;
 import io.raftd.client.api.RaftdClient;
+
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

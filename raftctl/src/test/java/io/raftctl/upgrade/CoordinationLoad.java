@@ -8,6 +8,7 @@ import io.raftd.client.api.Keys;
 import io.raftd.client.api.RaftdClient;
 import io.raftd.client.api.WatchOptions;
 import io.raftd.protocol.Endpoint;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

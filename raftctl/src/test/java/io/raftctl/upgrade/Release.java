@@ -3,6 +3,7 @@ package io.raftctl.upgrade;
 import io.raftctl.e2e.Launchers;
 import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.e2e.ProcessCluster;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package io.raftd.config;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.text.Advice;
 import io.raftd.text.InvalidInputException;
+
 import java.io.Serial;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;

@@ -6,6 +6,7 @@ import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.QueryResult.LeaseInfo;
 import io.raftd.raft.model.Entry;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

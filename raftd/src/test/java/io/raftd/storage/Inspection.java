@@ -6,6 +6,7 @@ import io.raftd.storage.file.Defect;
 import io.raftd.storage.log.FsyncMark;
 import io.raftd.storage.log.LogVisitor;
 import io.raftd.storage.log.SegmentHeader;
+
 import java.util.ArrayList;
 import java.util.List;
 

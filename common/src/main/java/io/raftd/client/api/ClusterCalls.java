@@ -1,6 +1,7 @@
 package io.raftd.client.api;
 
 import com.google.protobuf.ByteString;
+
 import io.raftd.client.AsyncClient;
 import io.raftd.client.ChangeFeed;
 import io.raftd.client.Outcome;
@@ -8,6 +9,7 @@ import io.raftd.client.view.UpgradeAdvice;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
+
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.raftd.client.api;
 
 import com.google.protobuf.ByteString;
+
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangePage;
 import io.raftd.protocol.wire.Get;
@@ -8,6 +9,7 @@ import io.raftd.protocol.wire.Got;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Txn;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

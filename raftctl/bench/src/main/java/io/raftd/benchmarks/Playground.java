@@ -36,7 +36,8 @@ final class Playground implements Subject.Cluster {
         playground(("up --detach --base-port auto --nodes " + nodes + " "
                         + String.join(" ", raftd.options()))
                 .strip());
-        JsonObject access = raftd.json(environment, "playground env", "--dir", directory.toString());
+        JsonObject access =
+                raftd.json(environment, "playground env", "--dir", directory.toString());
         environment.put("RAFTCTL_ENDPOINTS", access.get("endpoints").getAsString());
         if (access.get("tls") instanceof JsonPrimitive tls) {
             environment.put("RAFTCTL_TLS", tls.getAsString());

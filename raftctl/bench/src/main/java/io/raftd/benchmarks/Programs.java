@@ -65,7 +65,8 @@ final class Programs {
      */
     static void endAll(Path work) {
         ProcessHandle.allProcesses()
-                .filter(process -> process.info().commandLine().orElse("").contains(work.toString()))
+                .filter(process ->
+                        process.info().commandLine().orElse("").contains(work.toString()))
                 .filter(ProcessHandle::destroyForcibly)
                 .toList()
                 .forEach(process -> process.onExit().join());

@@ -4,6 +4,7 @@ import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Glyph;
 import io.raftctl.dashboard.model.ActionRunner;
 import io.raftd.protocol.ErrorCode;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

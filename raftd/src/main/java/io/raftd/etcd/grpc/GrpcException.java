@@ -2,6 +2,7 @@ package io.raftd.etcd.grpc;
 
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcStatus;
+
 import java.io.IOException;
 
 /** Thrown when a gRPC call fails. It carries the call's status code and message. */
