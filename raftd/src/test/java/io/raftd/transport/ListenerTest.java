@@ -30,9 +30,11 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -84,6 +86,25 @@ class ListenerTest {
         TestClient client = dial().send(bytes);
         assertThat(client.frame().kind()).isEqualTo(FrameKind.WELCOME);
         assertThat(client.frame().id()).isEqualTo(5);
+    }
+
+    @Test
+    void readsAtMost64KibFromAClientInOneTurn() throws Exception {
+        TestClient client = dial().send(TestClient.hello());
+        assertThat(client.frame().kind()).isEqualTo(FrameKind.WELCOME);
+        byte[] frame =
+                Frame.encode(FrameKind.REQUEST, 5, Hello.getDefaultInstance(), new byte[4096]);
+        ByteBuffer burst = ByteBuffer.allocate(512 * frame.length);
+        while (burst.hasRemaining()) {
+            burst.put(frame);
+        }
+        FutureTask<TestClient> sent = new FutureTask<>(() -> client.send(burst.array()));
+        new Thread(sent).start();
+        for (int i = 0; i < 512; i++) {
+            assertThat(client.frame().id()).isEqualTo(5);
+        }
+        sent.get();
+        assertThat(Collections.max(node.framesInOneRead)).isBetween(1, 16);
     }
 
     @Case("S44")

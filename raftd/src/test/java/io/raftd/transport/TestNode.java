@@ -51,6 +51,9 @@ final class TestNode implements AutoCloseable {
     /** The peers that have reported this node's removal. */
     final List<String> removed = new CopyOnWriteArrayList<>();
 
+    /** For each visit of the event loop to a client, the number of frames that it read. */
+    final List<Integer> framesInOneRead = new CopyOnWriteArrayList<>();
+
     final List<ReplicaId> gone = new CopyOnWriteArrayList<>();
     final List<Input.Met> met = new CopyOnWriteArrayList<>();
 
@@ -163,10 +166,20 @@ final class TestNode implements AutoCloseable {
     }
 
     /** A client handler that echoes frames and drops everything else. */
-    private static final class Echo extends ChannelInboundHandlerAdapter {
+    private final class Echo extends ChannelInboundHandlerAdapter {
+        private int frames;
+
+        @Override
+        public void channelReadComplete(ChannelHandlerContext ctx) {
+            framesInOneRead.add(frames);
+            frames = 0;
+            ctx.fireChannelReadComplete();
+        }
+
         @Override
         public void channelRead(ChannelHandlerContext ctx, Object msg) {
             if (msg instanceof Frame) {
+                frames++;
                 ctx.writeAndFlush(msg);
             } else {
                 ReferenceCountUtil.release(msg);
