@@ -26,6 +26,7 @@ final class DiskQueue {
     private boolean busy;
     private boolean dirty;
     private @Nullable Entry committed;
+    private long committedIndex;
     private long compactTo = 1;
     private long compacted = 1;
 
@@ -55,6 +56,8 @@ final class DiskQueue {
     /** Records that the entry is committed. The next job reports this to the storage. */
     void committed(Entry entry) {
         committed = entry;
+        dirty |= entry.index() > committedIndex;
+        committedIndex = entry.index();
     }
 
     /** Allows the next job to remove the entries before {@code firstIndex}. */
@@ -101,8 +104,8 @@ final class DiskQueue {
 
     /**
      * Returns whether {@link #idle} should be called. This is the case if no job is running and the
-     * storage has housekeeping to do: recording that the last writes were fsynced, or checking
-     * whether a full disk has space again.
+     * storage has housekeeping to do: recording that the last writes were fsynced or committed, or
+     * checking whether a full disk has space again.
      */
     boolean wantsIdle() {
         return !busy && (dirty || ports.storage().isFull());

@@ -67,6 +67,19 @@ class DiskQueueTest {
     }
 
     @Test
+    void reportsCommitThatArrivesAfterTheDiskWentIdle() {
+        assertThat(disk.wantsIdle()).isFalse();
+        disk.committed(ENTRY);
+        assertThat(disk.wantsIdle()).isTrue();
+        disk.idle();
+        ports.runJobs();
+        ports.deliverResults();
+        disk.committed(ENTRY);
+        assertThat(disk.wantsIdle()).isFalse();
+        assertThat(ports.storageCalls).containsExactly("committed", "idle");
+    }
+
+    @Test
     void writesQueuedDuringAJobShareTheNextJob() {
         disk.write(write(1));
         disk.start();
