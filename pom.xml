@@ -382,7 +382,6 @@
         <unit.tags>storm</unit.tags>
         <process.tags>storm</process.tags>
         <maven.test.skip>false</maven.test.skip>
-        <test.parameters>junit.jupiter.execution.timeout.default=60m</test.parameters>
         <!-- Looking for leaked buffers would take half of the clients' time. -->
         <test.jvm.flags>-ea -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED</test.jvm.flags>
       </properties>

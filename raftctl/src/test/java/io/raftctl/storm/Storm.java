@@ -7,17 +7,22 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
+import com.google.protobuf.Message;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
+import io.raftd.client.api.CompactedException;
+import io.raftd.client.api.Keys;
+import io.raftd.client.api.RaftdClient;
+import io.raftd.client.api.RaftdException;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.wire.DeleteRangeRequest;
+import io.raftd.etcd.wire.LeaseGrantRequest;
 import io.raftd.etcd.wire.PutRequest;
 import io.raftd.etcd.wire.RangeRequest;
-import io.raftd.etcd.wire.RangeResponse;
 import io.raftd.etcd.wire.TxnRequest;
-import io.raftd.etcd.wire.TxnResponse;
 import io.raftd.etcd.wire.WatchCreateRequest;
 import io.raftd.etcd.wire.WatchRequest;
 import io.raftd.fixture.EtcdTestClient;
@@ -34,6 +39,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 
 /**
@@ -44,16 +50,20 @@ import java.util.regex.Pattern;
 record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes) {
     private static final int LARGEST_VALUE = (1536 << 10) - 128;
     private static final int OPERATIONS = 128;
+    private static final String GRANT = "/etcdserverpb.Lease/LeaseGrant";
+    private static final RangeRequest COUNT = prefix("data/").setCountOnly(true).build();
 
     /** What the cause of a refusal for lack of a resource must say: which one. */
     private static final Pattern LIMIT = Pattern.compile(
             "too many (requests|watches): .+ of .+ are in use|too many (forwarded )?writes"
                     + "|too many answers|waited too long for its turn|state is full"
-                    + "|disk of the leader|still applying its log|being handed over");
+                    + "|disk of the leader|still applying its log|being handed over"
+                    + "|memory for open reads");
 
     /** The other errors that name a limit, or that a paused node explains. */
     private static final List<String> EXPECTED = List.of(
             "too many answers",
+            "memory for open reads",
             "compacted",
             "timed out",
             "no leader",
@@ -61,7 +71,7 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
             "no answer within",
             "connection");
 
-    private enum Step {
+    enum Step {
         LARGEST_PUT,
         QUEUED_TRANSACTIONS,
         LIST_ALL,
@@ -70,11 +80,25 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
         REVOKE_MANY_KEYS,
         CROWD_OF_WATCHES,
         STALLED_JSON_READER,
-        NATIVE_PUT_AND_SCAN
+        STALLED_SNAPSHOT,
+        SORT_AT_OLD_REVISION,
+        NESTED_COUNTS,
+        COMPACT,
+        CROWD_OF_LEASES,
+        CROWD_OF_LOCK_WAITERS,
+        NATIVE_PUT_AND_SCAN,
+        NATIVE_WATCH_LIST_AND_DELETE
     }
 
     void step() throws Exception {
-        Step step = Step.values()[random.nextInt(Step.values().length)];
+        String outcome = attempt(Step.values()[random.nextInt(Step.values().length)]);
+        // Otherwise the store would stay full, and hardly any large write would be applied.
+        if (outcome.contains("state is full")) {
+            attempt(Step.DELETE_WITH_VALUES);
+        }
+    }
+
+    private String attempt(Step step) throws Exception {
         Endpoint node = nodes.get(random.nextInt(nodes.size()));
         String outcome = "ok";
         try (EtcdTestClient client = EtcdTestClient.connect(node)) {
@@ -88,10 +112,16 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
             } else {
                 assertThat(outcome).as("%s", step).containsAnyOf(EXPECTED.toArray(String[]::new));
             }
+        } catch (RaftdException e) {
+            outcome = String.valueOf(e.getMessage());
+            if (!(e instanceof CompactedException)) {
+                assertThat(outcome).as("%s", step).containsPattern(LIMIT);
+            }
         } catch (IOException paused) {
             outcome = "no connection";
         }
         outcomes.merge(step + ": " + outcome.replaceAll("[0-9][0-9.]*", "N"), 1, Integer::sum);
+        return outcome;
     }
 
     private void run(Step step, Endpoint node, EtcdTestClient client) throws Exception {
@@ -101,19 +131,11 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
             case QUEUED_TRANSACTIONS -> write(client, area, 0, 2000);
             case LIST_ALL ->
                 client.range(prefix("data/").setKeysOnly(random.nextBoolean()).build());
-            case COUNT_ALL -> {
-                RangeRequest count = prefix("data/").setCountOnly(true).build();
-                List<CompletableFuture<?>> calls = new ArrayList<>();
-                for (int i = 0; i < 500; i++) {
-                    calls.add(client.grpc()
-                            .callAsync("/etcdserverpb.KV/Range", count, RangeResponse.parser()));
-                }
-                await(calls);
-            }
+            case COUNT_ALL -> await(atOnce(client, "/etcdserverpb.KV/Range", 500, i -> COUNT));
             case DELETE_WITH_VALUES ->
                 client.delete(DeleteRangeRequest.newBuilder()
-                        .setKey(copyFromUtf8(area))
-                        .setRangeEnd(prefix(area).getRangeEnd())
+                        .setKey(copyFromUtf8("storm/"))
+                        .setRangeEnd(prefix("storm/").getRangeEnd())
                         .setPrevKv(true)
                         .build());
             case REVOKE_MANY_KEYS -> {
@@ -123,15 +145,76 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
             }
             case CROWD_OF_WATCHES -> watch(client, area);
             case STALLED_JSON_READER -> stall(node, client, area);
+            case STALLED_SNAPSHOT -> {
+                String method = "/etcdserverpb.Maintenance/Snapshot";
+                try (var stream = client.grpc().stream(method, Empty.parser())) {
+                    stream.send(Empty.getDefaultInstance());
+                    stream.halfClose();
+                    write(client, area, 0, 200);
+                }
+            }
+            case SORT_AT_OLD_REVISION ->
+                client.range(prefix("storm/")
+                        .setRevision(recentRevision(client))
+                        .setSortTarget(RangeRequest.SortTarget.MOD)
+                        .setSortOrder(RangeRequest.SortOrder.DESCEND)
+                        .build());
+            case NESTED_COUNTS -> client.txn(nestedCounts(area));
+            case COMPACT -> client.compact(recentRevision(client));
+            case CROWD_OF_LEASES -> {
+                var grant = LeaseGrantRequest.newBuilder().setTTL(2).build();
+                await(atOnce(client, GRANT, 3000, i -> grant));
+                client.grpc()
+                        .call(
+                                "/etcdserverpb.Lease/LeaseLeases",
+                                Empty.getDefaultInstance(),
+                                Empty.parser());
+            }
+            case CROWD_OF_LOCK_WAITERS -> queueAndGiveUp(client);
             case NATIVE_PUT_AND_SCAN -> useOwnProtocol(area);
+            case NATIVE_WATCH_LIST_AND_DELETE -> {
+                try (var own = RaftdClient.connect(new ClientOptions(nodes, BOUND, BOUND));
+                        var unread = own.watch(Keys.prefix("storm/"))) {
+                    assertThat(own.list(Keys.prefix("data/")).items()).isNotEmpty();
+                    own.delete(Keys.prefix(area));
+                    assertThat(unread.startRevision()).isPositive();
+                }
+            }
         }
+    }
+
+    private static long recentRevision(EtcdTestClient client) throws Exception {
+        return Math.max(1, client.status().getHeader().getRevision() - 20);
+    }
+
+    /** Returns a write with as many counts as etcd's limits on nesting allow. */
+    private static TxnRequest nestedCounts(String area) {
+        TxnRequest.Builder inner = TxnRequest.newBuilder();
+        TxnRequest.Builder outer = TxnRequest.newBuilder();
+        for (int i = 0; i < OPERATIONS / 2; i++) {
+            inner.addSuccessBuilder().setRequestRange(COUNT);
+        }
+        for (int i = 1; i < OPERATIONS / 2; i++) {
+            outer.addSuccessBuilder().setRequestTxn(inner);
+        }
+        outer.addSuccessBuilder().setRequestPut(PutRequest.newBuilder().setKey(copyFromUtf8(area)));
+        return outer.build();
+    }
+
+    /** Queues for the lock that the test holds. No call may get it. */
+    private void queueAndGiveUp(EtcdTestClient client) throws Exception {
+        long first = random.nextLong(1L << 32, 1L << 62);
+        var grant = LeaseGrantRequest.newBuilder().setTTL(5);
+        await(atOnce(client, GRANT, 300, i -> grant.setID(first + i).build()));
+        var calls = atOnce(client, StormIT.LOCK, 300, i -> StormIT.lock(first + i));
+        client.range(COUNT);
+        assertThat(calls).noneMatch(call -> call.isDone() && !call.isCompletedExceptionally());
     }
 
     /** Starts all transactions at once. They write at most 6,400 different keys. */
     private static void write(EtcdTestClient client, String area, long lease, int transactions)
             throws Exception {
-        List<CompletableFuture<?>> calls = new ArrayList<>();
-        for (int t = 0; t < transactions; t++) {
+        await(atOnce(client, "/etcdserverpb.KV/Txn", transactions, t -> {
             TxnRequest.Builder txn = TxnRequest.newBuilder();
             for (int i = 0; i < OPERATIONS; i++) {
                 txn.addSuccessBuilder()
@@ -139,10 +222,17 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
                                 .setKey(copyFromUtf8(area + t % 50 + "/" + i))
                                 .setLease(lease));
             }
-            calls.add(client.grpc()
-                    .callAsync("/etcdserverpb.KV/Txn", txn.build(), TxnResponse.parser()));
+            return txn.build();
+        }));
+    }
+
+    private static List<CompletableFuture<?>> atOnce(
+            EtcdTestClient client, String method, int count, IntFunction<Message> request) {
+        List<CompletableFuture<?>> calls = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            calls.add(client.grpc().callAsync(method, request.apply(i), Empty.parser()));
         }
-        await(calls);
+        return calls;
     }
 
     private static void await(List<CompletableFuture<?>> calls) throws Exception {
@@ -160,8 +250,7 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
                         .setKey(copyFromUtf8("storm/"))
                         .setRangeEnd(prefix("storm/").getRangeEnd())
                         .setPrevKv(true)
-                        .setStartRevision(
-                                Math.max(1, client.status().getHeader().getRevision() - 20)))
+                        .setStartRevision(recentRevision(client)))
                 .build();
         try (var stream = client.watches()) {
             for (int i = 0; i < 3000; i++) {

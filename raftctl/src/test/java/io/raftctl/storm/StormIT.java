@@ -31,6 +31,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -41,10 +42,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  * with its holder.
  */
 @Tag("storm")
+@Timeout(value = 1, unit = TimeUnit.HOURS)
 class StormIT {
     private static final long SECONDS = Long.getLong("storm.seconds", 900);
     private static final long SEED = Long.getLong("storm.seed", 1);
-    private static final String LOCK = "/v3lockpb.Lock/Lock";
+    static final String LOCK = "/v3lockpb.Lock/Lock";
     private static final int CLIENTS = 4;
     private static final int VALUE_BYTES = 64 << 10;
     private static final long ROUNDS_PER_PAUSE = 20;
@@ -105,6 +107,11 @@ class StormIT {
                             .hasMessageStartingWith("no answer");
                     assertThat(daemons).allMatch(LiveNode::isAlive);
                     assertThat(client.status().getRaftTerm()).isEqualTo(before.getTerm());
+                    for (Future<?> storm : storms) {
+                        if (storm.isDone()) {
+                            storm.get();
+                        }
+                    }
                     pauseOrResume(round, follower);
                 }
                 follower.resume();
@@ -113,6 +120,7 @@ class StormIT {
                 }
                 assertThat(plain.get(held.getKey(), false).ok()).isTrue();
             }
+            assertThat(Storm.Step.values()).allMatch(step -> outcomes.containsKey(step + ": ok"));
             assertThat(status(plain).getTerm()).isEqualTo(before.getTerm());
             assertThat(daemons).allMatch(LiveNode::isAlive);
         }
@@ -131,7 +139,7 @@ class StormIT {
         }
     }
 
-    private static LockRequest lock(long lease) {
+    static LockRequest lock(long lease) {
         return LockRequest.newBuilder()
                 .setName(copyFromUtf8("job"))
                 .setLease(lease)

@@ -2,7 +2,6 @@ package io.raftd.read;
 
 import io.raftd.kv.KeyView;
 import io.raftd.kv.LocalStore;
-
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,7 +18,8 @@ public final class Readers {
     /** Why a read has lost its views. */
     public enum Loss {
         STALLED("the client read nothing for 60 s"),
-        OUTDATED("too much was written while the answer was being read");
+        OUTDATED("too much was written while the answer was being read, and the old values"
+                + " exceed the memory for open reads");
 
         private final String text;
 
