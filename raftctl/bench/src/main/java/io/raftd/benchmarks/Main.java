@@ -27,6 +27,7 @@ import picocli.CommandLine.Parameters;
 public final class Main implements Callable<Integer> {
     private enum Part {
         SYSTEMS,
+        STEPS,
         NODES,
         KEYS,
         LOG
@@ -50,8 +51,8 @@ public final class Main implements Callable<Integer> {
             names = "--parts",
             split = ",",
             paramLabel = "PART",
-            defaultValue = "systems,nodes,keys,log",
-            description = "compare systems; vary the number of nodes, keys or log entries")
+            defaultValue = "systems,steps,nodes,keys,log",
+            description = "compare systems; time the steps of a write; vary the nodes, keys or log")
     private List<Part> parts;
 
     @Option(
@@ -81,10 +82,10 @@ public final class Main implements Callable<Integer> {
     private int rounds = 3;
 
     @Option(names = "--seconds", paramLabel = "N", description = "how long to measure each load")
-    private int seconds = 5;
+    private int seconds = 4;
 
     @Option(names = "--warmup", paramLabel = "N", description = "seconds of load before that")
-    private int warmup = 30;
+    private int warmup = 20;
 
     @Option(names = "--help", usageHelp = true, description = "show this help")
     private boolean help;
@@ -118,6 +119,7 @@ public final class Main implements Callable<Integer> {
         for (Part part : parts) {
             Figures figures = switch (part) {
                 case SYSTEMS -> new Comparison(work, pace).of(subjects(versions));
+                case STEPS -> WriteSteps.of(versions.get(0), work, pace);
                 case NODES -> scaling.byNodes();
                 case KEYS -> scaling.byKeys(keys);
                 case LOG -> scaling.byLogLength();

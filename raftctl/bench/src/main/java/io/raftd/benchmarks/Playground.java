@@ -3,7 +3,6 @@ package io.raftd.benchmarks;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,10 +66,8 @@ final class Playground implements Subject.Cluster {
     }
 
     Subject.Rate bench(String load, Duration warmup, Duration measured) throws IOException {
-        JsonObject result = raftd.json(
-                environment,
-                "bench " + load + " --keep --timeout 10m --warmup " + warmup.toMillis()
-                        + "ms --duration " + measured.toMillis() + "ms");
+        JsonObject result = json("bench " + load + " --keep --timeout 10m --warmup "
+                + warmup.toMillis() + "ms --duration " + measured.toMillis() + "ms");
         JsonObject latency = result.getAsJsonObject("latency");
         return new Subject.Rate(
                 result.get("opsPerSecond").getAsDouble(),
@@ -78,8 +75,13 @@ final class Playground implements Subject.Cluster {
                 latency.get("p999Us").getAsDouble() / 1000);
     }
 
+    /** Runs a verb of raftctl against this cluster. */
+    JsonObject json(String words) throws IOException {
+        return raftd.json(environment, words);
+    }
+
     long term() throws IOException {
-        return raftd.json(environment, "leader show").get("term").getAsLong();
+        return json("leader show").get("term").getAsLong();
     }
 
     /** Returns the longest pause that any node's garbage collector has made. */

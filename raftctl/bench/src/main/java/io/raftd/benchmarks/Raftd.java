@@ -2,7 +2,6 @@ package io.raftd.benchmarks;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
