@@ -15,7 +15,14 @@ public final class InputBuffer {
      * that buffer to {@link #keep}.
      */
     public ByteBuf with(ByteBuf data) {
-        return kept.isReadable() ? kept.writeBytes(data) : data;
+        if (!kept.isReadable()) {
+            return data;
+        }
+        if (!kept.isWritable(data.readableBytes())) {
+            // Netty grows a large buffer by only 4 MiB, which would take quadratic time.
+            kept.ensureWritable(Math.min(kept.readableBytes() / 2, kept.maxWritableBytes()));
+        }
+        return kept.writeBytes(data);
     }
 
     /**
