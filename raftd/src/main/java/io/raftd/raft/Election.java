@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * mainly 3.4, 3.6.1 and 9.6.
  */
 final class Election {
-    private static final int MAX_PATIENCE = 8;
-
     private final Raft raft;
 
     /** The factor by which the next election may exceed the usual timeout. */
@@ -85,13 +83,14 @@ final class Election {
     }
 
     /**
-     * Returns the deadline for an election in which this replica has just voted. Each election that
-     * ends without a leader doubles the time for the next. A vote waits for the disks of the
-     * candidate and of the voter, so on slow disks it can take longer than the election timeout.
+     * Returns the deadline for an election in which this replica has just voted. After one that
+     * ended without a leader, the time is doubled: a vote waits for the disks of the candidate and
+     * of the voter, and each may take a timeout before it counts as stalled. A longer wait would
+     * only delay the recovery once a fault has ended.
      */
     private long deadlineAfterVote() {
         long wait = (deadline() - raft.now()) * patience;
-        patience = Math.min(2 * patience, MAX_PATIENCE);
+        patience = 2;
         return raft.now() + wait;
     }
 

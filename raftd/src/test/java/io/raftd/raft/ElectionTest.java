@@ -72,7 +72,7 @@ class ElectionTest {
     }
 
     @Test
-    void eachFailedElectionDoublesTheTimeUntilThereIsALeader() {
+    void electionsAfterAFailedOneGetTwiceTheTimeUntilThereIsALeader() {
         TestCluster cluster = TestCluster.of(3);
         cluster.lose(m -> m instanceof VoteReply);
         List<Long> factors = new ArrayList<>();
@@ -84,7 +84,7 @@ class ElectionTest {
             factors.add(timerFactor(cluster, "n1"));
             cluster.turn("n1", raft -> raft.follow(null, "gives up"));
         }
-        assertThat(factors).containsExactly(1L, 2L, 4L, 8L, 8L);
+        assertThat(factors).containsExactly(1L, 2L, 2L, 2L, 2L);
 
         cluster.heal();
         cluster.elect("n1");
