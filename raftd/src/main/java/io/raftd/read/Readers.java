@@ -2,6 +2,7 @@ package io.raftd.read;
 
 import io.raftd.kv.KeyView;
 import io.raftd.kv.LocalStore;
+
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

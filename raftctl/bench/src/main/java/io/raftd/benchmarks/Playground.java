@@ -3,6 +3,7 @@ package io.raftd.benchmarks;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

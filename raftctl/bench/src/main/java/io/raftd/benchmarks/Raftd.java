@@ -2,6 +2,7 @@ package io.raftd.benchmarks;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,7 +3,6 @@ package io.raftd.etcd.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
-
 import org.junit.jupiter.api.Test;
 
 class InputBufferTest {
