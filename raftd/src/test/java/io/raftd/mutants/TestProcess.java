@@ -165,7 +165,7 @@ final class TestProcess {
                 .filters(
                         includeClassNamePatterns(patterns(args)),
                         excludePackageNames(ROOT + ".sim.campaign"),
-                        excludeTags("gate"))
+                        excludeTags("gate", "upgrade"))
                 .build();
         try {
             LauncherFactory.create()

@@ -51,8 +51,7 @@ class FaultTest {
 
     /**
      * An old reply that confirmed leadership for an earlier read must not confirm a new read, even
-     * after a restart or a leader change. If a node wrongly accepted every reply from the leader as
-     * a confirmation, seed 22 would produce a stale read.
+     * after a restart or a leader change.
      */
     @Case("S52")
     @ParameterizedTest
