@@ -143,7 +143,8 @@ class JavaFlagsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-Xmx2g", "-Xms1g", "-XX:MaxRAMPercentage=50", "-XX:MaxHeapSize=1g"})
+    @ValueSource(
+            strings = {"-Xmx768m", "-Xms1g", "-XX:MaxRAMPercentage=50", "-XX:MaxHeapSize=768m"})
     void operatorHeapSizeReplacesDefault(String heap) throws Exception {
         checkout.java("jvm/a", "17", STRICT.formatted("unknown"));
         checkout.with("RAFTD_JAVA_OPTS", heap);
