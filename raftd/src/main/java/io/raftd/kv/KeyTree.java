@@ -122,37 +122,24 @@ final class KeyTree {
         if (pin != null) {
             throw new IllegalStateException("a pinned tree is read-only");
         }
-        TreeNode top = writable(root);
-        update(top, key, update);
-        if (top.fill() >= 100) {
-            TreeBranch parent = new TreeBranch(generations.current(), top);
-            parent.splitChild(0, generations.current());
-            top = parent;
+        TreeLeaf leaf = writableLeaf(key);
+        long size = leaf.size;
+        long newestCreation = leaf.newestCreation;
+        int fill = leaf.fill();
+        updateLeaf(leaf, key, update);
+        if (leaf.size != size || leaf.newestCreation != newestCreation || leaf.fill() != fill) {
+            rebalance(key, leaf.size - size);
         }
-        while (top instanceof TreeBranch branch && branch.count() == 1) {
-            top = branch.child(0);
-        }
-        root = top;
     }
 
-    private void update(TreeNode node, byte[] key, Update update) {
-        if (!(node instanceof TreeBranch branch)) {
-            updateLeaf((TreeLeaf) node, key, update);
-            return;
+    /** Returns the leaf to which a key belongs, after copying the shared nodes on the way. */
+    private TreeLeaf writableLeaf(byte[] key) {
+        root = writable(root);
+        TreeNode node = root;
+        while (node instanceof TreeBranch branch) {
+            node = writableChild(branch, branch.indexOf(key));
         }
-        int i = branch.indexOf(key);
-        TreeNode child = writableChild(branch, i);
-        long before = child.size;
-        update(child, key, update);
-        branch.size += child.size - before;
-        branch.newestCreation = Math.max(branch.newestCreation, child.newestCreation);
-        if (child.size == 0) {
-            branch.remove(i);
-        } else if (child.fill() >= 100) {
-            branch.splitChild(i, generations.current());
-        } else if (child.fill() < 25 && branch.count() > 1) {
-            mergeIfSmall(branch, Math.min(i, branch.count() - 2));
-        }
+        return (TreeLeaf) node;
     }
 
     private void updateLeaf(TreeLeaf leaf, byte[] key, Update update) {
@@ -168,6 +155,37 @@ final class KeyTree {
             leaf.write(found, key, cell, generations.current());
         } else if (found >= 0) {
             leaf.remove(found);
+        }
+    }
+
+    /** Updates the nodes above a key's leaf, which has gained {@code added} keys. */
+    private void rebalance(byte[] key, long added) {
+        rebalance(root, key, added);
+        if (root.fill() >= 100) {
+            TreeBranch parent = new TreeBranch(generations.current(), root);
+            parent.splitChild(0, generations.current());
+            root = parent;
+        }
+        while (root instanceof TreeBranch branch && branch.count() == 1) {
+            root = branch.child(0);
+        }
+    }
+
+    private void rebalance(TreeNode node, byte[] key, long added) {
+        if (!(node instanceof TreeBranch branch)) {
+            return;
+        }
+        int i = branch.indexOf(key);
+        TreeNode child = branch.child(i);
+        rebalance(child, key, added);
+        branch.size += added;
+        branch.newestCreation = Math.max(branch.newestCreation, child.newestCreation);
+        if (child.size == 0) {
+            branch.remove(i);
+        } else if (child.fill() >= 100) {
+            branch.splitChild(i, generations.current());
+        } else if (child.fill() < 25 && branch.count() > 1) {
+            mergeIfSmall(branch, Math.min(i, branch.count() - 2));
         }
     }
 
