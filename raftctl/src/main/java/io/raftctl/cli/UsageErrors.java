@@ -86,7 +86,7 @@ final class UsageErrors {
         }
         if (next.isEmpty()) {
             next.add(help());
-            if (usage().contains("-- CMD")) {
+            if (takes("CMD")) {
                 next.add("if it belongs to the command, put -- before the command");
             } else if ((line.path().contains("kv") || line.path().contains("put"))
                     && line.arguments().size() < verb.positionalParameters().size()) {
@@ -184,7 +184,7 @@ final class UsageErrors {
     private Failure unexpectedArgument(String word) {
         List<String> next = new ArrayList<>(List.of(usage()));
         next.add(
-                usage().contains("VALUE")
+                takes("VALUE")
                         ? "put quotes around a value that contains spaces"
                         : "for its options: " + help());
         return failure("unexpected argument '" + word + "'", next);
@@ -198,6 +198,12 @@ final class UsageErrors {
                         .filter(option -> option.group() != null)
                         .map(OptionSpec::longestName)
                         .toList());
+    }
+
+    /** Returns whether the verb has an argument with this placeholder. */
+    private boolean takes(String placeholder) {
+        return verb.positionalParameters().stream()
+                .anyMatch(argument -> argument.paramLabel().startsWith(placeholder));
     }
 
     private String usage() {
