@@ -18,6 +18,8 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -219,11 +221,13 @@ class AlertFaultsIT {
         record(
                 "RaftdCertificateOrBackup",
                 new Phase(() -> certify(secured, 3), NOTHING),
-                new Phase(() -> certify(secured, 90), NOTHING));
+                new Phase(() -> certify(secured, 89), NOTHING));
     }
 
-    private void certify(SecuredCluster secured, int days) throws IOException {
-        Validity validity = Validity.days(days);
+    /** Gives n2 a certificate for 90 days, of which the given number are left. */
+    private void certify(SecuredCluster secured, int daysLeft) throws IOException {
+        Instant until = Instant.now().plus(Duration.ofDays(daysLeft));
+        Validity validity = new Validity(until.minus(Duration.ofDays(90)), until);
         secured.issue(
                 secured.ca(), "n2", CertificateClaims.ofNode("n2", List.of("127.0.0.1")), validity);
         secured.deploy(List.of("n2"));
