@@ -4,6 +4,7 @@ import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.SessionStamp;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -44,8 +45,11 @@ public class PutChecksBench {
      * updating the session's hash.
      */
     @Benchmark
-    public CommandResult session() {
+    public @Nullable CommandResult session() {
         sequence++;
-        return sessions.once(new SessionStamp(SESSION, sequence, sequence, 0), 1, () -> DONE);
+        SessionStamp stamp = new SessionStamp(SESSION, sequence, sequence, 0);
+        CommandResult known = sessions.admit(stamp, 1);
+        sessions.record(stamp, DONE);
+        return known;
     }
 }

@@ -1,5 +1,7 @@
 package io.raftd.raft;
 
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.EntryType;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;

@@ -1,5 +1,8 @@
 package io.raftd.raft;
 
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.EntryType;
+
 import java.util.ArrayList;
 import java.util.List;
 

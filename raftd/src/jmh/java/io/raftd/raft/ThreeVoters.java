@@ -1,5 +1,10 @@
 package io.raftd.raft;
 
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
+
 import java.util.List;
 import java.util.UUID;
 

@@ -1,4 +1,4 @@
-package io.raftd.storage;
+package io.raftd.storage.log;
 
 import io.raftd.raft.Batches;
 import java.io.IOException;
@@ -58,7 +58,7 @@ public class LogAppendBench {
         for (int done = 0; done < Batches.ENTRIES; done += batch) {
             fresh.append(batch);
         }
-        fresh.log.compact(fresh.lastIndex());
+        fresh.log.compact(fresh.lastIndex(), false);
     }
 
     @TearDown(Level.Iteration)

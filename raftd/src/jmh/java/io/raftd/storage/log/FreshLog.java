@@ -1,9 +1,11 @@
-package io.raftd.storage;
+package io.raftd.storage.log;
 
 import io.raftd.raft.Batches;
 import io.raftd.raft.EntryChain;
 import io.raftd.raft.ThreeVoters;
 import io.raftd.storage.DataDirectory.Options;
+import io.raftd.storage.file.DiskFiles;
+import io.raftd.storage.file.FailStopFiles;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.raftd.storage;
+package io.raftd.storage.log;
 
 import io.raftd.storage.file.DataFiles;
 

@@ -1,6 +1,5 @@
-package io.raftd.storage;
+package io.raftd.storage.log;
 
-import io.raftd.storage.log.FsyncMark;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

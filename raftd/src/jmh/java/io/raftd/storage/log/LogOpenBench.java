@@ -1,11 +1,7 @@
-package io.raftd.storage;
+package io.raftd.storage.log;
 
 import io.raftd.raft.ThreeVoters;
 import io.raftd.raft.model.LogSummary;
-import io.raftd.storage.log.CommitHint;
-import io.raftd.storage.log.LogRecovery;
-import io.raftd.storage.log.Segment;
-import io.raftd.storage.log.SegmentedLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
