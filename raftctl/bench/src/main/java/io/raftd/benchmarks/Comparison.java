@@ -42,6 +42,9 @@ final class Comparison {
 
     private void measure(String name, Subject.Cluster cluster) throws Exception {
         double idle = Programs.mostMemoryMib(cluster.pids());
+        // After the loads, a command would wait for the nodes' snapshots and compilers.
+        List<String> read = cluster.readCommand();
+        double readMs = read.isEmpty() ? 0 : medianMs(read);
         double cold = cluster.load(Workload.W2, RAMP, pace.measured()).perSecond();
         Duration warmup = pace.warmup();
         for (Workload workload : Workload.values()) {
@@ -56,9 +59,8 @@ final class Comparison {
         }
         figures.add("Memory of an idle node (MiB)", name, idle);
         figures.add("Memory after these loads (MiB)", name, Programs.mostMemoryMib(cluster.pids()));
-        List<String> read = cluster.readCommand();
         if (!read.isEmpty()) {
-            figures.add("One read from the command line (ms)", name, medianMs(read));
+            figures.add("One read from the command line (ms)", name, readMs);
         }
         cluster.failoverMs(FAILOVERS)
                 .ifPresent(ms -> figures.add("Failover after the leader is killed (ms)", name, ms));

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
         sortOptions = false,
         showDefaultValues = true,
         description = "Measure raftd and other systems on this machine, and print the medians as"
-                + " Markdown tables. With the defaults, this takes about an hour and 20 GiB.",
+                + " Markdown tables. With the defaults, this takes about 45 minutes and 20 GiB.",
         footer = {
             "%nExamples:",
             "  raftctl/bench/run /var/tmp",
@@ -64,7 +64,7 @@ public final class Main implements Callable<Integer> {
                     "the systems; tls is raftd with TLS, and grpc is raftd through etcd's API")
     private List<Name> with;
 
-    @Option(names = "--before", paramLabel = "CHECKOUT", description = "an older raftd to compare")
+    @Option(names = "--before", paramLabel = "CHECKOUT", description = "an older raftd as a system")
     private Path before;
 
     @Option(names = "--etcd", paramLabel = "FILE", description = "etcd, with etcdctl beside it")
@@ -111,15 +111,16 @@ public final class Main implements Callable<Integer> {
                 .toAbsolutePath();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> Programs.endAll(work)));
         Pace pace = new Pace(rounds, Duration.ofSeconds(warmup), Duration.ofSeconds(seconds));
-        List<Raftd> versions = new ArrayList<>(List.of(new Raftd("raftd", CHECKOUT)));
+        Raftd raftd = new Raftd("raftd", CHECKOUT);
+        List<Raftd> versions = new ArrayList<>(List.of(raftd));
         if (before != null) {
             versions.add(new Raftd("before", before.toAbsolutePath()));
         }
-        Scaling scaling = new Scaling(versions, work, pace);
+        Scaling scaling = new Scaling(raftd, work, pace);
         for (Part part : parts) {
             Figures figures = switch (part) {
                 case SYSTEMS -> new Comparison(work, pace).of(subjects(versions));
-                case STEPS -> WriteSteps.of(versions.get(0), work, pace);
+                case STEPS -> WriteSteps.of(raftd, work, pace);
                 case NODES -> scaling.byNodes();
                 case KEYS -> scaling.byKeys(keys);
                 case LOG -> scaling.byLogLength();

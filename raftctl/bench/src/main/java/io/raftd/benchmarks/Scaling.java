@@ -10,12 +10,12 @@ import java.util.Locale;
 final class Scaling {
     private static final int VALUE_BYTES = 100;
 
-    private final List<Raftd> versions;
+    private final Raftd raftd;
     private final Path directory;
     private final Pace pace;
 
-    Scaling(List<Raftd> versions, Path work, Pace pace) {
-        this.versions = versions;
+    Scaling(Raftd raftd, Path work, Pace pace) {
+        this.raftd = raftd;
         this.directory = work.resolve("cluster");
         this.pace = pace;
     }
@@ -23,14 +23,10 @@ final class Scaling {
     Figures byNodes() throws IOException {
         Figures figures = new Figures(Workload.W3.title);
         for (int nodes : List.of(1, 3, 5, 7)) {
-            for (Raftd raftd : versions) {
-                try (Playground cluster = raftd.start(directory, nodes, "")) {
-                    Subject.Rate rate = cluster.load(Workload.W3, pace.warmup(), pace.measured());
-                    figures.add(
-                            nodes + (nodes == 1 ? " node" : " nodes"),
-                            raftd.name(),
-                            rate.perSecond());
-                }
+            try (Playground cluster = raftd.start(directory, nodes, "")) {
+                Subject.Rate rate = cluster.load(Workload.W3, pace.warmup(), pace.measured());
+                String row = nodes + (nodes == 1 ? " node" : " nodes");
+                figures.add(row, raftd.name(), rate.perSecond());
             }
         }
         return figures;
@@ -40,11 +36,9 @@ final class Scaling {
         Figures figures = new Figures("With values of " + VALUE_BYTES + " bytes");
         for (int keys : counts) {
             String heap = keys <= 1_000_000 ? "-Xmx1g" : "-Xmx6g";
-            for (Raftd raftd : versions) {
-                String column = String.format(Locale.ROOT, "%s, %,d keys", raftd.name(), keys);
-                try (Playground cluster = raftd.start(directory, 3, heap)) {
-                    measure(cluster, keys, figures, column);
-                }
+            String column = String.format(Locale.ROOT, "%,d keys", keys);
+            try (Playground cluster = raftd.start(directory, 3, heap)) {
+                measure(cluster, keys, figures, column);
             }
         }
         return figures;
@@ -69,11 +63,8 @@ final class Scaling {
     Figures byLogLength() throws IOException {
         Figures figures = new Figures("Restart (ms)");
         for (int entries : List.of(1_000, 100_000, 1_000_000)) {
-            for (Raftd raftd : versions) {
-                String row = String.format(Locale.ROOT, "%,d log entries", entries);
-                figures.add(
-                        row, raftd.name(), raftd.trialsMs("W8 --entries " + entries, directory));
-            }
+            String row = String.format(Locale.ROOT, "%,d log entries", entries);
+            figures.add(row, raftd.name(), raftd.trialsMs("W8 --entries " + entries, directory));
         }
         return figures;
     }
