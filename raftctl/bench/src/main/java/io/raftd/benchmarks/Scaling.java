@@ -35,7 +35,7 @@ final class Scaling {
     Figures byKeys(List<Integer> counts) throws IOException {
         Figures figures = new Figures("With values of " + VALUE_BYTES + " bytes");
         for (int keys : counts) {
-            String heap = keys <= 1_000_000 ? "-Xmx1g" : "-Xmx6g";
+            String heap = keys <= 1_000_000 ? "-Xmx1g" : "-Xmx6656m";
             String column = String.format(Locale.ROOT, "%,d keys", keys);
             try (Playground cluster = raftd.start(directory, 3, heap)) {
                 measure(cluster, keys, figures, column);
