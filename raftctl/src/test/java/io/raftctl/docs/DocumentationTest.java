@@ -61,7 +61,7 @@ class DocumentationTest {
     @Test
     void readmeFiguresComeFromThePerformancePage() throws IOException {
         assertThat(figures(README, "## Speed"))
-                .hasSize(5)
+                .hasSize(7)
                 .isSubsetOf(figures(
                         Path.of("raftd/docs/performance.md"), "## Compared with other systems"));
     }
