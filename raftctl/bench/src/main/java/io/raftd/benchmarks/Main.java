@@ -64,7 +64,7 @@ public final class Main implements Callable<Integer> {
                     "the systems; tls is raftd with TLS, and grpc is raftd through etcd's API")
     private List<Name> with;
 
-    @Option(names = "--before", paramLabel = "CHECKOUT", description = "an older raftd as a system")
+    @Option(names = "--before", paramLabel = "CHECKOUT", description = "an older raftd to compare")
     private Path before;
 
     @Option(names = "--etcd", paramLabel = "FILE", description = "etcd, with etcdctl beside it")
@@ -111,16 +111,15 @@ public final class Main implements Callable<Integer> {
                 .toAbsolutePath();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> Programs.endAll(work)));
         Pace pace = new Pace(rounds, Duration.ofSeconds(warmup), Duration.ofSeconds(seconds));
-        Raftd raftd = new Raftd("raftd", CHECKOUT);
-        List<Raftd> versions = new ArrayList<>(List.of(raftd));
+        List<Raftd> versions = new ArrayList<>(List.of(new Raftd("raftd", CHECKOUT)));
         if (before != null) {
             versions.add(new Raftd("before", before.toAbsolutePath()));
         }
-        Scaling scaling = new Scaling(raftd, work, pace);
+        Scaling scaling = new Scaling(versions, work, pace);
         for (Part part : parts) {
             Figures figures = switch (part) {
                 case SYSTEMS -> new Comparison(work, pace).of(subjects(versions));
-                case STEPS -> WriteSteps.of(raftd, work, pace);
+                case STEPS -> WriteSteps.of(versions.get(0), work, pace);
                 case NODES -> scaling.byNodes();
                 case KEYS -> scaling.byKeys(keys);
                 case LOG -> scaling.byLogLength();

@@ -10,12 +10,12 @@ import java.util.Locale;
 final class Scaling {
     private static final int VALUE_BYTES = 100;
 
-    private final Raftd raftd;
+    private final List<Raftd> versions;
     private final Path directory;
     private final Pace pace;
 
-    Scaling(Raftd raftd, Path work, Pace pace) {
-        this.raftd = raftd;
+    Scaling(List<Raftd> versions, Path work, Pace pace) {
+        this.versions = versions;
         this.directory = work.resolve("cluster");
         this.pace = pace;
     }
@@ -23,10 +23,14 @@ final class Scaling {
     Figures byNodes() throws IOException {
         Figures figures = new Figures(Workload.W3.title);
         for (int nodes : List.of(1, 3, 5, 7)) {
-            try (Playground cluster = raftd.start(directory, nodes, "")) {
-                Subject.Rate rate = cluster.load(Workload.W3, pace.warmup(), pace.measured());
-                String row = nodes + (nodes == 1 ? " node" : " nodes");
-                figures.add(row, raftd.name(), rate.perSecond());
+            for (Raftd raftd : versions) {
+                try (Playground cluster = raftd.start(directory, nodes, "")) {
+                    Subject.Rate rate = cluster.load(Workload.W3, pace.warmup(), pace.measured());
+                    figures.add(
+                            nodes + (nodes == 1 ? " node" : " nodes"),
+                            raftd.name(),
+                            rate.perSecond());
+                }
             }
         }
         return figures;
@@ -35,10 +39,13 @@ final class Scaling {
     Figures byKeys(List<Integer> counts) throws IOException {
         Figures figures = new Figures("With values of " + VALUE_BYTES + " bytes");
         for (int keys : counts) {
+            // Ten million keys count as 2.3 GiB, and the state may take 3/8 of the heap.
             String heap = keys <= 1_000_000 ? "-Xmx1g" : "-Xmx6656m";
-            String column = String.format(Locale.ROOT, "%,d keys", keys);
-            try (Playground cluster = raftd.start(directory, 3, heap)) {
-                measure(cluster, keys, figures, column);
+            for (Raftd raftd : versions) {
+                String column = String.format(Locale.ROOT, "%s, %,d keys", raftd.name(), keys);
+                try (Playground cluster = raftd.start(directory, 3, heap)) {
+                    measure(cluster, keys, figures, column);
+                }
             }
         }
         return figures;
@@ -63,8 +70,11 @@ final class Scaling {
     Figures byLogLength() throws IOException {
         Figures figures = new Figures("Restart (ms)");
         for (int entries : List.of(1_000, 100_000, 1_000_000)) {
-            String row = String.format(Locale.ROOT, "%,d log entries", entries);
-            figures.add(row, raftd.name(), raftd.trialsMs("W8 --entries " + entries, directory));
+            for (Raftd raftd : versions) {
+                String row = String.format(Locale.ROOT, "%,d log entries", entries);
+                figures.add(
+                        row, raftd.name(), raftd.trialsMs("W8 --entries " + entries, directory));
+            }
         }
         return figures;
     }
