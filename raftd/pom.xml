@@ -211,7 +211,7 @@
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
                   <classpathScope>compile</classpathScope>
-                  <!-- Use the daemon's collector. The JVMs that JMH forks inherit these flags. A failed benchmark
+                  <!-- The serial collector adds no threads. JMH's forks inherit these flags. A failed benchmark
                        fails the build. -->
                   <commandlineArgs>-XX:+UseSerialGC -Xms2g -Xmx2g "-Dlogback.configurationFile=${project.basedir}/src/test/resources/logback-test.xml" -classpath "${project.build.directory}/jmh-classes${path.separator}%classpath" org.openjdk.jmh.Main -foe true ${jmh.args}</commandlineArgs>
                 </configuration>

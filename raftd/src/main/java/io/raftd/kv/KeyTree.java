@@ -127,6 +127,7 @@ final class KeyTree {
         long newestCreation = leaf.newestCreation;
         int fill = leaf.fill();
         updateLeaf(leaf, key, update);
+        // The branches depend only on these three, which most overwrites leave as they are.
         if (leaf.size != size || leaf.newestCreation != newestCreation || leaf.fill() != fill) {
             rebalance(key, leaf.size - size);
         }
