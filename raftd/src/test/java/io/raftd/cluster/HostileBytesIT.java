@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Floods every node's port with invalid input, and checks that the write latency of a normal client
- * stays within bounds.
+ * Floods every node's port with invalid input, and checks that every write of a normal client
+ * succeeds.
  */
 class HostileBytesIT {
     private static final Duration SERVED_WITHIN = Duration.ofSeconds(30);
@@ -33,32 +33,43 @@ class HostileBytesIT {
     /** A lower bound for the baseline p99 latency. Smaller latencies are too noisy to compare. */
     private static final double USUAL_MS = 10;
 
+    private interface Attack {
+        void on(RelayedCluster cluster) throws Exception;
+    }
+
     @Case("S44/process")
     @Test
     void goodClientsAreServed() throws IOException {
-        SeededRun.of("hostile-bytes", run -> attack(run, 4));
+        SeededRun.of(
+                "hostile-bytes",
+                run -> survives(run, cluster -> underAttack(cluster, run.seed(), 4)));
     }
 
+    /** Latencies can be compared only in the gate, where no other test shares the processors. */
     @Case("S44/process")
     @Test
     @Tag("gate")
-    void goodClientsAreServedForAMinute() throws IOException {
-        SeededRun.of("hostile-bytes-long", run -> attack(run, 60));
+    void goodClientsBarelySlowForAMinute() throws IOException {
+        SeededRun.of(
+                "hostile-bytes-long",
+                run -> survives(run, cluster -> {
+                    p99Ms(cluster, 1);
+                    double before = p99Ms(cluster, 2);
+                    double during = underAttack(cluster, run.seed(), 60);
+                    double after = p99Ms(cluster, 2);
+                    System.out.printf(
+                            "99%% of puts within %.1f ms before, %.1f ms under attack, %.1f ms after%n",
+                            before, during, after);
+                    assertThat(during).isLessThan(10 * Math.max(USUAL_MS, Math.max(before, after)));
+                }));
     }
 
-    private static void attack(SeededRun run, int seconds) throws Exception {
+    private static void survives(SeededRun run, Attack attack) throws Exception {
         try (RelayedCluster cluster = new RelayedCluster(run.directory(), 3)) {
             cluster.launchAll();
             cluster.awaitReady();
             cluster.awaitWritable(SERVED_WITHIN);
-            p99Ms(cluster, 1);
-            double before = p99Ms(cluster, 2);
-            double during = underAttack(cluster, run.seed(), seconds);
-            double after = p99Ms(cluster, 2);
-            System.out.printf(
-                    "99%% of puts within %.1f ms before, %.1f ms under attack, %.1f ms after%n",
-                    before, during, after);
-            assertThat(during).isLessThan(10 * Math.max(USUAL_MS, Math.max(before, after)));
+            attack.on(cluster);
             for (String node : cluster.nodes()) {
                 assertThat(cluster.get(node).isAlive()).as("%s is alive", node).isTrue();
                 assertThat(cluster.get(node).process().err()).doesNotContain("unexpected error");

@@ -29,7 +29,7 @@ record SeededRun(long seed, Path directory) {
             body.run(run);
         } catch (Throwable e) {
             throw new AssertionError(
-                    name + ", -Dhostile.seed=" + seed + ", kept in " + run.directory, e);
+                    name + ", -Dhostile.seed=" + seed + ", kept in " + run.directory + ": " + e, e);
         }
         delete(run.directory);
     }
