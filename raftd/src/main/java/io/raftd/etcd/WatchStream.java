@@ -14,6 +14,7 @@ import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Request;
 import io.raftd.watch.WatchFeed;
+import io.raftd.work.Quota;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * watches.
  */
 final class WatchStream implements RpcListener {
+    /** Creating and confirming a watch takes about as long as visiting this many keys. */
+    private static final int REQUEST_WORK = 128 * Quota.KEY;
+
     private static final long NO_WATCH = -1;
     private static final long PROGRESS_RETRY_MS = 20;
     private static final int MAX_COMPACTED = 16;
@@ -62,6 +66,11 @@ final class WatchStream implements RpcListener {
         feed = call.watchFeed();
         ticking =
                 backend.loop().scheduleWithFixedDelay(this::notifyProgress, 1, 1, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public int requestWork() {
+        return REQUEST_WORK;
     }
 
     @Override

@@ -72,6 +72,10 @@ abstract class IncomingCall implements RpcCall {
     private int roomWanted = NO_ROOM_WANTED;
     private boolean open = true;
     private boolean paused;
+
+    /** Whether requests wait for a slice of the connection's lane. */
+    private boolean awaitsSlice;
+
     private boolean inputEnded;
     private boolean expectsInput;
 
@@ -127,6 +131,10 @@ abstract class IncomingCall implements RpcCall {
     /** Delivers the complete requests in the input, and keeps the rest. */
     final void receive(ByteBuf data, boolean last) {
         inputEnded |= last;
+        receive(data, new Quota(0));
+    }
+
+    private void receive(ByteBuf data, Quota quota) {
         if (!open || !expectsInput) {
             return;
         }
@@ -134,7 +142,7 @@ abstract class IncomingCall implements RpcCall {
         free(input.capacity());
         ByteBuf in = input.with(data);
         try {
-            deliver(in);
+            deliver(in, quota);
         } catch (GrpcException e) {
             abort(e.status());
         }
@@ -153,10 +161,14 @@ abstract class IncomingCall implements RpcCall {
         }
     }
 
-    private void deliver(ByteBuf in) throws GrpcException {
+    private void deliver(ByteBuf in, Quota quota) throws GrpcException {
         while (open && expectsInput && !holdsInput()) {
             RpcListener receiver = requireNonNull(listener);
             int available = in.readableBytes();
+            if (available > 0 && receiver.requestWork() > 0 && quota.isUsedUp()) {
+                awaitSlice();
+                return;
+            }
             Message request = decode(in);
             if (request == null) {
                 if (!inputEnded) {
@@ -173,20 +185,32 @@ abstract class IncomingCall implements RpcCall {
             if (expectsInput
                     || reserve(
                             available - in.readableBytes() + fields * RequestFields.FIELD_BYTES)) {
+                quota.spend(receiver.requestWork());
                 receiver.onRequest(request);
             }
         }
     }
 
+    private void awaitSlice() {
+        awaitsSlice = true;
+        submit(quota -> {
+            awaitsSlice = false;
+            receive(Unpooled.EMPTY_BUFFER, quota);
+            return false;
+        });
+    }
+
     /**
      * Returns whether further requests must be held back. This is the case if the service has
-     * paused the input, or if the client has too many unread responses.
+     * paused the input, if the requests wait for a slice, or if the client has too many unread
+     * responses.
      */
     final boolean holdsInput() {
         return open
                 && expectsInput
                 && isBidirectional()
                 && (paused
+                        || awaitsSlice
                         || transfer != null
                         || !connection.account.hasRoom(output.bytes() / 2, 0));
     }
@@ -266,8 +290,11 @@ abstract class IncomingCall implements RpcCall {
         if (timeoutMillis > 0 && TimeUnit.NANOSECONDS.toMillis(now - startedAt) >= timeoutMillis) {
             abort(LATE);
         }
-        boolean unfinished =
-                open && expectsInput && !paused && (input.capacity() > 0 || !isBidirectional());
+        boolean unfinished = open
+                && expectsInput
+                && !paused
+                && !awaitsSlice
+                && (input.capacity() > 0 || !isBidirectional());
         if (transferred >= PROGRESS_BYTES || !unfinished && output.isEmpty()) {
             transferred = 0;
             progressAt = now;

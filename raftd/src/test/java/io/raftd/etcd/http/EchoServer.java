@@ -51,7 +51,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * {@code Hold} never answers. {@code Fail} returns an error whose message is the request's key.
  * {@code Flood} sends its request back repeatedly, until there is no room for more responses.
  * {@code List} and {@code Lists} answer with one large range, which has the request's value as
- * often as its lease says.
+ * often as its lease says. {@code Toil} sends its requests back, each at the cost of a slice.
  */
 final class EchoServer implements RpcApi, AutoCloseable {
     static final int MEMORY = 8 << 20;
@@ -60,6 +60,10 @@ final class EchoServer implements RpcApi, AutoCloseable {
 
     final AtomicInteger received = new AtomicInteger();
     final AtomicInteger cancelled = new AtomicInteger();
+
+    /** The most requests that one turn of the scheduler has delivered. */
+    final AtomicInteger mostInATurn = new AtomicInteger();
+
     final RpcServer rpc;
     final int port;
 
@@ -136,7 +140,9 @@ final class EchoServer implements RpcApi, AutoCloseable {
     }
 
     private void turn() {
+        int before = received.get();
         scheduler.runTurn();
+        mostInATurn.accumulateAndGet(received.get() - before, Math::max);
         if (scheduler.hasWork()) {
             requestTurn();
         }
@@ -161,7 +167,8 @@ final class EchoServer implements RpcApi, AutoCloseable {
                 method("Flood", RpcMethod.Kind.SERVER_STREAM),
                 method("List", RpcMethod.Kind.UNARY),
                 method("Lists", RpcMethod.Kind.SERVER_STREAM),
-                method("Chat", RpcMethod.Kind.BIDIRECTIONAL));
+                method("Chat", RpcMethod.Kind.BIDIRECTIONAL),
+                method("Toil", RpcMethod.Kind.BIDIRECTIONAL));
     }
 
     private static RpcMethod method(String name, RpcMethod.Kind kind) {
@@ -196,6 +203,11 @@ final class EchoServer implements RpcApi, AutoCloseable {
         }
 
         @Override
+        public int requestWork() {
+            return call.method().path().equals("/Toil") ? Scheduler.SLICE : 0;
+        }
+
+        @Override
         public void onRequest(Message request) {
             last = (PutRequest) request;
             switch (call.method().path()) {
@@ -221,6 +233,7 @@ final class EchoServer implements RpcApi, AutoCloseable {
                         call.pauseInput(false);
                     });
                 }
+                case "/Toil" -> call.send(request);
                 default -> {}
             }
             received.incrementAndGet();

@@ -23,6 +23,7 @@ import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.etcd.wire.PutRequest;
 import io.raftd.etcd.wire.RangeResponse;
+import io.raftd.work.Scheduler;
 import java.io.EOFException;
 import java.io.IOException;
 import java.time.Duration;
@@ -114,6 +115,24 @@ class GrpcTransportTest {
             }
             assertThat(chat.next(BOUND)).isNull();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, 0", "false, 100"})
+    void costlyRequestsOfAStreamAreSpreadOverTurns(boolean cut, int step) throws Exception {
+        server.cutting = cut;
+        try (GrpcClient other = server.client();
+                var toil = other.stream("/Toil", PutRequest.parser())) {
+            for (int i = 0; i < 200; i++) {
+                toil.send(message(i * step));
+            }
+            toil.halfClose();
+            for (int i = 0; i < 200; i++) {
+                assertThat(toil.next(BOUND)).isEqualTo(message(i * step));
+            }
+            assertThat(toil.next(BOUND)).isNull();
+        }
+        assertThat(server.mostInATurn).hasValueBetween(1, Scheduler.TURN / Scheduler.SLICE);
     }
 
     @Test
