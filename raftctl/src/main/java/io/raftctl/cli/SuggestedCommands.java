@@ -22,7 +22,7 @@ public record SuggestedCommands(@Nullable String endpoints, String tls) {
      */
     private static final String ONLINE_COMMAND = "raftctl( -e \\S+)?"
             + "(?= (?:status|health|doctor|dashboard|events|elections|member|leader|read-lease"
-            + "|locks|leases|feature-level"
+            + "|locks|leases|feature-level|trace"
             + "|wait|kv|bench|debug|log(?! rebuild| repair)|snapshot(?! inspect| verify))\\b)"
             + "(?!(?:(?!raftctl ).)* --(?:data-dir|help|replay)\\b)";
 

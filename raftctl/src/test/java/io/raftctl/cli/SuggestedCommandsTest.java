@@ -27,6 +27,13 @@ class SuggestedCommandsTest {
         assertThat(commands.address(line)).isEqualTo(line);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"status", "log tail", "trace put KEY VALUE"})
+    void addressesCommandsThatContactTheCluster(String verb) {
+        assertThat(commands.address("raftctl " + verb))
+                .isEqualTo("raftctl -e a:1 --tls 'p$1' " + verb);
+    }
+
     @Test
     void commandKeepsItsOwnEndpoints() {
         assertThat(commands.address("raftctl -e b:2 health; raftctl status"))
