@@ -264,16 +264,13 @@ raftctl_flags="$raftctl_flags -Dsun.net.inetaddr.ttl=1"
 # Choose the collector, and let libraries load native code without a warning.
 raftctl_flags="$raftctl_flags $collector --enable-native-access=ALL-UNNAMED"
 
-# The launchers use the next two variables with an ahead-of-time cache, whose existence proves that
-# this Java accepts them.
+# raftd uses these flags with an ahead-of-time cache, whose existence proves that this Java accepts
+# them.
 #
 # Let Netty use Unsafe. Since Java 24 it otherwise frees memory through foreign-function calls,
 # whose set-up adds about 100 ms to raftd's start.
 # shellcheck disable=SC2034
 unsafe_flags="--sun-misc-unsafe-memory-access=allow -Dio.netty.noUnsafe=false"
-# raftctl's caches hold no profiles. Without this flag, the JVM still spends 10 ms looking for them.
-# shellcheck disable=SC2034
-unprofiled_flags="-XX:-AOTReplayTraining"
 
 # Makes raftd's JVM return freed native memory, mostly the JIT compilers', to the system once a
 # second. The flag exists since Java 17.0.9, 21.0.1 and 22, where it was experimental at first.

@@ -55,7 +55,7 @@ run_raftd() {
 # shellcheck disable=SC2086 # word splitting is intended
 run_raftctl() (
     class_path raftctl
-    [ "$major" -lt 25 ] || raftctl_flags="$raftctl_flags $unprofiled_flags -XX:-AOTRecordTraining"
+    [ "$major" -lt 25 ] || raftctl_flags="$raftctl_flags -XX:-AOTRecordTraining"
     flag=$1 && shift
     exec "$java_home/bin/java" ${flag:+"$flag"} $raftctl_flags io.raftctl.Main "$@"
 ) </dev/null >>"$work/log" 2>&1

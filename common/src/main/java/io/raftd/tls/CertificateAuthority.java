@@ -161,7 +161,7 @@ public record CertificateAuthority(CertifiedKey signer) {
     }
 
     /** Generates a P-256 key pair. */
-    public static KeyPair newKeys() {
+    static KeyPair newKeys() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec("secp256r1"));

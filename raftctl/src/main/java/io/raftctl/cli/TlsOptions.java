@@ -233,7 +233,6 @@ public final class TlsOptions {
 
     /** Loads certificate files, and throws a failure if they are unusable. */
     public static TlsCredentials load(TlsFiles files) {
-        CurveWarmUp.start();
         try {
             return TlsCredentials.load(files);
         } catch (IOException e) {
