@@ -58,7 +58,7 @@ class HostileBytesIT {
                     double during = underAttack(cluster, run.seed(), 60);
                     double after = p99Ms(cluster, 2);
                     System.out.printf(
-                            "99%% of puts within %.1f ms before, %.1f ms under attack, %.1f ms after%n",
+                            "p99 of puts: %.1f ms before, %.1f under attack, %.1f after%n",
                             before, during, after);
                     assertThat(during).isLessThan(10 * Math.max(USUAL_MS, Math.max(before, after)));
                 }));
