@@ -28,7 +28,9 @@ final class EtcdErrors {
             error(RpcCode.FAILED_PRECONDITION, "authentication is not enabled");
     static final RpcStatus NO_LEADER = error(RpcCode.UNAVAILABLE, "no leader");
     static final RpcStatus REVISION_GONE = new RpcStatus(
-            RpcCode.UNAVAILABLE, "raftd: this node no longer has the revision of the answer");
+            RpcCode.UNAVAILABLE,
+            "raftd: this node no longer has the revision of the answer: it has"
+                    + " installed a snapshot, or the old values exceed the memory for open reads");
     static final RpcStatus OUTCOME_LOST = new RpcStatus(
             RpcCode.UNKNOWN,
             "raftd: the transaction ran, but the leader had no memory for its results;"

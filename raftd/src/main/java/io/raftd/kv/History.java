@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #reclaim} frees their memory afterwards, in slices.
  *
  * <p>Some changes stay readable on this node although the replicated history has dropped them. This
- * <i>overflow</i> is the newest revision, however large it is, and whatever the node's watchers ask
+ * <i>overflow</i> is the newest revision, however large it is, and whatever the node's clients ask
  * for with {@link #retainFrom}.
  *
  * <p>The changes of one key form a chain, newest first. It starts at the key's cell, or at its

@@ -34,6 +34,13 @@ public final class StoreServices {
     private final Watches watches;
     private final RenewalBatcher renewals;
     private long reviewedAt;
+    private long reviewedOverflow;
+
+    /** The history's smallest overflow since memory became short. */
+    private long leastOverflow = Long.MAX_VALUE;
+
+    /** Nobody can keep the changes before this revision. */
+    private long abandonedBefore;
 
     /**
      * Creates the services.
@@ -62,22 +69,43 @@ public final class StoreServices {
     public boolean runTurn(long now) {
         boolean changesLeft = watches.scan();
         scheduler.runTurn();
-        if (Math.abs(now - reviewedAt) >= REVIEW_NS) {
-            reviewedAt = now;
-            long spare = heapBytes / 8 + Math.max(0, unusedState.getAsLong());
-            long overflow = store.reader().overflowBytes();
-            watches.review(now, overflow > spare);
-            readers.review(now, Math.max(heapBytes / 8, spare - overflow));
-        }
         StoreReader reader = store.reader();
+        long overflow = reader.overflowBytes();
+        // A node that catches up applies too much in the time between two reviews.
+        if (Math.abs(now - reviewedAt) >= REVIEW_NS
+                || Math.abs(overflow - reviewedOverflow) > leeway()) {
+            review(now, overflow);
+        }
         long needed = Math.min(watches.oldestNeeded(), reader.revision() + 1);
-        reader.retainFrom(retained.isEmpty() ? needed : Math.min(needed, retained.firstKey()));
+        needed = retained.isEmpty() ? needed : Math.min(needed, retained.firstKey());
+        reader.retainFrom(Math.max(needed, abandonedBefore));
         return changesLeft || scheduler.hasWork();
     }
 
+    private long leeway() {
+        return heapBytes / 64;
+    }
+
     /**
-     * Keeps the changes from now on readable on this node, until the result is run. That must be
-     * within seconds.
+     * Limits the old data that this node keeps for its clients. Once memory is short, watches that
+     * are behind lose their changes. If the overflow still grows, all of it is dropped.
+     */
+    private void review(long now, long overflow) {
+        reviewedAt = now;
+        reviewedOverflow = overflow;
+        long spare = heapBytes / 8 + Math.max(0, unusedState.getAsLong());
+        boolean memoryIsShort = overflow > spare;
+        watches.review(now, memoryIsShort);
+        readers.review(now, Math.max(heapBytes / 8, spare - overflow));
+        leastOverflow = memoryIsShort ? Math.min(leastOverflow, overflow) : Long.MAX_VALUE;
+        if (overflow - leastOverflow > leeway()) {
+            abandonedBefore = store.reader().oldestRevision();
+        }
+    }
+
+    /**
+     * Keeps the changes from now on readable on this node, until the result is run or memory runs
+     * out.
      */
     public Runnable retainHistory() {
         long from = store.reader().revision() + 1;
