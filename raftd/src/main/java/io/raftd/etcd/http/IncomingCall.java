@@ -35,8 +35,6 @@ import org.jspecify.annotations.Nullable;
 abstract class IncomingCall implements RpcCall {
     private static final RpcStatus LATE =
             new RpcStatus(RpcCode.DEADLINE_EXCEEDED, "context deadline exceeded");
-    private static final RpcStatus UNFINISHED =
-            new RpcStatus(RpcCode.UNAVAILABLE, "raftd: the request arrives too slowly");
 
     /**
      * The status of a call whose response is dropped for lack of memory. The call may be a write
@@ -305,8 +303,12 @@ abstract class IncomingCall implements RpcCall {
             return;
         }
         if (output.isEmpty()) {
-            if (budget.isShortForRequests() || stalled > RpcConnection.STALL_NS) {
-                abort(UNFINISHED);
+            if (stalled > RpcConnection.STALL_NS) {
+                abort(tooSlow(RpcConnection.STALL_NS, ""));
+            } else if (budget.isShortForRequests()) {
+                abort(tooSlow(
+                        RpcConnection.SHORT_STALL_NS,
+                        ", while half of the memory for requests is in use"));
             }
         } else if (budget.isShortForResponses() || budget.isShortForRequests()) {
             // Close the whole connection. All clients resume their watches after a disconnect, but
@@ -314,6 +316,14 @@ abstract class IncomingCall implements RpcCall {
             release();
             connection.channel.close();
         }
+    }
+
+    private static RpcStatus tooSlow(long limitNanos, String condition) {
+        return new RpcStatus(
+                RpcCode.UNAVAILABLE,
+                "raftd: the request arrives too slowly: under " + (PROGRESS_BYTES >> 10)
+                        + " KiB in " + TimeUnit.NANOSECONDS.toSeconds(limitNanos) + " s" + condition
+                        + "; next: send it again");
     }
 
     /** Ends the call on behalf of the transport, and tells the service. */

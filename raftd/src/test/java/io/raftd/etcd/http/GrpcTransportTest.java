@@ -269,7 +269,20 @@ class GrpcTransportTest {
         raw.send(Http2FrameTypes.DATA, 0, 1, Unpooled.copyInt(1));
         raw.sync();
         server.skip(61);
-        assertThat(raw.nextStatus().message()).contains("too slowly");
+        assertThat(raw.nextStatus().message()).contains("too slowly: under 64 KiB in 60 s;");
+    }
+
+    @Test
+    void unfinishedRequestTimesOutSoonerWhileMemoryIsShort() throws Exception {
+        raw.open(1, "/Chat", "1H");
+        raw.send(Http2FrameTypes.DATA, 0, 1, Unpooled.copyInt(1));
+        for (int id = 3; server.used() <= MEMORY / 2; id += 2) {
+            raw.call(id, "/Hold", 4000);
+            raw.sync();
+        }
+        server.skip(3);
+        assertThat(raw.nextStatus().message())
+                .contains("too slowly: under 64 KiB in 2 s, while half of the memory for requests");
     }
 
     @Test
