@@ -80,6 +80,8 @@ public final class HardStateFile {
             notes.add(NAME + ": offset " + other * COPY
                     + ": this copy was damaged; repaired from the other");
         }
+        // A dead process may have left one copy unsynced, and a power loss must not tear both.
+        disk.fsync(NAME);
         HardStateFile file = new HardStateFile(disk, identity, best);
         file.put(other, best);
         file.put(1 - other, best);

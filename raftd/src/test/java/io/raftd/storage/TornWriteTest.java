@@ -15,6 +15,7 @@ import io.raftd.storage.CrashableFiles.Crash;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.log.FsyncMark;
 import io.raftd.storage.log.SegmentHeader;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -210,5 +211,30 @@ class TornWriteTest {
         });
         d.storage().persist(TestRecords.write(next, List.of()));
         assertThat(images[0]).isEqualTo(4 * 51);
+    }
+
+    /** The process dies within the update, and the power fails while the next one recovers. */
+    @Case("S39")
+    @Test
+    void recoveryDoesNotTearBothCopiesOfHardState() {
+        TestDirectory d = new TestDirectory();
+        HardState old = new HardState(1, TestRecords.N1);
+        HardState next = new HardState(0x0A0B0C0D0EL, TestRecords.N2);
+        List<CrashableFiles> restarts = new ArrayList<>();
+        d.files.watch((operation, file) -> restarts.add(d.files.killed()));
+        d.storage().persist(TestRecords.write(next, List.of()));
+        List<CrashableFiles> images = new ArrayList<>();
+        for (CrashableFiles restart : restarts) {
+            restart.watch((operation, file) -> {
+                for (int bytes = 0; bytes <= 50 && file.equals(HardStateFile.NAME); bytes++) {
+                    images.add(restart.powerLostEachAfter(bytes));
+                }
+            });
+            open(restart);
+        }
+        assertThat(images).hasSizeGreaterThanOrEqualTo(4 * 4 * 51);
+        for (CrashableFiles image : images) {
+            assertThat(open(image).recovered().hardState()).isIn(old, next);
+        }
     }
 }
