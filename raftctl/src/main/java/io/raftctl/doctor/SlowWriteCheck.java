@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
  * A check of {@code raftctl doctor} that summarizes the slow writes of the last ten minutes. Nodes
  * record slow writes as {@code slow_write} events. Each event names the slowest step of the write,
  * such as the fsync, and the node on which that step ran. This check groups the events by step and
- * node, and reports each group that has more than one slow write.
+ * node, and reports each group that has more than one slow write. Waiting for an earlier fsync has
+ * the same cause as the fsync itself, so those two steps form one group.
  */
 final class SlowWriteCheck implements DoctorCheck {
     private static final long RECENT_MS = Duration.ofMinutes(10).toMillis();
@@ -29,7 +30,7 @@ final class SlowWriteCheck implements DoctorCheck {
         for (NodeEvent event : facts.journals().events()) {
             if (event.is(EventTypes.SLOW_WRITE) && JournalCheck.ageMs(facts, event) <= RECENT_MS) {
                 byCause.computeIfAbsent(
-                                event.text("stepNode") + " " + event.text("step"),
+                                event.text("stepNode") + " " + causingStep(event),
                                 cause -> new ArrayList<>())
                         .add(event);
             }
@@ -52,18 +53,32 @@ final class SlowWriteCheck implements DoctorCheck {
                 .collect(Collectors.joining(", "));
     }
 
+    private static String causingStep(NodeEvent event) {
+        String step = String.valueOf(event.text("step"));
+        return step.equals("disk_queue") ? "fsync" : step;
+    }
+
+    /** Returns the events that timed the cause itself. If none did, returns all of them. */
+    private static List<NodeEvent> clearest(List<NodeEvent> events) {
+        List<NodeEvent> direct = events.stream()
+                .filter(event -> causingStep(event).equals(event.text("step")))
+                .toList();
+        return direct.isEmpty() ? events : direct;
+    }
+
     private static long writes(List<NodeEvent> events) {
         return events.stream().mapToLong(SlowWriteText::count).sum();
     }
 
     private static Finding summary(ClusterFacts facts, List<NodeEvent> events) {
-        String step = String.valueOf(events.get(0).text("step"));
+        List<NodeEvent> clearest = clearest(events);
+        String step = String.valueOf(clearest.get(0).text("step"));
         String node = String.valueOf(events.get(0).text("stepNode"));
-        long medianUs = events.stream()
+        long medianUs = clearest.stream()
                 .map(event -> Objects.requireNonNullElse(event.number("stepUs"), 0L))
                 .sorted()
                 .toList()
-                .get((events.size() - 1) / 2);
+                .get((clearest.size() - 1) / 2);
         long ageMs = events.stream()
                 .mapToLong(event -> JournalCheck.ageMs(facts, event))
                 .min()

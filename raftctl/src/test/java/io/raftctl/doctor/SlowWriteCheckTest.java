@@ -1,6 +1,7 @@
 package io.raftctl.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,18 @@ class SlowWriteCheckTest {
         slow(11, "n3", "fsync", 180, 40);
         slow(1, "n3", "fsync", 180, 1);
         assertThat(fixture.findings()).isEmpty();
+    }
+
+    @Test
+    void waitingForASlowDiskHasTheSameCauseAsItsFsync() {
+        slow(3, "n3", "disk_queue", 350, 1);
+        slow(2, "n3", "fsync", 180, 1);
+        slow(1, "n2", "disk_queue", 120, 3);
+        assertThat(fixture.findings())
+                .extracting(Finding::message, finding -> finding.evidence().get("writes"))
+                .containsExactly(
+                        tuple("a write waits 120 ms for n2's disk", 3L),
+                        tuple("n3's disk takes 180 ms for an fsync", 2L));
     }
 
     private void slow(long minutesAgo, String node, String step, long ms, long count) {

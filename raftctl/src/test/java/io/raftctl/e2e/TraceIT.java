@@ -9,6 +9,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.InjectFaults;
 import io.raftd.protocol.wire.Request;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -35,8 +36,8 @@ class TraceIT {
         inject("n3", Faults.newBuilder().setForceDelayMs(DELAY_MS));
         checkSlowDiskOutsideTheQuorum();
         daemons.get("n2").kill();
-        assertSlowest("n3", "fsync");
-        assertSlowest("n3", "fsync");
+        String first = assertSlowest("n3", "fsync");
+        String second = assertSlowest("n3", "fsync");
         inject(
                 "n3",
                 Faults.newBuilder()
@@ -44,15 +45,24 @@ class TraceIT {
         assertSlowest("n3", "network");
         inject("n3", Faults.newBuilder());
         inject("n1", Faults.newBuilder().setForceDelayMs(DELAY_MS));
-        assertSlowest("n1", "fsync");
+        String onLeader = assertSlowest("n1", "fsync");
 
         assertThat(daemons.inside("events", "--type", "slow_write").out())
-                .contains("n3's disk takes", "the round trip to n3 takes", "n1's disk takes");
+                .containsPattern(slowDisk("n3", first))
+                .contains("the round trip to n3 takes")
+                .containsPattern(slowDisk("n1", onLeader));
         assertThat(daemons.inside("dashboard", "--once", "--view", "5").out())
-                .contains("fsync on n1");
+                .contains(onLeader.replace('_', ' ') + " on n1");
         assertThat(daemons.inside("doctor").out()).containsOnlyOnce("SLOW_WRITES");
         assertThat(daemons.inside("doctor", "-o", "wide").out())
-                .containsPattern("SLOW_WRITES: n3's disk takes .* for an fsync");
+                .containsPattern("SLOW_WRITES: " + slowDisk("n3", first, second));
+    }
+
+    /** Returns the pattern of the words for a disk that was slowest in these steps. */
+    private static String slowDisk(String node, String... steps) {
+        return List.of(steps).contains("fsync")
+                ? node + "'s disk takes .* for an fsync"
+                : "a write waits .* for " + node + "'s disk";
     }
 
     private void checkSlowDiskOutsideTheQuorum() {
@@ -65,7 +75,8 @@ class TraceIT {
         assertThat(daemons.inside("kv", "get", "k").out()).startsWith("traced");
     }
 
-    private void assertSlowest(String node, String name) {
+    /** Traces a write, checks its slowest step, and returns the name of that step. */
+    private String assertSlowest(String node, String name) {
         JsonObject trace = daemons.look("trace", "put", "k", "v", "--wait", "1ms");
         JsonObject slowest = trace.getAsJsonObject("slowest");
         assertThat(slowest.get("node").getAsString()).as("%s", trace).isEqualTo(node);
@@ -82,6 +93,7 @@ class TraceIT {
                 .sum();
         assertThat(criticalUs).isEqualTo(trace.get("totalUs").getAsLong());
         assertThat(daemons.look("trace", "show").get("steps")).isEqualTo(trace.get("steps"));
+        return slowest.get("step").getAsString();
     }
 
     private void inject(String node, Faults.Builder faults) {
