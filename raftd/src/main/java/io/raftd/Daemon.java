@@ -27,8 +27,6 @@ import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.node.port.Ports;
-import io.raftd.node.port.Refusal;
-import io.raftd.node.port.Reply;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.FrameLimits;
@@ -50,7 +48,6 @@ import io.raftd.storage.Identity;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.journal.JournalDirectory;
 import io.raftd.text.Advice;
-import io.raftd.text.WireText;
 import io.raftd.trace.WriteTracer;
 import io.raftd.transport.AddressClaim;
 import io.raftd.transport.HandshakeInfo;
@@ -75,7 +72,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Assembles a running node from its parts, and shuts the parts down in order.
+ * Assembles a running node from its parts, and closes them when {@link Shutdown} says so.
  *
  * <p>The event loop runs the sockets, the Raft core and the state machine. The Raft log, snapshots,
  * background tasks and the event journal each have a thread of their own. The event journal is the
@@ -92,8 +89,6 @@ final class Daemon {
     private static final long INBOX_BYTES =
             Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 12);
 
-    private static final long TRANSFER_MS = 2000;
-    private static final long DRAIN_MS = 1000;
     private static final long CHECK_MS = 500;
 
     /** How long a stopping node waits for its event journal to be written. */
@@ -107,6 +102,7 @@ final class Daemon {
     private final PeerLinks links;
     private final Node node;
     private final NodeLoop nodeLoop;
+    private final Shutdown shutdown;
     private final ClientService clients;
     private final StoreServices services;
     private final EventJournal journal;
@@ -132,7 +128,6 @@ final class Daemon {
     private final List<String> notes;
 
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
-    private Phase phase = Phase.RUNNING;
     private @Nullable String lastHint;
     private boolean wasSlow;
 
@@ -147,14 +142,6 @@ final class Daemon {
      * @param settings the node's settings as text, one per line
      */
     record Start(DataDirectory.Opened opened, DataFiles events, List<String> settings) {}
-
-    /** The phases of a shutdown, in order. */
-    private enum Phase {
-        RUNNING,
-        TRANSFERRING_LEADERSHIP,
-        DRAINING,
-        CLOSED
-    }
 
     /**
      * The node's metrics and fault injection.
@@ -219,6 +206,7 @@ final class Daemon {
         node.observe(tracer);
         node.prioritize(config.leaderPriority());
         nodeLoop = new NodeLoop(loop, node, this::afterTurn, this.fatal);
+        shutdown = new Shutdown(loop, node, nodeLoop, new Parts());
         report = new StatusReport(
                 this::status,
                 metrics,
@@ -504,12 +492,7 @@ final class Daemon {
             journal.record("removed", term, Map.of());
             fatal.accept(ExitException.removed(config));
         }
-        if (phase == Phase.TRANSFERRING_LEADERSHIP && !leads()) {
-            drain();
-        }
-        if (phase == Phase.DRAINING && clients.writesWaiting() == 0 && !etcd.isBusy()) {
-            close();
-        }
+        shutdown.afterTurn();
     }
 
     /** Logs advice and disk warnings for the operator whenever they change. */
@@ -528,81 +511,44 @@ final class Daemon {
     }
 
     /**
-     * Stops the node gracefully: transfers leadership, waits briefly for accepted writes to finish,
-     * and closes the storage. The returned future completes after these steps. Any thread may call
-     * this method.
+     * Stops the node gracefully. The returned future completes once the storage is closed. Any
+     * thread may call this method.
      */
     CompletableFuture<Void> stop() {
-        loop.execute(this::beginShutdown);
+        loop.execute(shutdown::begin);
         return stopped;
     }
 
-    private void beginShutdown() {
-        if (phase != Phase.RUNNING) {
-            return;
-        }
-        phase = Phase.TRANSFERRING_LEADERSHIP;
-        log.info("stopping");
-        journal.record("stopping", term, Map.of());
-        listener.close();
-        etcd.drain();
-        if (leads()) {
-            nodeLoop.offer(new Input.TransferLeadership(null, new TransferReply()));
-            loop.schedule(this::drain, TRANSFER_MS, TimeUnit.MILLISECONDS);
-        } else {
-            drain();
-        }
-    }
-
-    private boolean leads() {
-        NodeStatus now = status();
-        return now.self().equals(now.leader());
-    }
-
-    /**
-     * Logs the result of the leadership transfer. After a success, {@link #afterTurn} continues the
-     * shutdown.
-     */
-    private final class TransferReply implements Reply<Long> {
+    private final class Parts implements Shutdown.Parts {
         @Override
-        public void done(Long term) {
-            log.info("handed leadership over");
+        public void stopAccepting() {
+            journal.record("stopping", term, Map.of());
+            listener.close();
+            etcd.drain();
         }
 
         @Override
-        public void refused(Refusal refusal) {
-            log.info("could not hand leadership over: {}", WireText.problem(refusal.message()));
-            drain();
+        public boolean isDrained() {
+            return clients.writesWaiting() == 0 && !etcd.isBusy();
         }
-    }
 
-    private void drain() {
-        if (phase == Phase.TRANSFERRING_LEADERSHIP) {
-            phase = Phase.DRAINING;
-            nodeLoop.request();
-            loop.schedule(this::close, DRAIN_MS, TimeUnit.MILLISECONDS);
+        @Override
+        public void close() {
+            nodeLoop.stop();
+            clients.close();
+            etcd.close();
+            links.close();
+            if (tls != null) {
+                tls.audit().flush();
+            }
+            tracer.flush();
+            journal.close();
+            journal.written()
+                    .orTimeout(JOURNAL_FLUSH_MS, TimeUnit.MILLISECONDS)
+                    .whenComplete((done, late) -> disk.execute(() -> {
+                        storage.close();
+                        stopped.complete(null);
+                    }));
         }
-    }
-
-    private void close() {
-        if (phase != Phase.DRAINING) {
-            return;
-        }
-        phase = Phase.CLOSED;
-        nodeLoop.stop();
-        clients.close();
-        etcd.close();
-        links.close();
-        if (tls != null) {
-            tls.audit().flush();
-        }
-        tracer.flush();
-        journal.close();
-        journal.written()
-                .orTimeout(JOURNAL_FLUSH_MS, TimeUnit.MILLISECONDS)
-                .whenComplete((done, late) -> disk.execute(() -> {
-                    storage.close();
-                    stopped.complete(null);
-                }));
     }
 }

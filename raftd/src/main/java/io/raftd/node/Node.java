@@ -2,10 +2,6 @@ package io.raftd.node;
 
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.node.NodeStatus.LogPosition;
-import io.raftd.node.NodeStatus.PendingWork;
-import io.raftd.node.NodeStatus.State;
-import io.raftd.node.NodeStatus.StateSize;
 import io.raftd.node.port.BootstrapMessage;
 import io.raftd.node.port.BootstrapMessage.Admitted;
 import io.raftd.node.port.BootstrapMessage.Bootstrapped;
@@ -31,13 +27,10 @@ import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
 import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.ReplicaId;
-import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.StoredState;
 import io.raftd.work.Quota;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +74,7 @@ public final class Node {
     private final DiskQueue disk;
     private final Bootstrap bootstrap;
     private final CommitLag commitLag;
+    private final StatusReader status;
     private final ArrayDeque<Input> inbox = new ArrayDeque<>();
     private TurnObserver observer = TurnObserver.NONE;
     private long inboxBytes;
@@ -115,46 +109,6 @@ public final class Node {
         default void afterReady(Ready ready) {}
     }
 
-    /** The parts of a node that exist only once it belongs to a cluster. */
-    private static final class Cluster {
-        final UUID id;
-        final @Nullable Entry genesis;
-        final Raft raft;
-        final AppliedState machine;
-        final StateLimit limit;
-        final FeatureLevelRaiser levelRaiser;
-        final Upkeep upkeep;
-        final PendingRequests requests;
-        final SnapshotCoordinator snapshots;
-        final MemberCapabilities capabilities;
-        /**
-         * The time at which the leader sends its next invitations (see {@link Node#admit}), in ns.
-         */
-        long admitAt;
-
-        /** Whether the current configuration lists this replica as removed. */
-        boolean listedRemoved;
-        /** Whether another member has reported that this replica's removal is committed. */
-        boolean mustRetire;
-
-        boolean retiring;
-
-        Cluster(UUID id, @Nullable Entry genesis, Raft raft, Ports ports, NodeOptions options) {
-            this.id = id;
-            this.genesis = genesis;
-            this.raft = raft;
-            Snapshot snapshot = raft.snapshot();
-            machine = new AppliedState(ports.machine(), snapshot == null ? 0 : snapshot.index());
-            capabilities = new MemberCapabilities(
-                    raft.self(), options.capabilities(), raft.configuration());
-            limit = new StateLimit(raft, machine, options.state(), capabilities::maxStateBytes);
-            levelRaiser = new FeatureLevelRaiser(raft, capabilities, ClusterIds.automaticLevel(id));
-            upkeep = new Upkeep(raft, machine, limit, levelRaiser);
-            requests = new PendingRequests(raft, machine, options.inboxBytes(), limit, levelRaiser);
-            snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
-        }
-    }
-
     public Node(
             RecoveredState recovered,
             NodeOptions options,
@@ -169,6 +123,7 @@ public final class Node {
         this.disk = new DiskQueue(ports, this::persisted);
         this.bootstrap = new Bootstrap(self, options, ports.transport(), now);
         this.commitLag = new CommitLag(now);
+        this.status = new StatusReader(self, options, ports.storage());
         if (recovered.cluster() != null) {
             enter(
                     recovered.cluster(),
@@ -553,7 +508,9 @@ public final class Node {
 
     /** Returns the node's status after the last turn. */
     public NodeStatus status() {
-        return cluster == null ? statusWithoutCluster() : status(cluster);
+        return cluster == null
+                ? status.withoutCluster(bootstrap, priority)
+                : status.inCluster(cluster, priority, removed);
     }
 
     /** Returns the node's condition after the last turn. */
@@ -581,95 +538,8 @@ public final class Node {
         return removed;
     }
 
-    private NodeStatus statusWithoutCluster() {
-        return new NodeStatus(
-                self,
-                options.address(),
-                bootstrap.state(),
-                null,
-                new NodeStatus.Leadership(null, 0, null, null, priority),
-                new LogPosition(0, 0, 0, 0, 0, 0),
-                new NodeStatus.Membership(
-                        0,
-                        null,
-                        List.of(),
-                        Map.of(self, options.capabilities()),
-                        Configuration.FIRST_LEVEL),
-                new NodeStatus.Snapshots(null, null),
-                new NodeStatus.MachineStatus(
-                        0,
-                        0,
-                        0,
-                        new StateSize(
-                                0,
-                                options.state().maxBytes(),
-                                options.state().twiceBytes(),
-                                false)),
-                new NodeStatus.Alarms(ports.storage().isFull(), false, bootstrap.hint()),
-                PendingWork.NONE);
-    }
-
-    private NodeStatus status(Cluster c) {
-        Raft raft = c.raft;
-        List<NodeStatus.Peer> peers = new ArrayList<>();
-        raft.peers().forEach(p -> peers.add(peer(p)));
-        return new NodeStatus(
-                self,
-                options.address(),
-                state(raft),
-                c.id,
-                new NodeStatus.Leadership(
-                        raft.roleName(), raft.term(), raft.vote(), raft.leader(), priority),
-                new LogPosition(
-                        raft.firstIndex(),
-                        raft.lastIndex(),
-                        raft.lastTerm(),
-                        raft.durableIndex(),
-                        raft.commit(),
-                        c.machine.applied()),
-                new NodeStatus.Membership(
-                        raft.configurationIndex(),
-                        raft.configuration(),
-                        peers,
-                        c.capabilities.known(),
-                        c.levelRaiser.usableLevel()),
-                new NodeStatus.Snapshots(raft.snapshot(), incoming(c)),
-                new NodeStatus.MachineStatus(
-                        c.machine.recordedDigest(),
-                        c.machine.digestIndex(),
-                        raft.clusterTimeMs(),
-                        c.limit.size()),
-                new NodeStatus.Alarms(ports.storage().isFull(), raft.hasDiverged(), null),
-                new PendingWork(c.requests.bytes(), c.requests.reads(), raft.backlog()));
-    }
-
-    private State state(Raft raft) {
-        if (removed) {
-            return State.REMOVED;
-        }
-        return raft.isRebuilding() ? State.REBUILDING : State.MEMBER;
-    }
-
     /** Returns why the last attempt to take or receive a snapshot failed, or null. */
     public @Nullable String snapshotProblem() {
         return cluster == null ? null : cluster.snapshots.problem();
-    }
-
-    private static NodeStatus.@Nullable SnapshotProgress incoming(Cluster c) {
-        NodeStatus.SnapshotProgress incoming = c.snapshots.incoming();
-        return incoming == null || incoming.snapshot().index() <= c.raft.commit() ? null : incoming;
-    }
-
-    private static NodeStatus.Peer peer(PeerView p) {
-        return new NodeStatus.Peer(
-                p.replica(),
-                p.match(),
-                p.answered() ? (Long) (p.silence() / 1_000_000) : null,
-                p.active(),
-                p.windowBytes(),
-                p.installing() == null
-                        ? null
-                        : new NodeStatus.SnapshotProgress(
-                                p.installing(), p.installedBytes(), null));
     }
 }

@@ -1,0 +1,113 @@
+package io.raftd;
+
+import io.netty.channel.EventLoop;
+import io.raftd.node.Node;
+import io.raftd.node.NodeStatus;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.Reply;
+import io.raftd.text.WireText;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The sequence of a graceful stop: transfer leadership, let accepted writes finish, and close. Each
+ * wait has a time limit. All methods run on the event loop.
+ */
+final class Shutdown {
+    private static final Logger log = LoggerFactory.getLogger(Shutdown.class);
+
+    private static final long TRANSFER_MS = 2000;
+    private static final long DRAIN_MS = 1000;
+
+    /** The parts of the daemon that a shutdown stops. */
+    interface Parts {
+        void stopAccepting();
+
+        /** Returns whether every accepted write has been answered. */
+        boolean isDrained();
+
+        void close();
+    }
+
+    private enum Phase {
+        RUNNING,
+        TRANSFERRING_LEADERSHIP,
+        DRAINING,
+        CLOSED
+    }
+
+    private final EventLoop loop;
+    private final Node node;
+    private final NodeLoop nodeLoop;
+    private final Parts parts;
+    private Phase phase = Phase.RUNNING;
+
+    Shutdown(EventLoop loop, Node node, NodeLoop nodeLoop, Parts parts) {
+        this.loop = loop;
+        this.node = node;
+        this.nodeLoop = nodeLoop;
+        this.parts = parts;
+    }
+
+    /** Starts the sequence, unless it has been started already. */
+    void begin() {
+        if (phase != Phase.RUNNING) {
+            return;
+        }
+        phase = Phase.TRANSFERRING_LEADERSHIP;
+        log.info("stopping");
+        parts.stopAccepting();
+        if (leads()) {
+            nodeLoop.offer(new Input.TransferLeadership(null, new TransferReply()));
+            loop.schedule(this::drain, TRANSFER_MS, TimeUnit.MILLISECONDS);
+        } else {
+            drain();
+        }
+    }
+
+    /** Goes on to the next phase if the last turn has finished the current one. */
+    void afterTurn() {
+        if (phase == Phase.TRANSFERRING_LEADERSHIP && !leads()) {
+            drain();
+        }
+        if (phase == Phase.DRAINING && parts.isDrained()) {
+            close();
+        }
+    }
+
+    private boolean leads() {
+        NodeStatus now = node.status();
+        return now.self().equals(now.leader());
+    }
+
+    private void drain() {
+        if (phase == Phase.TRANSFERRING_LEADERSHIP) {
+            phase = Phase.DRAINING;
+            nodeLoop.request();
+            loop.schedule(this::close, DRAIN_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void close() {
+        if (phase == Phase.DRAINING) {
+            phase = Phase.CLOSED;
+            parts.close();
+        }
+    }
+
+    /** Logs the result of the transfer. After a success, {@link #afterTurn} goes on. */
+    private final class TransferReply implements Reply<Long> {
+        @Override
+        public void done(Long term) {
+            log.info("handed leadership over");
+        }
+
+        @Override
+        public void refused(Refusal refusal) {
+            log.info("could not hand leadership over: {}", WireText.problem(refusal.message()));
+            drain();
+        }
+    }
+}

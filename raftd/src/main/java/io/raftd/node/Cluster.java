@@ -1,0 +1,47 @@
+package io.raftd.node;
+
+import io.raftd.node.port.Ports;
+import io.raftd.raft.Raft;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Snapshot;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The parts of a node that exist only once it belongs to a cluster. */
+final class Cluster {
+    final UUID id;
+    final @Nullable Entry genesis;
+    final Raft raft;
+    final AppliedState machine;
+    final StateLimit limit;
+    final FeatureLevelRaiser levelRaiser;
+    final Upkeep upkeep;
+    final PendingRequests requests;
+    final SnapshotCoordinator snapshots;
+    final MemberCapabilities capabilities;
+
+    /** The time at which the leader sends its next invitations to new members, in ns. */
+    long admitAt;
+
+    /** Whether the current configuration lists this replica as removed. */
+    boolean listedRemoved;
+    /** Whether another member has reported that this replica's removal is committed. */
+    boolean mustRetire;
+
+    boolean retiring;
+
+    Cluster(UUID id, @Nullable Entry genesis, Raft raft, Ports ports, NodeOptions options) {
+        this.id = id;
+        this.genesis = genesis;
+        this.raft = raft;
+        Snapshot snapshot = raft.snapshot();
+        machine = new AppliedState(ports.machine(), snapshot == null ? 0 : snapshot.index());
+        capabilities =
+                new MemberCapabilities(raft.self(), options.capabilities(), raft.configuration());
+        limit = new StateLimit(raft, machine, options.state(), capabilities::maxStateBytes);
+        levelRaiser = new FeatureLevelRaiser(raft, capabilities, ClusterIds.automaticLevel(id));
+        upkeep = new Upkeep(raft, machine, limit, levelRaiser);
+        requests = new PendingRequests(raft, machine, options.inboxBytes(), limit, levelRaiser);
+        snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
+    }
+}

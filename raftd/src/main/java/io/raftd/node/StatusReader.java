@@ -1,0 +1,112 @@
+package io.raftd.node;
+
+import io.raftd.node.NodeStatus.LogPosition;
+import io.raftd.node.NodeStatus.PendingWork;
+import io.raftd.node.NodeStatus.State;
+import io.raftd.node.NodeStatus.StateSize;
+import io.raftd.node.port.Storage;
+import io.raftd.raft.PeerView;
+import io.raftd.raft.Raft;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.ReplicaId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Collects a {@link NodeStatus} from the parts of a node. It changes none of them. */
+final class StatusReader {
+    private final ReplicaId self;
+    private final NodeOptions options;
+    private final Storage storage;
+
+    StatusReader(ReplicaId self, NodeOptions options, Storage storage) {
+        this.self = self;
+        this.options = options;
+        this.storage = storage;
+    }
+
+    NodeStatus withoutCluster(Bootstrap bootstrap, int priority) {
+        return new NodeStatus(
+                self,
+                options.address(),
+                bootstrap.state(),
+                null,
+                new NodeStatus.Leadership(null, 0, null, null, priority),
+                new LogPosition(0, 0, 0, 0, 0, 0),
+                new NodeStatus.Membership(
+                        0,
+                        null,
+                        List.of(),
+                        Map.of(self, options.capabilities()),
+                        Configuration.FIRST_LEVEL),
+                new NodeStatus.Snapshots(null, null),
+                new NodeStatus.MachineStatus(
+                        0,
+                        0,
+                        0,
+                        new StateSize(
+                                0,
+                                options.state().maxBytes(),
+                                options.state().twiceBytes(),
+                                false)),
+                new NodeStatus.Alarms(storage.isFull(), false, bootstrap.hint()),
+                PendingWork.NONE);
+    }
+
+    NodeStatus inCluster(Cluster c, int priority, boolean removed) {
+        Raft raft = c.raft;
+        List<NodeStatus.Peer> peers = new ArrayList<>();
+        raft.peers().forEach(p -> peers.add(peer(p)));
+        return new NodeStatus(
+                self,
+                options.address(),
+                removed ? State.REMOVED : state(raft),
+                c.id,
+                new NodeStatus.Leadership(
+                        raft.roleName(), raft.term(), raft.vote(), raft.leader(), priority),
+                new LogPosition(
+                        raft.firstIndex(),
+                        raft.lastIndex(),
+                        raft.lastTerm(),
+                        raft.durableIndex(),
+                        raft.commit(),
+                        c.machine.applied()),
+                new NodeStatus.Membership(
+                        raft.configurationIndex(),
+                        raft.configuration(),
+                        peers,
+                        c.capabilities.known(),
+                        c.levelRaiser.usableLevel()),
+                new NodeStatus.Snapshots(raft.snapshot(), incoming(c)),
+                new NodeStatus.MachineStatus(
+                        c.machine.recordedDigest(),
+                        c.machine.digestIndex(),
+                        raft.clusterTimeMs(),
+                        c.limit.size()),
+                new NodeStatus.Alarms(storage.isFull(), raft.hasDiverged(), null),
+                new PendingWork(c.requests.bytes(), c.requests.reads(), raft.backlog()));
+    }
+
+    private static State state(Raft raft) {
+        return raft.isRebuilding() ? State.REBUILDING : State.MEMBER;
+    }
+
+    private static NodeStatus.@Nullable SnapshotProgress incoming(Cluster c) {
+        NodeStatus.SnapshotProgress incoming = c.snapshots.incoming();
+        return incoming == null || incoming.snapshot().index() <= c.raft.commit() ? null : incoming;
+    }
+
+    private static NodeStatus.Peer peer(PeerView p) {
+        return new NodeStatus.Peer(
+                p.replica(),
+                p.match(),
+                p.answered() ? (Long) (p.silence() / 1_000_000) : null,
+                p.active(),
+                p.windowBytes(),
+                p.installing() == null
+                        ? null
+                        : new NodeStatus.SnapshotProgress(
+                                p.installing(), p.installedBytes(), null));
+    }
+}
