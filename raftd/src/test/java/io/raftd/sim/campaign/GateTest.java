@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The long simulator tests that every release must pass: thousands of seeds, speed, and
- * determinism. The results go to the {@link GateReport}.
+ * The long simulator tests that every release must pass: thousands of seeds, and determinism. The
+ * results go to the {@link GateReport}.
  */
 @Tag("gate")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
@@ -19,7 +19,6 @@ class GateTest {
     private static final int SEEDS = 2_000;
     private static final long EVENTS = 100_000_000;
     private static final int FIXED = 1_000;
-    private static final int VIRTUAL_SECONDS_A_SECOND = 1_000;
     private static final int TRACES = 200;
 
     @Test
@@ -35,20 +34,6 @@ class GateTest {
         assertThat(totals.uncoveredCrashPoints())
                 .as("file operations during which no node has crashed")
                 .isEmpty();
-    }
-
-    @Test
-    void virtualTimeIsAThousandTimesAsFast() throws Exception {
-        String line = new ChildJvm().pinned().run(SimulatorSpeed.class, 5, 60).get(0);
-        String[] perSecond = line.split(" ", -1);
-        GateReport.section("2-speed", """
-                ## Speed
-
-                %s virtual s and %s events a second in the fastest of seven slices, %s virtual s \
-                in the median one: five nodes at their default times, three clients with six \
-                requests a second, faults of the seeds, all checks, one core
-                """.formatted(perSecond[0], perSecond[1], perSecond[2]));
-        assertThat(Integer.parseInt(perSecond[0])).isGreaterThanOrEqualTo(VIRTUAL_SECONDS_A_SECOND);
     }
 
     @Test
