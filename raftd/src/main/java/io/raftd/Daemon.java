@@ -54,6 +54,7 @@ import io.raftd.transport.HandshakeInfo;
 import io.raftd.transport.Listener;
 import io.raftd.transport.PeerLinks;
 import io.raftd.transport.Sockets;
+import io.raftd.work.RunningClock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,6 +106,7 @@ final class Daemon {
     private final Shutdown shutdown;
     private final ClientService clients;
     private final StoreServices services;
+    private final RunningClock clock = new RunningClock(System.nanoTime());
     private final EventJournal journal;
     private final Listener listener;
     private final OpenFiles files = OpenFiles.shared();
@@ -395,6 +397,8 @@ final class Daemon {
     }
 
     private void checkStatus() {
+        // With long heartbeats, the turns alone would look like pauses.
+        clock.advance(System.nanoTime());
         housekeeping.observe(status());
         grace.observe(status().log(), status().machine().size());
         tracer.tick();
@@ -481,7 +485,7 @@ final class Daemon {
     }
 
     private void afterTurn() {
-        if (services.runTurn(System.nanoTime())) {
+        if (services.runTurn(clock.advance(System.nanoTime()))) {
             nodeLoop.requestAfterSockets();
         }
         clients.flush();

@@ -189,6 +189,10 @@ public final class NodeTls {
     private Future<Caller> secure(Channel channel, SSLEngine engine, Side other, boolean urgent) {
         Executor executor = queue.executorFor(channel, urgent);
         SslHandler handler = new SslHandler(engine, executor);
+        if (other == Side.CLIENT) {
+            // The listener has its own timeout, which leaves out the node's pauses.
+            handler.setHandshakeTimeoutMillis(0);
+        }
         Promise<Caller> result = channel.eventLoop().newPromise();
         handler.handshakeFuture().addListener(handshake -> {
             if (!handshake.isSuccess()) {

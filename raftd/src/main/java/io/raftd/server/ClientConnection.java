@@ -260,8 +260,9 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
             output.drained();
         } else if (!stuck) {
             stuck = true;
-            stuckSince = System.nanoTime();
-            checkBy(stuckSince + ClientService.SHORT_STUCK_NS);
+            long now = System.nanoTime();
+            stuckSince = service.clock.advance(now);
+            checkBy(now + ClientService.SHORT_STUCK_NS);
         }
     }
 
@@ -293,7 +294,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         }
         watches.reportProgress(now, status.leader() != null);
         flush();
-        if (context != null && stuck && now - stuckSince > service.patience()) {
+        if (context != null && stuck && service.clock.at(now) - stuckSince > service.patience()) {
             context.close();
         } else if (stuck) {
             checkBy(now + TimeUnit.SECONDS.toNanos(1));

@@ -11,6 +11,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.security.Caller;
 import io.raftd.work.MemoryPool;
+import io.raftd.work.RunningClock;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,6 +48,8 @@ public final class ClientService implements AutoCloseable {
 
     /** The memory that a pending request takes besides its bytes and fields. */
     static final int REQUEST_BYTES = 640;
+
+    final RunningClock clock = new RunningClock(System.nanoTime());
 
     private final Supplier<NodeStatus> status;
     private final Supplier<Welcome> welcome;
@@ -100,7 +103,7 @@ public final class ClientService implements AutoCloseable {
         this.pools = pools;
         local = new LocalRequests(this, output(), pools.requests().nodeAccount("the etcd API"));
         this.sweeping = loop.scheduleWithFixedDelay(
-                        () -> sweep(System.nanoTime()), SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS)
+                        this::tick, SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS)
                 .addListener(ended -> {
                     if (!ended.isCancelled()) {
                         fatal.accept(ended.cause());
@@ -128,6 +131,12 @@ public final class ClientService implements AutoCloseable {
     @Override
     public void close() {
         sweeping.cancel(false);
+    }
+
+    private void tick() {
+        long now = System.nanoTime();
+        clock.advance(now);
+        sweep(now);
     }
 
     /**

@@ -270,6 +270,19 @@ class ClientConnectionTest {
     }
 
     @Test
+    void pauseOfTheNodeDoesNotCountAgainstAClientThatIsBehind() {
+        client.writeInbound(frame(1, get("k"), Frame.EMPTY));
+        setWritable(client, false);
+        server.read(ServerFixture.got(VALUE));
+        long resumed = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
+        server.service.clock.advance(resumed);
+        server.service.sweep(resumed);
+        assertThat(client.isOpen()).isTrue();
+        server.service.sweep(resumed + TimeUnit.SECONDS.toNanos(61));
+        assertThat(client.isOpen()).isFalse();
+    }
+
+    @Test
     void dropsResponsesForClosedConnection() {
         client.writeInbound(frame(1, put(1, "k"), VALUE));
         client.close();

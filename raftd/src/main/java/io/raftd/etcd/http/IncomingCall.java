@@ -65,7 +65,7 @@ abstract class IncomingCall implements RpcCall {
     private long reserved;
     private int holds;
     private boolean released;
-    private long progressAt = startedAt;
+    private long progressAt;
     private long transferred;
     private int roomWanted = NO_ROOM_WANTED;
     private boolean open = true;
@@ -82,6 +82,7 @@ abstract class IncomingCall implements RpcCall {
 
     IncomingCall(RpcConnection connection) {
         this.connection = connection;
+        progressAt = connection.server.clock.advance(startedAt);
         connection.calls.add(this);
     }
 
@@ -284,7 +285,7 @@ abstract class IncomingCall implements RpcCall {
      * Ends the call if its deadline has passed. Also ends a stalled call if the node is short of
      * memory, or if the request has been stalled for too long.
      */
-    final void sweep(long now) {
+    final void sweep(long now, long running) {
         if (timeoutMillis > 0 && TimeUnit.NANOSECONDS.toMillis(now - startedAt) >= timeoutMillis) {
             abort(LATE);
         }
@@ -295,9 +296,9 @@ abstract class IncomingCall implements RpcCall {
                 && (input.capacity() > 0 || !isBidirectional());
         if (transferred >= PROGRESS_BYTES || !unfinished && output.isEmpty()) {
             transferred = 0;
-            progressAt = now;
+            progressAt = running;
         }
-        long stalled = now - progressAt;
+        long stalled = running - progressAt;
         CallBudget budget = connection.server.budget;
         if (stalled <= RpcConnection.SHORT_STALL_NS) {
             return;

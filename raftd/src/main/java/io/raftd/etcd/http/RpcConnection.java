@@ -48,8 +48,8 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
      */
     final Set<IncomingCall> waiting = new LinkedHashSet<>();
 
-    private final long openedAt = System.nanoTime();
-    private long writableAt = openedAt;
+    private final long openedAt;
+    private long writableAt;
     private long unwritten;
     private boolean greeted;
     private boolean flushDue;
@@ -63,6 +63,8 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
     RpcConnection(RpcServer server, Channel channel, Caller caller) {
         this.server = server;
         this.channel = channel;
+        openedAt = server.clock.advance(System.nanoTime());
+        writableAt = openedAt;
         service = server.api.connect(caller);
         account = server.budget.new Account(caller);
         lane = server.api.scheduler().lane(account::mayWork);
@@ -141,16 +143,17 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
         return calls.stream().anyMatch(IncomingCall::awaitsAnswer);
     }
 
-    final void sweep(long now) {
+    /** Checks deadlines against {@code now}, and the client's pace against {@code running}. */
+    final void sweep(long now, long running) {
         if (channel.isWritable()) {
-            writableAt = now;
+            writableAt = running;
         }
         long patience = server.budget.isShortForResponses() ? SHORT_STALL_NS : STALL_NS;
-        if (now - writableAt > patience || !greeted && now - openedAt > GREETING_NS) {
+        if (running - writableAt > patience || !greeted && running - openedAt > GREETING_NS) {
             channel.close();
         } else if (!calls.isEmpty()) {
             try {
-                List.copyOf(calls).forEach(call -> call.sweep(now));
+                List.copyOf(calls).forEach(call -> call.sweep(now, running));
                 resumeCalls();
             } catch (RuntimeException e) {
                 fail(e);
@@ -166,7 +169,7 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public final void channelWritabilityChanged(ChannelHandlerContext ctx) {
-        writableAt = System.nanoTime();
+        writableAt = server.clock.advance(System.nanoTime());
         requestFlush();
     }
 

@@ -14,6 +14,7 @@ import io.raftd.security.Caller;
 import io.raftd.work.Job;
 import io.raftd.work.Lane;
 import io.raftd.work.Quota;
+import io.raftd.work.RunningClock;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -35,6 +36,7 @@ final class RpcServer {
 
     final RpcApi api;
     final CallBudget budget;
+    final RunningClock clock = new RunningClock(System.nanoTime());
     final Map<AsciiString, RpcMethod> grpcMethods = new HashMap<>();
     final Map<String, RpcMethod> jsonMethods = new HashMap<>();
 
@@ -62,7 +64,6 @@ final class RpcServer {
 
     /** Adds the handlers for gRPC or for JSON to the end of a channel's pipeline. */
     void serve(Channel channel, Caller caller, boolean http2) {
-
         RpcConnection connection = http2
                 ? new Http2Connection(this, channel, caller)
                 : new JsonConnection(this, channel, caller);
@@ -88,8 +89,10 @@ final class RpcServer {
     }
 
     private void beginSweep() {
+        long now = System.nanoTime();
+        clock.advance(now);
         if (!unswept.hasNext()) {
-            lane.submit(sweep(System.nanoTime()));
+            lane.submit(sweep(now));
         }
     }
 
@@ -97,11 +100,12 @@ final class RpcServer {
     Job sweep(long now) {
         Iterator<RpcConnection> rest = List.copyOf(connections).iterator();
         unswept = rest;
+        long running = clock.at(now);
         return quota -> {
             while (rest.hasNext() && !quota.isUsedUp()) {
                 RpcConnection connection = rest.next();
                 quota.spend(Quota.KEY * (1L + connection.calls.size()));
-                connection.sweep(now);
+                connection.sweep(now, running);
             }
             return rest.hasNext();
         };

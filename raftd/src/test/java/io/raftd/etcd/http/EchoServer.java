@@ -133,6 +133,15 @@ final class EchoServer implements RpcApi, AutoCloseable {
         });
     }
 
+    /** Runs the timeout check as if the server had stood still for {@code seconds}. */
+    void pause(int seconds) {
+        onLoop(() -> {
+            long resumed = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+            rpc.clock.advance(resumed);
+            rpc.sweep(resumed).run(new Quota(Long.MAX_VALUE));
+        });
+    }
+
     private void requestTurn() {
         if (!group.isShuttingDown()) {
             group.schedule(this::turn, 0, TimeUnit.NANOSECONDS);

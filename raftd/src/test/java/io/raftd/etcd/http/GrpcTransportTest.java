@@ -273,6 +273,17 @@ class GrpcTransportTest {
     }
 
     @Test
+    void pauseOfTheServerCountsForADeadlineButNotAsASlowRequest() throws Exception {
+        raw.open(1, "/Chat", "1H");
+        raw.send(Http2FrameTypes.DATA, 0, 1, Unpooled.copyInt(1));
+        raw.open(3, "/Chat", "80S");
+        raw.sync();
+        server.pause(90);
+        assertThat(raw.nextStatus().code()).isEqualTo(RpcCode.DEADLINE_EXCEEDED);
+        assertThat(server.cancelled).hasValue(1);
+    }
+
+    @Test
     void unfinishedRequestTimesOutSoonerWhileMemoryIsShort() throws Exception {
         raw.open(1, "/Chat", "1H");
         raw.send(Http2FrameTypes.DATA, 0, 1, Unpooled.copyInt(1));
