@@ -120,8 +120,16 @@ public final class Raft {
             throw new IllegalArgumentException(
                     "time went back from " + now + " ns to " + nowNs + " ns");
         }
+        boolean paused = nowNs - now >= settings.electionTimeout();
         this.now = nowNs;
         this.wallTimeMs = wallTimeMs;
+        // The answers that wait for this turn may be too old to count.
+        if (paused) {
+            checkQuorum();
+        }
+    }
+
+    private void checkQuorum() {
         if (role instanceof Leader l && !l.hearsQuorum()) {
             recorder.quorumLost(l.silentVoters());
             recorder.steppedDown(StepDownReason.QUORUM_LOST, null);
@@ -328,6 +336,7 @@ public final class Raft {
 
     /** Like {@link #ready()}, but hands out committed entries only if {@code apply} is set. */
     public Ready ready(boolean apply) {
+        checkQuorum();
         if (role instanceof Leader l) {
             l.tick();
             l.flush();

@@ -74,6 +74,7 @@ class LearnerTest {
         assertThat(n1.roleName()).isEqualTo(RoleName.LEADER);
         n1.step(reply("n3", "n1", 1, 2));
         n1.advance(TestCluster.SETTINGS.electionTimeout() * 3 / 2, 0);
+        n1.ready();
         assertThat(n1.roleName()).isEqualTo(RoleName.FOLLOWER);
     }
 

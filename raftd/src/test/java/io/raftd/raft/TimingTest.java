@@ -8,6 +8,7 @@ import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
+import io.raftd.raft.model.Message.AppendReply;
 import io.raftd.raft.model.Message.RequestVote;
 import io.raftd.raft.model.Message.VoteReply;
 import io.raftd.raft.model.VoteReason;
@@ -98,6 +99,31 @@ class TimingTest {
         cluster.skip(ET);
         cluster.turn("n1", raft -> assertThat(raft.canPropose()).isFalse());
         assertThat(cluster.network).noneMatch(m -> m instanceof AppendEntries);
+    }
+
+    /** The answers to one turn's heartbeats can arrive just too late for the next turn. */
+    @Test
+    void busyLeaderHandlesQueuedAnswersBeforeSteppingDown() {
+        TestCluster cluster = led("n1", 3);
+        cluster.skip(ET * 3 / 5);
+        cluster.turn("n1", raft -> {});
+        cluster.take(AppendEntries.class).forEach(cluster::step);
+        List<AppendReply> answers = cluster.take(AppendReply.class);
+        cluster.skip(ET * 3 / 5);
+        cluster.turn("n1", raft -> answers.forEach(raft::step));
+        assertThat(cluster.raft("n1").roleName()).isEqualTo(RoleName.LEADER);
+    }
+
+    @Test
+    void busyLeaderWithoutAnswersStepsDownBeforeItSends() {
+        TestCluster cluster = led("n1", 3);
+        cluster.skip(ET * 3 / 5);
+        cluster.turn("n1", raft -> {});
+        cluster.network.clear();
+        cluster.skip(ET * 3 / 5);
+        cluster.turn("n1", raft -> {});
+        assertThat(cluster.raft("n1").roleName()).isEqualTo(RoleName.FOLLOWER);
+        assertThat(cluster.network).isEmpty();
     }
 
     @Test
