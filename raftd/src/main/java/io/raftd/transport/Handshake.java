@@ -27,7 +27,6 @@ import io.raftd.security.NodeTls;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.TlsException;
 import io.raftd.transport.accept.ProtocolDetector;
-import io.raftd.work.RunningClock;
 import java.io.IOException;
 import java.util.UUID;
 import java.util.concurrent.Future;
@@ -42,12 +41,13 @@ import org.jspecify.annotations.Nullable;
 final class Handshake extends SimpleChannelInboundHandler<Frame> {
     static final long TIMEOUT_MS = 5000;
 
-    private static final long CHECK_MS = 500;
+    /** The timeout passes in steps, so a pause of this node costs the other side only one step. */
+    private static final long STEP_MS = 500;
+
     private static final int MAX_ADDRESS = 255;
 
     private final Listener listener;
-    private final long openedAt = System.nanoTime();
-    private final RunningClock clock = new RunningClock(openedAt);
+    private long waitedMs;
     private @Nullable Future<?> timeout;
 
     /**
@@ -68,12 +68,12 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     private void checkLater(ChannelHandlerContext ctx) {
         timeout = ctx.channel()
                 .eventLoop()
-                .schedule(() -> checkTimeout(ctx), CHECK_MS, TimeUnit.MILLISECONDS);
+                .schedule(() -> checkTimeout(ctx), STEP_MS, TimeUnit.MILLISECONDS);
     }
 
     private void checkTimeout(ChannelHandlerContext ctx) {
-        long waited = clock.advance(System.nanoTime()) - openedAt;
-        if (TimeUnit.NANOSECONDS.toMillis(waited) < TIMEOUT_MS) {
+        waitedMs += STEP_MS;
+        if (waitedMs < TIMEOUT_MS) {
             checkLater(ctx);
         } else if (caller == null && ctx.pipeline().get(SslHandler.class) != null) {
             // A refusal cannot be sent in the middle of a TLS handshake.
