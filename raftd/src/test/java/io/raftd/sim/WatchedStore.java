@@ -12,6 +12,7 @@ import io.raftd.raft.model.Entry;
 import io.raftd.work.Quota;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,9 +60,9 @@ final class WatchedStore implements StateMachine {
             fresh = false;
             watched.restored(entry.index() - 1, store.digest());
         }
-        long before = StoreProbe.changes(store);
+        LongSupplier changes = StoreProbe.countChanges(store);
         CommandResult result = store.apply(entry, quota);
-        checkTurn(quota, StoreProbe.changes(store) - before);
+        checkTurn(quota, changes.getAsLong());
         if (result != null) {
             watched.applied(entry, result, store.digest());
             coordination.applied(entry);
