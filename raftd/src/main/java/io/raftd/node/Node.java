@@ -120,6 +120,7 @@ public final class Node {
         this.randomness = randomness;
         this.ports = ports;
         this.now = now;
+        this.diskBusyAt = now;
         this.disk = new DiskQueue(ports, this::persisted);
         this.bootstrap = new Bootstrap(self, options, ports.transport(), now);
         this.commitLag = new CommitLag(now);

@@ -30,6 +30,9 @@ final class ManualPorts {
     final ArrayDeque<Runnable> background = new ArrayDeque<>();
     private final ArrayDeque<Runnable> effects = new ArrayDeque<>();
 
+    /** Whether the storage reports a full disk. */
+    boolean full;
+
     Ports ports(SnapshotStore snapshots, StateMachine machine) {
         return new Ports(
                 new RecordingStorage(),
@@ -96,7 +99,7 @@ final class ManualPorts {
 
         @Override
         public boolean isFull() {
-            return false;
+            return full;
         }
 
         @Override
