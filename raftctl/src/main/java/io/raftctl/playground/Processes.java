@@ -2,11 +2,14 @@ package io.raftctl.playground;
 
 import io.raftd.protocol.ErrorCode;
 
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -15,6 +18,8 @@ import java.util.regex.Pattern;
 /** Finds processes through Linux's /proc and sends them signals. A zombie counts as exited. */
 final class Processes {
     private static final Path PROC = Path.of("/proc");
+    private static final Duration EXEC_TIME = Duration.ofSeconds(2);
+    private static final int MAX_FILE_BYTES = 128 << 10;
 
     private static final Pattern NODE =
             Pattern.compile("\0io[.]raftd[.]Main\0(?:.*\0)?--id[=\0]([A-Za-z0-9._-]+)\0");
@@ -26,7 +31,7 @@ final class Processes {
         String wanted = "\0" + word + "\0" + next + "\0";
         List<Long> found = new ArrayList<>();
         for (long pid : all()) {
-            if (("\0" + read(pid, "cmdline")).contains(wanted)) {
+            if (("\0" + commandLine(pid)).contains(wanted)) {
                 found.add(pid);
             }
         }
@@ -53,7 +58,7 @@ final class Processes {
 
     /** Returns the program's name. For raftd, the node id is appended, as in "raftd n1". */
     static String name(long pid) {
-        String words = read(pid, "cmdline");
+        String words = commandLine(pid);
         Matcher id = NODE.matcher(words);
         return id.find()
                 ? "raftd " + id.group(1)
@@ -81,11 +86,31 @@ final class Processes {
         }
     }
 
-    /** Reads a file under /proc/PID, or returns "" if the process has exited. */
+    /**
+     * Returns the words of the command line, each followed by NUL, or "" if the process has exited.
+     * During an exec the kernel shows no words, so this method waits for those of the new program.
+     */
+    private static String commandLine(long pid) {
+        StringBuilder words = new StringBuilder();
+        Polling.until(
+                EXEC_TIME, () -> !words.append(read(pid, "cmdline")).isEmpty() || !hasMemory(pid));
+        return words.toString();
+    }
+
+    /** Returns false for a process that has exited, and for a thread of the kernel. */
+    private static boolean hasMemory(long pid) {
+        String pages = read(pid, "statm");
+        return !pages.isEmpty() && !pages.startsWith("0 ");
+    }
+
+    /**
+     * Reads a file under /proc/PID, or returns "" if the process has exited. It takes one system
+     * call, because an exec between two would mix the command lines of two programs.
+     */
     private static String read(long pid, String file) {
-        try {
-            byte[] bytes = Files.readAllBytes(PROC.resolve(pid + "/" + file));
-            return new String(bytes, StandardCharsets.UTF_8);
+        byte[] bytes = new byte[MAX_FILE_BYTES];
+        try (InputStream in = new FileInputStream(PROC.resolve(pid + "/" + file).toFile())) {
+            return new String(bytes, 0, Math.max(0, in.read(bytes)), StandardCharsets.UTF_8);
         } catch (IOException e) {
             return "";
         }

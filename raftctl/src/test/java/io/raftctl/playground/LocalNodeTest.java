@@ -60,6 +60,18 @@ class LocalNodeTest {
     }
 
     @Test
+    void findsProcessWhileItExecutesAnotherProgram() throws IOException {
+        Process process = start("exec \"$0\" \"$@\"");
+        try {
+            for (int look = 0; look < 100; look++) {
+                assertThat(node.pid()).isEqualTo(process.pid());
+            }
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Test
     void stopAllowsGracefulExit() throws IOException {
         start(RUNS_UNTIL_SIGTERM);
         await().until(node::isReady);
