@@ -1,10 +1,9 @@
 package io.raftctl.offline;
 
 import io.raftctl.offline.SnapshotFile.Contents;
-import io.raftd.kv.RestoreTotals;
+import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Pair;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

@@ -2,6 +2,7 @@ package io.raftd.kv;
 
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.SessionStamp;
+import io.raftd.kv.tree.Cell;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

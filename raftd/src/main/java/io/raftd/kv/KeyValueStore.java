@@ -2,6 +2,11 @@ package io.raftd.kv;
 
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.kv.apply.CommandRunner;
+import io.raftd.kv.apply.Queries;
+import io.raftd.kv.apply.Restores;
+import io.raftd.kv.apply.StateGrowth;
+import io.raftd.kv.apply.Task;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
@@ -11,6 +16,11 @@ import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.SessionStamp;
+import io.raftd.kv.mvcc.History;
+import io.raftd.kv.mvcc.HistoryPolicy;
+import io.raftd.kv.mvcc.KeySpace;
+import io.raftd.kv.mvcc.StoreReader;
+import io.raftd.kv.tree.StateHash;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;

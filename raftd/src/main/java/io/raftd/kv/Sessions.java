@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CommandResult.Rejected;
 import io.raftd.kv.command.SessionStamp;
+import io.raftd.kv.tree.OrderedMap;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

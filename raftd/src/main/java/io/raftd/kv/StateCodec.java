@@ -1,12 +1,21 @@
 package io.raftd.kv;
 
-import io.raftd.kv.Restores.Restored;
+import io.raftd.kv.apply.Restores;
+import io.raftd.kv.apply.Restores.Restored;
+import io.raftd.kv.apply.StagedRestore;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CommandResult.CompareFailed;
 import io.raftd.kv.command.CommandResult.NotRestored;
 import io.raftd.kv.command.CommandResult.Rejected;
 import io.raftd.kv.command.CommandResult.Written;
 import io.raftd.kv.command.Declined;
+import io.raftd.kv.mvcc.History;
+import io.raftd.kv.mvcc.HistoryChunk;
+import io.raftd.kv.mvcc.KeySpace;
+import io.raftd.kv.mvcc.LeaseTable;
+import io.raftd.kv.tree.Cell;
+import io.raftd.kv.tree.PackedCell;
+import io.raftd.kv.tree.TreeCursor;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -1,9 +1,18 @@
 package io.raftd.kv;
 
-import io.raftd.kv.LeaseTable.Granted;
-import io.raftd.kv.Restores.Restored;
-import io.raftd.kv.StagedRestore.Mark;
+import io.raftd.kv.apply.Restores;
+import io.raftd.kv.apply.Restores.Restored;
+import io.raftd.kv.apply.StagedRestore;
+import io.raftd.kv.apply.StagedRestore.Mark;
 import io.raftd.kv.command.RestoreStep.Begin;
+import io.raftd.kv.mvcc.History;
+import io.raftd.kv.mvcc.KeySpace;
+import io.raftd.kv.mvcc.KeyTable;
+import io.raftd.kv.mvcc.LeaseTable;
+import io.raftd.kv.mvcc.LeaseTable.Granted;
+import io.raftd.kv.tree.Cell;
+import io.raftd.kv.tree.KeyTree;
+import io.raftd.kv.tree.PackedCell;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,8 @@
 package io.raftd.kv;
 
-import io.raftd.kv.Restores.Restored;
-import io.raftd.kv.StagedRestore.Mark;
+import io.raftd.kv.apply.Restores.Restored;
+import io.raftd.kv.apply.StagedRestore;
+import io.raftd.kv.apply.StagedRestore.Mark;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
@@ -15,6 +16,10 @@ import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Begin;
 import io.raftd.kv.command.RestoreStep.Pair;
 import io.raftd.kv.command.SessionStamp;
+import io.raftd.kv.mvcc.History;
+import io.raftd.kv.mvcc.LeaseTable;
+import io.raftd.kv.tree.ByteWords;
+import io.raftd.kv.tree.Cell;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;

@@ -87,7 +87,7 @@
  * <p>Restore steps are ordinary session writes, and they are also idempotent. The store remembers
  * the staged restore's id, its next batch number, and the id of the last committed restore. A new
  * restore cancels any restore in progress. The cancelled restore's next batch is rejected. A
- * restore expires after it has been idle for {@link io.raftd.kv.StagedRestore#LIFETIME_MS} of
+ * restore expires after it has been idle for {@link io.raftd.kv.apply.StagedRestore#LIFETIME_MS} of
  * cluster time.
  *
  * <p>A restore counts as one write that creates every restored key. If the store's revision was R,
@@ -112,19 +112,19 @@
  * supports only level 1.
  *
  * <p>All changes of one command share a revision. The exception is a command that expires leases:
- * it deletes the keys of each lease in a separate revision. {@link io.raftd.kv.History} records
- * every change, for watches and for reads at an old revision. The history's size limit is part of
- * the replicated state, so every replica drops the same changes. The leader adapts that limit to
- * the time that the history should cover ({@link io.raftd.kv.HistoryPolicy}). A node may keep more
- * for its own watches, but no result of a command depends on that.
+ * it deletes the keys of each lease in a separate revision. {@link io.raftd.kv.mvcc.History}
+ * records every change, for watches and for reads at an old revision. The history's size limit is
+ * part of the replicated state, so every replica drops the same changes. The leader adapts that
+ * limit to the time that the history should cover ({@link io.raftd.kv.mvcc.HistoryPolicy}). A node
+ * may keep more for its own watches, but no result of a command depends on that.
  *
  * <p>Feature level 3 adds a limit above 64 MiB, and leases that belong to a key prefix.
  *
  * <p>A lease is a timer that deletes its keys when it expires. Leases are renewed and expired by
  * commands in the log. The leader proposes an expiry command when
- * {@link io.raftd.kv.KeyValueStore#upkeep} returns such a command. {@link io.raftd.kv.LeaseTable}
- * explains the clock on which leases expire. A restore keeps the keys that have a lease, and
- * empties the history.
+ * {@link io.raftd.kv.KeyValueStore#upkeep} returns such a command.
+ * {@link io.raftd.kv.mvcc.LeaseTable} explains the clock on which leases expire. A restore keeps
+ * the keys that have a lease, and empties the history.
  *
  * <h2>Snapshots</h2>
  *

@@ -1,9 +1,9 @@
 package io.raftd.read;
 
-import io.raftd.kv.KeyCursor;
 import io.raftd.kv.command.Comparison;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
+import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.work.Quota;
 import java.util.ArrayDeque;

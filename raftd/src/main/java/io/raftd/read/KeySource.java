@@ -3,11 +3,11 @@ package io.raftd.read;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.KeyCount;
-import io.raftd.kv.KeyCursor;
-import io.raftd.kv.KeyView;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.TransactionOp;
+import io.raftd.kv.mvcc.KeyCount;
+import io.raftd.kv.mvcc.KeyCursor;
+import io.raftd.kv.mvcc.KeyView;
 import io.raftd.work.Quota;
 import java.util.ArrayList;
 import java.util.Arrays;

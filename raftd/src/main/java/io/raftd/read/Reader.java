@@ -2,9 +2,9 @@ package io.raftd.read;
 
 import static java.util.Objects.requireNonNull;
 
-import io.raftd.kv.KeyView;
-import io.raftd.kv.StoreReader;
 import io.raftd.kv.command.Declined;
+import io.raftd.kv.mvcc.KeyView;
+import io.raftd.kv.mvcc.StoreReader;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,8 +1,7 @@
 package io.raftd.read;
 
-import io.raftd.kv.KeyView;
-import io.raftd.kv.LocalStore;
-
+import io.raftd.kv.mvcc.KeyView;
+import io.raftd.kv.mvcc.LocalStore;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

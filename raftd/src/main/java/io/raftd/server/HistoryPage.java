@@ -2,12 +2,12 @@ package io.raftd.server;
 
 import com.google.protobuf.ByteString;
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.ChangeCursor;
-import io.raftd.kv.HistoryView;
-import io.raftd.kv.LocalStore;
-import io.raftd.kv.StoreReader;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Declined;
+import io.raftd.kv.mvcc.ChangeCursor;
+import io.raftd.kv.mvcc.HistoryView;
+import io.raftd.kv.mvcc.LocalStore;
+import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.protocol.wire.ChangePage;
 import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.Response;

@@ -2,9 +2,8 @@ package io.raftd.server;
 
 import io.raftd.keys.KeyRange;
 import io.raftd.keys.LockKeys;
-import io.raftd.kv.LeaseView;
+import io.raftd.kv.mvcc.LeaseView;
 import io.raftd.protocol.wire.Txn;
-
 import java.util.stream.Stream;
 
 /**

@@ -4,9 +4,9 @@ import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 
 import com.google.protobuf.ByteString;
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.LeaseView;
 import io.raftd.kv.command.QueryResult.LeaseInfo;
 import io.raftd.kv.command.TransactionResult;
+import io.raftd.kv.mvcc.LeaseView;
 import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Response;

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.StoreReader;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.Transaction;
+import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.StateMachine;
 import io.raftd.protocol.ErrorCode;

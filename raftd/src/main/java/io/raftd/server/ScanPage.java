@@ -3,8 +3,8 @@ package io.raftd.server;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.KeyCursor;
 import io.raftd.kv.command.Item;
+import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.protocol.wire.Page;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Scan;

@@ -1,15 +1,14 @@
 package io.raftd.server;
 
-import io.raftd.kv.LocalStore;
-import io.raftd.kv.StoreReader;
 import io.raftd.kv.command.QueryResult;
+import io.raftd.kv.mvcc.LocalStore;
+import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.node.port.Inbox;
 import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.read.Readers;
 import io.raftd.watch.Watches;
 import io.raftd.work.MemoryPool;
 import io.raftd.work.Scheduler;
-
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 

@@ -1,12 +1,12 @@
 package io.raftd.server;
 
 import com.google.protobuf.ByteString;
-import io.raftd.kv.KeyCursor;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionResult;
+import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Txn;

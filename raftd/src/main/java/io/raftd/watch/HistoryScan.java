@@ -1,9 +1,8 @@
 package io.raftd.watch;
 
-import io.raftd.kv.ChangeCursor;
-import io.raftd.kv.HistoryView;
+import io.raftd.kv.mvcc.ChangeCursor;
+import io.raftd.kv.mvcc.HistoryView;
 import io.raftd.work.Quota;
-
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -1,6 +1,6 @@
 package io.raftd.watch;
 
-import io.raftd.kv.ChangeCursor;
+import io.raftd.kv.mvcc.ChangeCursor;
 
 /** A place in the history: the change with this index among the changes of a revision. */
 record Position(long revision, long index) implements Comparable<Position> {

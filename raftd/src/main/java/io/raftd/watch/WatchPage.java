@@ -1,11 +1,10 @@
 package io.raftd.watch;
 
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.ChangeCursor;
-import io.raftd.kv.HistoryView;
 import io.raftd.kv.command.Change;
+import io.raftd.kv.mvcc.ChangeCursor;
+import io.raftd.kv.mvcc.HistoryView;
 import io.raftd.work.Quota;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

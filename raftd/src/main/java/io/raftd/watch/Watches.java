@@ -1,9 +1,9 @@
 package io.raftd.watch;
 
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.HistoryView;
-import io.raftd.kv.LocalStore;
-import io.raftd.kv.StoreReader;
+import io.raftd.kv.mvcc.HistoryView;
+import io.raftd.kv.mvcc.LocalStore;
+import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.watch.Watch.State;
 import io.raftd.work.Job;
 import io.raftd.work.Lane;

@@ -5,8 +5,13 @@ import io.raftd.kv.command.Change;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.QueryResult.LeaseInfo;
+import io.raftd.kv.mvcc.ChangeCursor;
+import io.raftd.kv.mvcc.HistoryView;
+import io.raftd.kv.mvcc.KeyCursor;
+import io.raftd.kv.mvcc.KeyView;
+import io.raftd.kv.mvcc.LeaseView;
+import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.raft.model.Entry;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
 import io.raftd.keys.KeyRange;
+import io.raftd.kv.apply.RestoreTotals;
+import io.raftd.kv.apply.TransactionRun;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
@@ -23,6 +25,7 @@ import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionResult;
+import io.raftd.kv.mvcc.LeaseTable;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;

@@ -9,6 +9,7 @@ import io.raftd.kv.command.SessionStamp;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionOp.Expiry;
+import io.raftd.kv.mvcc.HistoryPolicy;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.EntryType;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package io.raftd.kv;
 
 import io.raftd.kv.command.Command.Put;
 import io.raftd.kv.command.SessionStamp;
+import io.raftd.kv.tree.OrderedMap;
 import io.raftd.raft.model.Entry;
-
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.SplittableRandom;

@@ -1,6 +1,7 @@
 package io.raftd.kv;
 
 import io.raftd.keys.KeyRange;
+import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.Command.Expect;
 import io.raftd.kv.command.Comparison;
@@ -21,7 +22,6 @@ import io.raftd.kv.command.TransactionOp.Detail;
 import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.kv.command.TransactionOp.Range;
 import io.raftd.raft.model.Entry;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,6 @@
 package io.raftd.kv;
 
 import io.raftd.kv.command.Item;
-
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 

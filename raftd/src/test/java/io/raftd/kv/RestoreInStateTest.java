@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.raftd.kv.apply.RestoreTotals;
+import io.raftd.kv.apply.StagedRestore;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.SessionStamp;

@@ -4,6 +4,7 @@ import static io.raftd.kv.TestLog.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.kv.RandomCommands.Sent;
+import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CommandResult.NotRestored;

@@ -5,6 +5,9 @@ import static io.raftd.kv.TestLog.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.raftd.kv.apply.RestoreTotals;
+import io.raftd.kv.apply.Restores;
+import io.raftd.kv.apply.StagedRestore;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.Command.CompareAndSet;
 import io.raftd.kv.command.Command.Expect;
@@ -23,6 +26,7 @@ import io.raftd.kv.command.RestoreStep.Begin;
 import io.raftd.kv.command.RestoreStep.Commit;
 import io.raftd.kv.command.RestoreStep.Pair;
 import io.raftd.kv.command.SessionStamp;
+import io.raftd.kv.mvcc.KeySpace;
 import io.raftd.raft.model.Entry;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.raftd.kv;
 
+import io.raftd.kv.mvcc.History;
 import java.util.function.LongSupplier;
 
 /** Lets tests in other packages see how far a store has got within an entry. */

@@ -2,6 +2,8 @@ package io.raftd.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.kv.mvcc.KeySpace;
+import io.raftd.kv.mvcc.KeyTable;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 

@@ -10,7 +10,6 @@ import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
-
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,7 +21,7 @@ import java.util.UUID;
  * Creates consecutive log entries for tests of the store. Each entry gets the current value of
  * {@link #timeMs} as its timestamp.
  */
-final class TestLog {
+public final class TestLog {
     long timeMs;
     long term = 1;
     private long index;
@@ -54,7 +53,7 @@ final class TestLog {
         return Entry.view(record, 0);
     }
 
-    static byte[] bytes(String text) {
+    public static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 

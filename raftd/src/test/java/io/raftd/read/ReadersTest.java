@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.DrivenStore;
-import io.raftd.kv.KeyCursor;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionResult;
+import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.server.ResultEncoder;
 import io.raftd.work.Quota;
 import java.util.ArrayList;

@@ -3,9 +3,9 @@ package io.raftd.sim;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.KeyCursor;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.command.Item;
+import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.node.Node;
 import io.raftd.node.NodeOptions;
 import io.raftd.node.NodeStatus;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.raftd.history.Call;
 import io.raftd.history.CallResult;
 import io.raftd.history.Operation;
-import io.raftd.kv.RestoreTotals;
+import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CommandResult.Rejected;

@@ -8,8 +8,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.kv.Contents;
-import io.raftd.kv.RestoreTotals;
-import io.raftd.kv.StoreReader;
+import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.kv.command.CommandResult.NotRestored;
 import io.raftd.kv.command.CommandResult.Written;
 import io.raftd.kv.command.Item;
@@ -19,6 +18,7 @@ import io.raftd.kv.command.RestoreStep.Batch;
 import io.raftd.kv.command.RestoreStep.Commit;
 import io.raftd.kv.command.RestoreStep.Pair;
 import io.raftd.kv.command.SessionStamp;
+import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;

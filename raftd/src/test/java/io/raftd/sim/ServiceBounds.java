@@ -4,7 +4,7 @@ import static io.raftd.sim.SimPlan.SECOND;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.budget.Pool;
-import io.raftd.kv.StoreReader;
+import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.security.Caller;
 import io.raftd.server.StoreServices;
 import io.raftd.work.Quota;

@@ -3,8 +3,8 @@ package io.raftd.sim;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.KeyCursor;
 import io.raftd.kv.command.Item;
+import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.read.KeySource;
 import io.raftd.read.Reader;
 import io.raftd.read.SortedWalk;

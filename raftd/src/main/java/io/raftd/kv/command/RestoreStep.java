@@ -9,8 +9,9 @@ import java.util.UUID;
  * {@link Begin}, any number of {@link Batch}es and a {@link Commit}.
  *
  * <p>The items of a batch are staged: clients cannot see them until the commit. A restore has no
- * effect if it is aborted, or if it is idle for {@link io.raftd.kv.StagedRestore#LIFETIME_MS}. Idle
- * time is measured by the timestamps of log entries.
+ * effect if it is aborted, or if it is idle for
+ * {@link io.raftd.kv.apply.StagedRestore#LIFETIME_MS}. Idle time is measured by the timestamps of
+ * log entries.
  *
  * <p>The constructors throw IllegalArgumentException for arguments that are out of bounds.
  */
@@ -54,7 +55,7 @@ public sealed interface RestoreStep extends Command {
      *
      * @param items the number of items
      * @param bytes the sum of their {@link Pair#bytes}
-     * @param digest the sum of their hashes, as computed by {@link io.raftd.kv.RestoreTotals}
+     * @param digest the sum of their hashes, as computed by {@link io.raftd.kv.apply.RestoreTotals}
      */
     record Begin(UUID id, long items, long bytes, long digest) implements RestoreStep {
         public Begin {

@@ -1,0 +1,40 @@
+package io.raftd.kv.apply;
+
+import io.raftd.kv.command.Query;
+import io.raftd.kv.command.QueryResult;
+import io.raftd.kv.mvcc.HistoryPolicy;
+import io.raftd.kv.mvcc.KeySpace;
+
+/** Answers the queries that are small enough for one turn. Larger reads use {@link StoreReader}. */
+public record Queries(KeySpace keys, HistoryPolicy policy) {
+
+    public QueryResult answer(Query query) {
+        if (query instanceof Query.Get get) {
+            return new QueryResult.Got(keys.get(get.key()), keys.revision());
+        }
+        if (query instanceof Query.Cost cost) {
+            return new QueryResult.Cost(
+                    TransactionCost.isExcessive(cost.transaction(), keys), keys.revision());
+        }
+        if (query instanceof Query.Totals) {
+            return totals();
+        }
+        throw new IllegalArgumentException("not a query to this store: " + query);
+    }
+
+    private QueryResult totals() {
+        return new QueryResult.Totals(
+                keys.revision(),
+                keys.table().size(),
+                keys.oldestRevision(),
+                keys.history().bytes(),
+                keys.history().limit(),
+                keys.leases().byId().size(),
+                keys.leases().expired(),
+                keys.table().locks(),
+                keys.table().lockWaiters(),
+                keys.history().oldestMs(keys.nowMs()),
+                policy.shortUntilMs(keys.history()),
+                keys.history().compacted());
+    }
+}

@@ -1,0 +1,184 @@
+package io.raftd.kv.apply;
+
+import static java.util.Objects.requireNonNull;
+
+import io.raftd.kv.command.CommandResult;
+import io.raftd.kv.command.CommandResult.NotRestored;
+import io.raftd.kv.command.CommandResult.Written;
+import io.raftd.kv.command.Item;
+import io.raftd.kv.command.RestoreStep;
+import io.raftd.kv.command.RestoreStep.Abort;
+import io.raftd.kv.command.RestoreStep.Batch;
+import io.raftd.kv.command.RestoreStep.Begin;
+import io.raftd.kv.command.RestoreStep.Commit;
+import io.raftd.kv.mvcc.KeySpace;
+import io.raftd.kv.mvcc.LeaseTable;
+import io.raftd.kv.tree.Cell;
+import io.raftd.kv.tree.StateHash;
+import io.raftd.work.Quota;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Executes the steps of restores, and remembers the restore in progress and the last one. */
+public final class Restores implements RestoreStep.Handler<Task<CommandResult>> {
+    private final KeySpace keys;
+    private @Nullable Restored last;
+    private @Nullable StagedRestore staging;
+
+    /**
+     * A committed restore.
+     *
+     * @param before the store's revision just before the commit
+     */
+    public record Restored(UUID id, long before) {
+        /** The hash seed: "restored" in ASCII. */
+        private static final long RESTORED_TAG = 0x726573746f726564L;
+
+        public long hash() {
+            return new StateHash(RESTORED_TAG)
+                    .add(id.getMostSignificantBits())
+                    .add(id.getLeastSignificantBits())
+                    .add(before)
+                    .end();
+        }
+    }
+
+    public Restores(KeySpace keys, @Nullable Restored last, @Nullable StagedRestore staging) {
+        this.keys = keys;
+        this.last = last;
+        this.staging = staging;
+    }
+
+    /** Returns an independent copy that belongs to a fork of the keys. */
+    public Restores fork(KeySpace forkedKeys) {
+        return new Restores(forkedKeys, last, staging == null ? null : staging.fork());
+    }
+
+    public @Nullable Restored last() {
+        return last;
+    }
+
+    public @Nullable StagedRestore staging() {
+        return staging;
+    }
+
+    public long digest() {
+        return (last == null ? 0 : last.hash()) + (staging == null ? 0 : staging.hash());
+    }
+
+    /** Drops the restore in progress if it has expired by the given cluster time. */
+    public void expire(long nowMs) {
+        if (staging != null && staging.mark().expiresMs() <= nowMs) {
+            staging = null;
+        }
+    }
+
+    @Override
+    public Task<CommandResult> begin(Begin begin) {
+        return quota -> {
+            if (begin.bytes() > RestoreStep.MAX_BYTES) {
+                return NotRestored.TOO_LARGE;
+            }
+            boolean begun = staging != null && staging.begin().equals(begin);
+            if (!begun) {
+                staging = new StagedRestore(begin, keys.nowMs());
+            }
+            return done(begun);
+        };
+    }
+
+    @Override
+    public Task<CommandResult> batch(Batch batch) {
+        return quota -> {
+            StagedRestore staged = staged(batch.id());
+            if (staged == null) {
+                return NotRestored.NO_STAGING;
+            }
+            if (staged.has(batch)) {
+                return done(true);
+            }
+            NotRestored rejection = staged.rejection(batch);
+            if (rejection != null) {
+                return rejection;
+            }
+            staged.add(batch, keys.nowMs());
+            batch.pairs().forEach(pair -> quota.spend(Quota.KEY));
+            return done(false);
+        };
+    }
+
+    @Override
+    public Task<CommandResult> commit(Commit commit) {
+        Restored previous = last;
+        if (previous != null && previous.id.equals(commit.id())) {
+            return quota -> new Written(previous.before + 1, true, 0);
+        }
+        StagedRestore staged = staged(commit.id());
+        if (staged == null) {
+            return quota -> NotRestored.NO_STAGING;
+        }
+        return staged.isComplete() ? new Committing(staged) : quota -> NotRestored.INCOMPLETE;
+    }
+
+    /** Adds the keys that have a lease to the staged keys, and then swaps the two tables. */
+    private final class Committing implements Task<CommandResult> {
+        private final StagedRestore staged;
+        private LeaseTable.@Nullable Link link = keys.leases().linkAfter(0, new byte[0]);
+
+        Committing(StagedRestore staged) {
+            this.staged = staged;
+        }
+
+        @Override
+        public @Nullable CommandResult run(Quota quota) {
+            while (link != null) {
+                if (quota.isUsedUp()) {
+                    return null;
+                }
+                quota.spend(Quota.KEY + keep(link.key()));
+                link = keys.leases().linkAfter(link.lease(), link.key());
+            }
+            last = new Restored(staged.begin().id(), keys.revision());
+            keys.replace(staged.table());
+            staging = null;
+            return done(false);
+        }
+
+        /**
+         * Copies a key, and returns its size. Clients see the same revisions as before, so locks
+         * keep their holders and tokens.
+         */
+        private long keep(byte[] key) {
+            Item old = requireNonNull(keys.get(key));
+            long newBase = keys.revision();
+            Cell kept = Cell.of(
+                    key,
+                    old.value(),
+                    old.createRevision() - newBase,
+                    old.modRevision() - newBase,
+                    old.version(),
+                    old.lease());
+            staged.table().put(key, kept);
+            return old.bytes();
+        }
+    }
+
+    @Override
+    public Task<CommandResult> abort(Abort abort) {
+        return quota -> {
+            boolean existed = staged(abort.id()) != null;
+            if (existed) {
+                staging = null;
+            }
+            return done(existed);
+        };
+    }
+
+    private @Nullable StagedRestore staged(UUID id) {
+        return staging != null && staging.begin().id().equals(id) ? staging : null;
+    }
+
+    private Written done(boolean existed) {
+        return new Written(keys.revision(), existed, 0);
+    }
+}

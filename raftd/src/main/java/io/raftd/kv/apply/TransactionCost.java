@@ -1,0 +1,97 @@
+package io.raftd.kv.apply;
+
+import io.raftd.keys.KeyRange;
+import io.raftd.kv.command.Comparison;
+import io.raftd.kv.command.Transaction;
+import io.raftd.kv.command.TransactionOp;
+import io.raftd.kv.mvcc.KeySpace;
+import io.raftd.kv.tree.PackedCell;
+import io.raftd.work.Quota;
+import java.util.List;
+
+/**
+ * Estimates how many keys a transaction visits, without running it. Of two branches, the more
+ * expensive one counts. Work on a long value counts as several keys, as in a {@link Quota}.
+ */
+final class TransactionCost {
+    /** The keys that any transaction may visit, which takes about a second. */
+    private static final long ALLOWANCE = 2_000_000;
+
+    /** Beyond that, how often a transaction may visit each key of the store. */
+    private static final int PASSES = 4;
+
+    private final KeySpace keys;
+    private final long limit;
+
+    private TransactionCost(KeySpace keys, long limit) {
+        this.keys = keys;
+        this.limit = limit;
+    }
+
+    /**
+     * Returns whether a transaction must not be proposed. Every replica would pay for it, again at
+     * each restart, and all later writes would wait. An entry that is in the log is always applied.
+     */
+    static boolean isExcessive(Transaction transaction, KeySpace keys) {
+        long stored = keys.table().size() + keys.history().tombstones().size();
+        return exceeds(transaction, keys, ALLOWANCE + PASSES * stored);
+    }
+
+    /** Returns whether the estimate is above a limit. It stops adding as soon as it is. */
+    static boolean exceeds(Transaction transaction, KeySpace keys, long limit) {
+        return new TransactionCost(keys, limit).add(0, transaction) > limit;
+    }
+
+    /** Returns {@code before} plus the cost of an operation. */
+    private long add(long before, TransactionOp op) {
+        if (op instanceof Transaction transaction) {
+            long cost = before + 1;
+            for (int i = 0; i < transaction.comparisons().size() && cost <= limit; i++) {
+                cost += of(transaction.comparisons().get(i));
+            }
+            return Math.max(add(cost, transaction.then()), add(cost, transaction.otherwise()));
+        }
+        if (op instanceof TransactionOp.Put put) {
+            return before + 1 + keptBytes(put) / Quota.KEY;
+        }
+        if (op instanceof TransactionOp.Delete delete) {
+            return before + 1 + count(delete.keys());
+        }
+        return before + 1 + of((TransactionOp.Range) op);
+    }
+
+    private long add(long before, List<TransactionOp> branch) {
+        long cost = before;
+        for (int i = 0; i < branch.size() && cost <= limit; i++) {
+            cost = add(cost, branch.get(i));
+        }
+        return cost;
+    }
+
+    private long of(Comparison comparison) {
+        return 1 + count(comparison.keys()) * (1 + comparison.value().length / Quota.KEY);
+    }
+
+    /** A put that keeps the value hashes it again. */
+    private long keptBytes(TransactionOp.Put put) {
+        PackedCell kept = put.value() == null ? keys.table().tree().find(put.key()) : null;
+        return kept == null ? 0 : kept.valueLength();
+    }
+
+    /** At an old revision, even a count may visit every key and every tombstone of the range. */
+    private long of(TransactionOp.Range range) {
+        if (range.revision() != 0) {
+            return count(range.keys()) + keys.history().tombstones().count(range.keys());
+        }
+        // All reads together stop at the size limit of a result, so each counts only up to the size
+        // at which the transaction is applied in slices.
+        long returned = range.detail() == TransactionOp.Detail.NONE
+                ? 0
+                : Math.min(count(range.keys()), KeySpace.SMALL_REVISION);
+        return range.limit() == 0 ? returned : Math.min(returned, range.limit());
+    }
+
+    private long count(KeyRange range) {
+        return range.isSingle() ? 0 : keys.table().tree().count(range);
+    }
+}

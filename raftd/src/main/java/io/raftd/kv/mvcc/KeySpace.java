@@ -1,0 +1,260 @@
+package io.raftd.kv.mvcc;
+
+import io.raftd.kv.command.Declined;
+import io.raftd.kv.command.Declined.Cause;
+import io.raftd.kv.command.Item;
+import io.raftd.kv.tree.Cell;
+import io.raftd.kv.tree.StateHash;
+import io.raftd.work.Quota;
+import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys with their revisions. Each write also goes into the history, and moves the key to its
+ * new lease. The writes between two calls of {@link #endRevision} share one revision.
+ *
+ * <p>A large revision is written over several turns. Its writer calls {@link #hideChanges} first.
+ * Until the revision ends, readers get the state from before it ({@link #visible}).
+ */
+public final class KeySpace {
+    /** A revision that visits more keys than this is written in slices. */
+    public static final int SMALL_REVISION = 256;
+
+    private KeyTable table;
+    private LeaseTable leases;
+    private History history;
+
+    /** The revision just before the last restore, or 0. Cells count their revisions from here. */
+    private long base;
+
+    private long revision;
+
+    /** The index of the entry that is being applied, or was applied last. */
+    private long index;
+
+    /** The cluster time of that entry. */
+    private long nowMs;
+
+    /** Whether a key has changed since the last {@link #endRevision}. */
+    private boolean changing;
+
+    /** The leases that have lost a key in the current revision. */
+    private final ArrayDeque<Long> shrunk = new ArrayDeque<>();
+
+    /** What readers see while a large revision is being written. */
+    private @Nullable KeySpace beforeChanges;
+
+    public KeySpace() {
+        this(new KeyTable(), new LeaseTable(0, 0), new History(0, 0), 0, 0);
+    }
+
+    public KeySpace(KeyTable table, LeaseTable leases, History history, long base, long revision) {
+        this.table = table;
+        this.leases = leases;
+        this.history = history;
+        this.base = base;
+        this.revision = revision;
+    }
+
+    /** Returns an independent copy in O(1). */
+    public KeySpace fork() {
+        return copy(table.fork(), history.fork());
+    }
+
+    private KeySpace copy(KeyTable tableCopy, History historyCopy) {
+        KeySpace copy = new KeySpace(tableCopy, leases.fork(), historyCopy, base, revision);
+        copy.advance(index, nowMs);
+        return copy;
+    }
+
+    public KeyTable table() {
+        return table;
+    }
+
+    public LeaseTable leases() {
+        return leases;
+    }
+
+    public History history() {
+        return history;
+    }
+
+    public long base() {
+        return base;
+    }
+
+    public long revision() {
+        return revision;
+    }
+
+    public long index() {
+        return index;
+    }
+
+    public long nowMs() {
+        return nowMs;
+    }
+
+    /** Returns whether the store keeps leases and a history, as it does from feature level 2 on. */
+    public boolean keepsHistory() {
+        return history.limit() > 0;
+    }
+
+    /** Returns the revision from which every replica has every change. */
+    public long oldestRevision() {
+        return keepsHistory() ? history.oldest() : revision + 1;
+    }
+
+    /** Returns the revision from which this replica has every change. */
+    long oldestReadable() {
+        return keepsHistory() ? history.oldestReadable() : revision + 1;
+    }
+
+    /** Returns the sum of the hashes of the keys, the leases and the history. */
+    public long digest() {
+        return table.digest() + (keepsHistory() ? leases.digest() + history.digest() : 0);
+    }
+
+    /** Returns a new lease id. The id is the same on every replica. */
+    public long unusedLeaseId() {
+        return leases.unusedId(new StateHash(index).add(nowMs).add(revision).add(leases.digest()));
+    }
+
+    public @Nullable Item get(byte[] key) {
+        return at(0).get(key);
+    }
+
+    /** Returns the keys at a revision that the history covers, or at the newest if it is 0. */
+    public KeysAt at(long wanted) {
+        return wanted == 0 || wanted == revision
+                ? new KeysAt(revision, table.tree(), base, null)
+                : new KeysAt(wanted, table.tree(), base, history);
+    }
+
+    /** Returns why a read at a revision fails if the history starts at {@code oldest}, or null. */
+    public @Nullable Declined check(long wanted, long oldest) {
+        if (wanted > revision) {
+            return new Declined(Cause.FUTURE_REVISION, revision);
+        }
+        long least = Math.min(oldest, revision);
+        return wanted != 0 && wanted < least ? new Declined(Cause.COMPACTED, least) : null;
+    }
+
+    /** Sets the index and the cluster time of the entry that is being applied. */
+    public void advance(long toIndex, long toMs) {
+        index = toIndex;
+        nowMs = toMs;
+    }
+
+    /**
+     * Starts to keep leases and a history. This takes a revision, so that an empty store is at
+     * revision 1, as in etcd.
+     */
+    public void startHistory(long term) {
+        revision++;
+        leases = new LeaseTable(term, 0);
+        history = history.successor(revision == 1 ? 0 : revision);
+        history.setLimit(History.INITIAL_LIMIT);
+    }
+
+    /** Skips revisions, empties the history and renews all leases, for use in a new cluster. */
+    public void restart(long skipped) {
+        revision += skipped;
+        history = history.successor(revision);
+        leases.renewAll();
+    }
+
+    /** Replaces all keys in one revision, and empties the history. */
+    public void replace(KeyTable restored) {
+        table.tree().discard(table.bytes());
+        table = restored;
+        base = revision++;
+        history = history.successor(revision + 1);
+    }
+
+    /** Lets go of all data. What the open views hold is charged to them. */
+    public void discard() {
+        table.tree().discard(table.bytes());
+        table = new KeyTable();
+        leases = new LeaseTable(0, 0);
+        history = history.successor(history.oldest());
+    }
+
+    /** Writes a key. {@code lease} is the id of an existing lease, or 0. */
+    public void put(byte[] key, byte[] value, long lease) {
+        beginRevision();
+        long now = revision - base;
+        table.update(key, old -> {
+            Cell cell = old == null
+                    ? Cell.of(key, value, now, now, 1, lease)
+                    : Cell.of(key, value, old.createRevision(), now, old.version() + 1, lease);
+            return keepsHistory() ? record(key, old, cell.at(history.end())) : cell;
+        });
+    }
+
+    /** Deletes a key, and returns whether it existed. */
+    public boolean delete(byte[] key) {
+        if (table.tree().find(key) == null) {
+            return false;
+        }
+        beginRevision();
+        table.update(key, old -> keepsHistory() ? record(key, old, null) : null);
+        return true;
+    }
+
+    private void beginRevision() {
+        revision += changing ? 0 : 1;
+        changing = true;
+    }
+
+    /** Records a change, and returns {@code after}. */
+    private @Nullable Cell record(byte[] key, @Nullable Cell before, @Nullable Cell after) {
+        long oldLease = before == null ? 0 : before.lease();
+        long newLease = after == null ? 0 : after.lease();
+        if (oldLease != newLease) {
+            leases.move(key, oldLease, newLease);
+            if (oldLease != 0) {
+                shrunk.add(oldLease);
+            }
+        }
+        history.add(key, revision, nowMs, before, after);
+        return after;
+    }
+
+    /** Returns the state that readers may see. */
+    public KeySpace visible() {
+        return beforeChanges == null ? this : beforeChanges;
+    }
+
+    /** Hides the coming revision from readers until it ends, so that its writer can pause. */
+    public void hideChanges() {
+        beforeChanges = copy(table.pin(), history.pin());
+    }
+
+    /** Returns whether a writer must pause. It never does where readers would see half a write. */
+    public boolean mustPause(Quota quota) {
+        return quota.isUsedUp() && (!changing || beforeChanges != null);
+    }
+
+    /**
+     * Ends the current revision and shows it to readers. Returns false if this has paused, and must
+     * be called again.
+     */
+    public boolean endRevision(Quota quota) {
+        while (!shrunk.isEmpty()) {
+            if (mustPause(quota)) {
+                return false;
+            }
+            quota.spend(Quota.KEY);
+            leases.removeIfUnused(shrunk.remove());
+        }
+        changing = false;
+        history.trim();
+        if (beforeChanges != null) {
+            beforeChanges.table.tree().unpin();
+            beforeChanges.history.unpin();
+            beforeChanges = null;
+        }
+        return true;
+    }
+}

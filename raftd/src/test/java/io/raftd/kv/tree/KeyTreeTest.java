@@ -1,0 +1,128 @@
+package io.raftd.kv.tree;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.keys.KeyRange;
+import io.raftd.kv.command.Command;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Compares the packed tree, and copies of it, with a sorted map. */
+class KeyTreeTest {
+    private static final KeyRange ALL = KeyRange.prefix(new byte[0]);
+
+    private record Copy(KeyTree tree, NavigableMap<byte[], Cell> model, boolean pinned) {}
+
+    /** Long keys leave room for few records in a page, so that the tree gets three levels deep. */
+    private static byte[] key(int number) {
+        byte[] key = new byte[number % 7 == 0 ? Command.MAX_KEY_BYTES : 24 + number % 300];
+        // Neighbours share prefixes of several lengths, and some differ only in their length.
+        key[0] = (byte) (number >> 9 << 5);
+        key[10] = (byte) (number >> 5 << 4);
+        key[23] = (byte) (number >> 2 << 5);
+        return key;
+    }
+
+    private static Cell cell(byte[] key, SplittableRandom random, long revision) {
+        byte[] value = new byte[random.nextInt(random.nextBoolean() ? 50 : 4000)];
+        random.nextBytes(value);
+        return Cell.of(key, value, revision, revision, 1, 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void agreesWithSortedMapWhileItGrowsAndShrinks(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        KeyTree tree = new KeyTree();
+        NavigableMap<byte[], Cell> model = new TreeMap<>(Arrays::compareUnsigned);
+        List<Copy> copies = new ArrayList<>();
+        for (int step = 1; step <= 45_000; step++) {
+            byte[] key = key(random.nextInt(4000));
+            boolean growing = step / 15_000 != 1;
+            if (random.nextInt(100) < (growing ? 90 : 1)) {
+                Cell cell = cell(key, random, step);
+                tree.put(key, cell);
+                model.put(key, cell);
+            } else {
+                tree.remove(key);
+                model.remove(key);
+            }
+            if (step % 1000 == 0) {
+                boolean pinned = random.nextInt(8) > 0;
+                copies.add(
+                        new Copy(pinned ? tree.pin() : tree.fork(), new TreeMap<>(model), pinned));
+                while (copies.size() > random.nextInt(4)) {
+                    Copy copy = copies.remove(random.nextInt(copies.size()));
+                    compare(copy.tree, copy.model, ALL, Long.MIN_VALUE);
+                    if (copy.pinned) {
+                        copy.tree.unpin();
+                    }
+                }
+                KeyRange range = new KeyRange(key, key(random.nextInt(4000)));
+                compare(tree, model, range, step - random.nextInt(300));
+            }
+        }
+        List.copyOf(model.keySet()).forEach(tree::remove);
+        assertThat(tree.size()).isZero();
+        assertThat(tree.cursor().isValid()).isFalse();
+    }
+
+    private static void compare(
+            KeyTree tree, NavigableMap<byte[], Cell> model, KeyRange range, long createdAfter) {
+        List<Long> found = new ArrayList<>();
+        for (TreeCursor at = tree.cursor(range, createdAfter); at.isValid(); at.next()) {
+            PackedCell cell = at.cell();
+            long created = cell.createRevision();
+            if (created > createdAfter) {
+                found.add(Cell.of(at.key(), cell.unpack().value(), created, created, 1, 0)
+                        .hash());
+            }
+        }
+        List<Cell> expected = model.entrySet().stream()
+                .filter(entry -> range.contains(entry.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+        assertThat(tree.count(range)).isEqualTo(expected.size());
+        assertThat(found)
+                .isEqualTo(expected.stream()
+                        .filter(cell -> cell.createRevision() > createdAfter)
+                        .map(Cell::hash)
+                        .toList());
+    }
+
+    @Test
+    void pageChangesInPlaceOnceItsPinIsClosed() {
+        byte[] key = key(1);
+        KeyTree tree = new KeyTree();
+        tree.put(key, Cell.restored(key, new byte[100]));
+        byte[] page = requireNonNull(tree.find(key)).bytes();
+        tree.pin().unpin();
+        tree.put(key, Cell.restored(key, new byte[100]));
+        assertThat(requireNonNull(tree.find(key)).bytes() == page).isTrue();
+    }
+
+    @Test
+    void pinIsChargedOnlyForWhatItHolds() {
+        byte[] key = key(1);
+        KeyTree tree = new KeyTree();
+        tree.put(key, Cell.restored(key, new byte[100_000]));
+        tree.put(key(2), Cell.restored(key(2), new byte[100_000]));
+        KeyTree pinned = tree.pin();
+        assertThat(pinned.retainedBytes()).isZero();
+        for (int i = 0; i < 100; i++) {
+            KeyTree later = tree.pin();
+            tree.put(key, Cell.restored(key, new byte[100_000]));
+            later.unpin();
+        }
+        assertThat(pinned.retainedBytes()).isBetween(100_000L, 101_000L);
+    }
+}
