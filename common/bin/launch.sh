@@ -198,7 +198,8 @@ size_heap() {
 # From 1 GiB on, G1 replaces the serial collector, whose full collection would come close to an
 # election timeout. A small young generation bounds the other pauses, even while a snapshot makes
 # every write copy a page. The regions are large, because an object of half a region or more
-# occupies whole regions. An idle node returns unused memory every five minutes.
+# occupies whole regions. An idle node returns unused memory every five minutes. G1 would grow the
+# heap to make young collections rarer, which cannot work here; GCTimeRatio=1 stops that.
 raftd_collector=$collector
 fit_collector_to_heap() {
     case ${heap_size%[gGmM]} in '' | 0* | *[!0-9]*) return 0 ;; esac
@@ -210,7 +211,7 @@ fit_collector_to_heap() {
     case $operator_names in *' Xmn'* | *'NewRatio '* | *'NewSize '*) return 0 ;; esac
     [ "$mib" -ge 1024 ] || return 0
     raftd_collector="-XX:+UseG1GC -XX:G1HeapRegionSize=8m -XX:G1PeriodicGCInterval=300000"
-    generations=-XX:MaxNewSize=48m
+    generations="-XX:MaxNewSize=48m -XX:GCTimeRatio=1"
 }
 [ -z "${starts_node-}" ] || size_heap
 [ -z "$collector" ] || fit_collector_to_heap
@@ -289,7 +290,8 @@ choose_flags() {
     [ "$major" -le 25 ] || flags=-XX:+IgnoreUnrecognizedVMOptions
     for flag; do
         name_of "$flag"
-        case $operator_names in
+        case $name$operator_names in
+        Unlock*) flags="$flags $flag" ;; # must precede the flags that it unlocks
         *" $name "*) ;;
         *) flags="$flags $flag" ;;
         esac

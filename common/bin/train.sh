@@ -11,6 +11,9 @@ export RAFTCTL_TLS=off RAFTCTL_CONTEXT=none
 export RAFTCTL_CONFIG="$scripts/training-contexts.toml"
 export RAFTCTL_NODE_FILES="$scripts/training-node.toml"
 
+# A cache must hold no machine code, because it may be used on an older processor than this one.
+aot_flags="-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching"
+
 daemons='' with_nodes=1
 stop_nodes() {
     for pid in $daemons; do
@@ -45,7 +48,7 @@ recording() {
 run_raftd() {
     class_path raftd
     trim_native_heap
-    [ "$major" -lt 25 ] || raftd_flags="$unsafe_flags $raftd_flags"
+    [ "$major" -lt 25 ] || raftd_flags="$unsafe_flags $raftd_flags $aot_flags"
     flag=$1 && shift
     exec "$java_home/bin/java" ${flag:+"$flag"} $raftd_flags io.raftd.Main "$@"
 } </dev/null >>"$work/log" 2>&1
@@ -55,7 +58,7 @@ run_raftd() {
 # shellcheck disable=SC2086 # word splitting is intended
 run_raftctl() (
     class_path raftctl
-    [ "$major" -lt 25 ] || raftctl_flags="$raftctl_flags -XX:-AOTRecordTraining"
+    [ "$major" -lt 25 ] || raftctl_flags="$raftctl_flags $aot_flags -XX:-AOTRecordTraining"
     flag=$1 && shift
     exec "$java_home/bin/java" ${flag:+"$flag"} $raftctl_flags io.raftctl.Main "$@"
 ) </dev/null >>"$work/log" 2>&1

@@ -29,8 +29,11 @@ metadata:
 spec:
   serviceName: raftd
   replicas: 3
-  # The first pod cannot become ready alone. Updates still replace one pod at a time.
+  # The first pod cannot become ready alone.
   podManagementPolicy: Parallel
+  # A rolling update would delete a pod even while another is down, and so lose the quorum.
+  # After a change, run: raftctl restart -- kubectl delete pod {id}
+  updateStrategy: {type: OnDelete}
   selector:
     matchLabels: {app: raftd}
   template:

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -116,6 +117,24 @@ class ArchivesIT {
         assertThat(createForAllUsers()).exists();
 
         assertThat(networks).doesNotExist();
+    }
+
+    @Test
+    void cachesHoldNoCodeForThisProcessor() throws Exception {
+        checkout.java("jvm/other", "25", """
+                case $1 in
+                -XX:AOTCacheOutput=*) echo "$*" >"${1#*=}" ;;
+                *) echo "${1#*=}" ;;
+                esac""");
+
+        assertThat(checkout.run("common/bin/cache", cache.toString()).exit()).isZero();
+
+        for (String program : List.of(CTL, DAEMON)) {
+            assertThat(Path.of(checkout.run(program).out().strip()))
+                    .content()
+                    .containsSubsequence(
+                            "+UnlockDiagnostic", "-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching");
+        }
     }
 
     /**

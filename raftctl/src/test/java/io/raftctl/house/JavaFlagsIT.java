@@ -172,6 +172,7 @@ class JavaFlagsIT {
                 .filteredOn(flag -> flag.endsWith("GC"))
                 .containsExactly("-XX:+Use" + collector + "GC");
         assertThat(flags.contains("-XX:MaxNewSize=48m")).isEqualTo(capped);
+        assertThat(flags.contains("-XX:GCTimeRatio=1")).isEqualTo(capped);
     }
 
     /**
@@ -244,6 +245,14 @@ class JavaFlagsIT {
         assertThat(flags(DAEMON))
                 .filteredOn(f -> f.startsWith("-Xmx"))
                 .containsExactly("-Xmx" + heap);
+    }
+
+    @Test
+    void operatorMayUnlockFlagsToo() throws Exception {
+        checkout.java("jvm/a", "17", STRICT.formatted("unknown"));
+        checkout.with("RAFTCTL_JAVA_OPTS", "-XX:+UnlockDiagnosticVMOptions");
+
+        assertThat(flags(CTL)).contains("-XX:ArchiveRelocationMode=0");
     }
 
     private List<String> flags(String program) throws Exception {

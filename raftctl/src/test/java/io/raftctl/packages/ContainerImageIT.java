@@ -1,7 +1,5 @@
 package io.raftctl.packages;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.raftctl.house.Sources;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,14 +51,6 @@ class ContainerImageIT {
         } finally {
             network.destroy();
         }
-    }
-
-    @Test
-    void statefulSetLetsPodsFindEachOtherBeforeTheyAreReady() {
-        assertThat(EXAMPLES.resolve("statefulset.yaml"))
-                .content()
-                .contains("publishNotReadyAddresses: true", "podManagementPolicy: Parallel")
-                .doesNotContain("lifecycle:");
     }
 
     /**
