@@ -44,7 +44,7 @@ final class StreamedWatch implements Watcher {
     private final boolean previous;
     private final boolean fragments;
     private final boolean progress;
-    private final Runnable ended;
+    private final WatchStream stream;
     private @Nullable Watch watch;
 
     /** Whether the client has got a fragment, and waits for the rest of its revision. */
@@ -52,10 +52,10 @@ final class StreamedWatch implements Watcher {
 
     private long sentAt = System.nanoTime();
 
-    StreamedWatch(EtcdCall call, long id, WatchCreateRequest request, Runnable ended) {
+    StreamedWatch(EtcdCall call, long id, WatchCreateRequest request, WatchStream stream) {
         this.call = call;
         this.id = id;
-        this.ended = ended;
+        this.stream = stream;
         start = request.getStartRevision();
         encoding = new Encoding(
                 !request.getFiltersList().contains(FilterType.NOPUT),
@@ -70,8 +70,16 @@ final class StreamedWatch implements Watcher {
         watch = feed.open(keys, from, previous, this);
     }
 
-    boolean isWithinRevision() {
+    @Override
+    public boolean holdsFeed() {
         return withinRevision;
+    }
+
+    private void setWithinRevision(boolean within) {
+        if (within != withinRevision) {
+            withinRevision = within;
+            stream.setBetweenFragments(within);
+        }
     }
 
     void close() {
@@ -108,11 +116,12 @@ final class StreamedWatch implements Watcher {
     public void changes(WatchPage page) {
         SharedElements events = page.encoded(encoding);
         if (!events.isEmpty() || withinRevision && !page.isFragment()) {
-            withinRevision = page.isFragment();
+            setWithinRevision(page.isFragment());
+            long revision = page.through() + (withinRevision ? 1 : 0);
             sentAt = System.nanoTime();
             call.rpc()
                     .send(
-                            head().setFragment(withinRevision).build(),
+                            head(revision).setFragment(withinRevision).build(),
                             WatchResponse.EVENTS_FIELD_NUMBER,
                             events);
         }
@@ -122,7 +131,7 @@ final class StreamedWatch implements Watcher {
     public boolean takeWhole(LargeRevision revision) {
         if (!fragments) {
             // If the filters leave no event, the client takes the header's revision for progress.
-            WatchResponse.Builder head = head().setHeader(call.header(revision.revision()));
+            WatchResponse.Builder head = head(revision.revision());
             sentAt = System.nanoTime();
             call.rpc()
                     .send(
@@ -135,13 +144,15 @@ final class StreamedWatch implements Watcher {
         return !fragments;
     }
 
-    private WatchResponse.Builder head() {
-        return WatchResponse.newBuilder().setHeader(call.backend().header()).setWatchId(id);
+    /** Clients resume after the revision in the header, so it must not pass an unsent event. */
+    private WatchResponse.Builder head(long revision) {
+        return WatchResponse.newBuilder().setHeader(call.header(revision)).setWatchId(id);
     }
 
     @Override
     public void compacted(long oldest) {
-        ended.run();
+        setWithinRevision(false);
+        stream.ended(id);
         send(
                 WatchResponse.newBuilder().setCanceled(true).setCompactRevision(oldest),
                 call.backend().revision());

@@ -50,6 +50,7 @@ final class WatchStream implements RpcListener {
 
     private final Future<?> ticking;
     private long nextId;
+    private boolean betweenFragments;
 
     /**
      * The revision that the answer to a progress request must reach, or 0 if no such request is
@@ -116,7 +117,7 @@ final class WatchStream implements RpcListener {
         } else {
             long id = request.getWatchId() == 0 ? unusedId() : request.getWatchId();
             long bytes = Pools.watchBytes(span);
-            StreamedWatch watch = new StreamedWatch(call, id, request, () -> ended(id));
+            StreamedWatch watch = new StreamedWatch(call, id, request, this);
             if (!call.watchMemory().take(bytes)) {
                 refuse("raftd: " + call.watchMemory().refusal());
             } else {
@@ -128,7 +129,17 @@ final class WatchStream implements RpcListener {
         }
     }
 
-    private void ended(long id) {
+    /**
+     * Reserves the stream for the rest of a response, or frees it. etcd's Go client assembles one
+     * response at a time, and loses events if anything comes between its fragments.
+     */
+    void setBetweenFragments(boolean between) {
+        betweenFragments = between;
+        call.rpc().pauseInput(between);
+    }
+
+    /** Forgets a watch that a compaction has ended. */
+    void ended(long id) {
         forget(id);
         compacted.add(id);
         if (compacted.size() > MAX_COMPACTED) {
@@ -193,7 +204,7 @@ final class WatchStream implements RpcListener {
                 watches.values().stream().mapToLong(StreamedWatch::through).summaryStatistics();
         if (through.getMin() >= progressDue
                 && through.getMin() == through.getMax()
-                && watches.values().stream().noneMatch(StreamedWatch::isWithinRevision)
+                && !betweenFragments
                 && call.rpc().hasRoom(0)) {
             progressDue = 0;
             call.rpc()
@@ -206,13 +217,15 @@ final class WatchStream implements RpcListener {
     }
 
     private void notifyProgress() {
-        long now = System.nanoTime();
-        watches.values().forEach(watch -> watch.notifyProgress(now));
+        if (!betweenFragments) {
+            long now = System.nanoTime();
+            watches.values().forEach(watch -> watch.notifyProgress(now));
+        }
     }
 
     @Override
     public void onRoom() {
-        call.rpc().pauseInput(false);
+        call.rpc().pauseInput(betweenFragments);
         feed.resume();
     }
 

@@ -28,11 +28,6 @@ final class HistoryScan {
         next = Position.startOf(from);
     }
 
-    /** Returns the oldest revision that the scan still needs. */
-    long needs() {
-        return next.revision();
-    }
-
     /** Continues until the quota is used up. Returns whether the scan is complete. */
     boolean advance(HistoryView history, Quota quota) {
         if (next.revision() < history.oldestRevision()) {

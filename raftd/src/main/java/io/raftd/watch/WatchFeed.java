@@ -3,15 +3,15 @@ package io.raftd.watch;
 import io.raftd.keys.KeyRange;
 import io.raftd.work.Job;
 import io.raftd.work.Quota;
-
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The watches that share one way to a client, such as a connection or a stream. While that way has
- * room, the watches that are behind take turns, a page each.
+ * room, the watches that are behind take turns, a page each, unless one {@link Watcher#holdsFeed}.
  */
 public final class WatchFeed {
     private final Watches watches;
@@ -19,6 +19,9 @@ public final class WatchFeed {
     private final BooleanSupplier hasRoom;
     private final Set<Watch> behind = new LinkedHashSet<>();
     private boolean submitted;
+
+    /** The watch that has had the last turn, if it keeps the next one too. */
+    private @Nullable Watch holder;
 
     /** Whether the feed has found room since {@link #isStalled} last looked. */
     private boolean moved;
@@ -57,6 +60,7 @@ public final class WatchFeed {
 
     void remove(Watch watch) {
         behind.remove(watch);
+        holder = holder == watch ? null : holder;
     }
 
     /** Returns whether the client has had no room for this long. Call this regularly. */
@@ -74,9 +78,10 @@ public final class WatchFeed {
             if (quota.isUsedUp()) {
                 return true;
             }
-            Watch first = behind.iterator().next();
+            Watch first = holder == null ? behind.iterator().next() : holder;
             behind.remove(first);
             watches.deliverPage(first, quota);
+            holder = first.watcher.holdsFeed() && behind.contains(first) ? first : null;
             quota.spend(4L * Quota.KEY);
         }
         submitted = false;

@@ -2,7 +2,6 @@ package io.raftd.watch;
 
 import io.raftd.keys.KeyRange;
 import java.util.LinkedHashSet;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A range of keys that is shared by all watches on exactly that range. */
@@ -10,7 +9,7 @@ final class WatchedRange {
     final KeyRange keys;
 
     /** The watches that have delivered everything, and wait for the next change. */
-    final Set<Watch> idle = new LinkedHashSet<>();
+    final LinkedHashSet<Watch> idle = new LinkedHashSet<>();
 
     /** The number of watches on this range. */
     int watches;

@@ -13,6 +13,11 @@ public interface Watcher {
         return false;
     }
 
+    /** Returns whether the other watches of the feed must wait for this watcher's next fragment. */
+    default boolean holdsFeed() {
+        return false;
+    }
+
     /** Reports that the watch has ended, because the changes before {@code oldest} are gone. */
     void compacted(long oldest);
 

@@ -11,7 +11,7 @@ import io.raftd.work.Quota;
 import io.raftd.work.Scheduler;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -35,17 +35,20 @@ public final class Watches {
 
     private final LocalStore store;
     private final Lane lane;
+    private final Lane reviews;
     private final WatchFeed internal;
     private final WatchIndex index = new WatchIndex();
 
     /** The watches that are not idle. */
-    private final Set<Watch> unsettled = new LinkedHashSet<>();
+    private final LinkedHashSet<Watch> unsettled = new LinkedHashSet<>();
 
     /** The watches that start in the past, and wait for the next scan of it. */
     private Set<Watch> resuming = new LinkedHashSet<>();
 
     private boolean scanningPast;
     private @Nullable HistoryScan scan;
+    private @Nullable Waking waking;
+    private @Nullable Review review;
 
     /** The revision up to which the new changes have been scanned. */
     private long scanned;
@@ -60,6 +63,7 @@ public final class Watches {
         this.store = store;
         pages = new PageCache(store);
         lane = scheduler.lane();
+        reviews = scheduler.lane();
         internal = feed(scheduler.lane()::submit, () -> true);
     }
 
@@ -84,6 +88,7 @@ public final class Watches {
         if (size++ == 0) {
             scanned = reader.revision();
             scan = null;
+            waking = null;
         }
         WatchedRange range = index.add(new WatchedRange(keys));
         range.watches++;
@@ -156,10 +161,13 @@ public final class Watches {
         HistoryScan current =
                 scan == null ? new HistoryScan(index, scanned + 1, reader.revision()) : scan;
         scan = current;
-        if (advance(current, new Quota(SCAN_WORK))) {
+        if (waking == null && advance(current, new Quota(SCAN_WORK))) {
+            waking = new Waking(current);
+        }
+        if (waking != null && waking.advance(new Quota(SCAN_WORK))) {
             scan = null;
+            waking = null;
             scanned = current.through;
-            current.spans().forEach(this::wake);
         }
         return scanned < reader.revision();
     }
@@ -170,15 +178,36 @@ public final class Watches {
         }
     }
 
-    private void wake(WatchedRange range, HistoryScan.Span span) {
-        range.lastChange = span.last();
-        for (Iterator<Watch> idle = range.idle.iterator(); idle.hasNext(); ) {
-            Watch watch = idle.next();
-            if (!watch.next.isAfter(span.last())) {
-                idle.remove();
-                watch.next = watch.next.atLeast(span.first());
-                fallBehind(watch);
+    /** Wakes the idle watches of the ranges in which a finished scan has found changes. */
+    private final class Waking {
+        private final Iterator<Map.Entry<WatchedRange, HistoryScan.Span>> changed;
+        private @Nullable Round round;
+
+        Waking(HistoryScan finished) {
+            changed = finished.spans().entrySet().iterator();
+        }
+
+        /** Continues until the quota is used up. Returns whether all are awake. */
+        boolean advance(Quota quota) {
+            while (!quota.isUsedUp() && (round == null || round.advance(quota))) {
+                if (!changed.hasNext()) {
+                    return true;
+                }
+                var next = changed.next();
+                HistoryScan.Span span = next.getValue();
+                next.getKey().lastChange = span.last();
+                round = new Round(next.getKey().idle, watch -> wake(watch, span));
+                quota.spend(Quota.KEY / 4);
             }
+            return false;
+        }
+    }
+
+    private void wake(Watch watch, HistoryScan.Span span) {
+        if (!watch.next.isAfter(span.last())) {
+            watch.range.idle.remove(watch);
+            watch.next = watch.next.atLeast(span.first());
+            fallBehind(watch);
         }
     }
 
@@ -232,9 +261,12 @@ public final class Watches {
     }
 
     private void unsettle(Watch watch) {
-        unsettled.add(watch);
+        boolean added = unsettled.add(watch);
         if (!watch.refused) {
             held = Math.min(held, watch.next.revision());
+            if (review != null && added) {
+                review.hold(watch.next.revision());
+            }
         }
     }
 
@@ -267,9 +299,7 @@ public final class Watches {
 
     /** Returns the oldest revision that the node should keep for the watches. */
     public long oldestNeeded() {
-        return size == 0
-                ? Long.MAX_VALUE
-                : Math.min(held, scan == null ? scanned + 1 : scan.needs());
+        return size == 0 ? Long.MAX_VALUE : Math.min(held, scanned + 1);
     }
 
     /**
@@ -278,19 +308,49 @@ public final class Watches {
      * @param memoryIsShort whether to give up all that the node keeps only for watches
      */
     public void review(long now, boolean memoryIsShort) {
-        StoreReader reader = store.reader();
-        long oldest = memoryIsShort ? reader.oldestRevision() : reader.oldestRetained();
-        held = Long.MAX_VALUE;
-        for (Watch watch : List.copyOf(unsettled)) {
+        if (review == null) {
+            Review started = new Review(now, memoryIsShort);
+            review = started;
+            if (started.run(new Quota(SCAN_WORK))) {
+                reviews.submit(started);
+            }
+        }
+    }
+
+    /** One look at each unsettled watch. The history stays held as before until it is complete. */
+    private final class Review implements Job {
+        private final Round round = new Round(unsettled, this::visit);
+        private final long now;
+        private final long compacted = store.reader().oldestRevision();
+        private final long oldest;
+        private long oldestHeld = Long.MAX_VALUE;
+
+        Review(long now, boolean memoryIsShort) {
+            this.now = now;
+            oldest = memoryIsShort ? compacted : store.reader().oldestRetained();
+        }
+
+        @Override
+        public boolean run(Quota quota) {
+            if (!round.advance(quota)) {
+                return true;
+            }
+            held = oldestHeld;
+            review = null;
+            return false;
+        }
+
+        void hold(long revision) {
+            oldestHeld = Math.min(oldestHeld, revision);
+        }
+
+        private void visit(Watch watch) {
             long needed = watch.next.revision();
             boolean stalled = watch.state == State.BEHIND
                     && watch.feed.isStalled(now, watch.withinRevision ? LONG_STALL_NS : STALL_NS);
             if (needed >= oldest && !stalled && !watch.refused) {
-                held = Math.min(held, needed);
-            } else if (needed < reader.oldestRevision()
-                    && stalled
-                    && !watch.refused
-                    && !watch.overtaken) {
+                hold(needed);
+            } else if (needed < compacted && stalled && !watch.refused && !watch.overtaken) {
                 watch.overtaken = true;
                 cancelled++;
                 watch.watcher.overtaken();

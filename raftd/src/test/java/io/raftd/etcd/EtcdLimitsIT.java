@@ -21,6 +21,7 @@ import io.raftd.etcd.wire.StatusResponse;
 import io.raftd.etcd.wire.TxnRequest;
 import io.raftd.etcd.wire.TxnResponse;
 import io.raftd.etcd.wire.WatchCreateRequest;
+import io.raftd.etcd.wire.WatchRequest;
 import io.raftd.etcd.wire.WatchResponse;
 import io.raftd.fixture.DaemonProcess;
 import io.raftd.fixture.EtcdTestClient;
@@ -83,7 +84,9 @@ class EtcdLimitsIT {
                 client.put("big/" + (char) ('a' + i), VALUE_BYTES + i);
             }
             rangesSpanPages(client);
+            headersOfAReplayFollowItsEvents(client);
             deletionReturnsAllItems(client);
+            nothingComesBetweenFragments(client);
             long revision = client.put("other", 1);
             WatchResponse progress = next(silent);
             while (progress.getHeader().getRevision() < revision) {
@@ -183,5 +186,49 @@ class EtcdLimitsIT {
             more = fragment.getFragment();
         }
         assertThat(numbers(seen)).isEqualTo(first(KEYS - 1));
+    }
+
+    private static void headersOfAReplayFollowItsEvents(EtcdTestClient client) throws Exception {
+        try (var watch =
+                client.watch("big/", WatchCreateRequest.newBuilder().setStartRevision(1))) {
+            for (int i = 0; i < KEYS; i++) {
+                WatchResponse response = next(watch);
+                assertThat(response.getEventsList())
+                        .extracting(event -> event.getKv().getModRevision())
+                        .containsExactly(response.getHeader().getRevision());
+            }
+        }
+    }
+
+    /** The revision is larger than the stream's buffers, so requests arrive while it is sent. */
+    private static void nothingComesBetweenFragments(EtcdTestClient client) throws Exception {
+        int keys = 40;
+        for (int i = 0; i < keys; i++) {
+            client.put("part/" + i, VALUE_BYTES);
+        }
+        WatchRequest another = WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(copyFromUtf8("part/9")))
+                .build();
+        try (var stream = client.watch(
+                "part/", WatchCreateRequest.newBuilder().setPrevKv(true).setFragment(true))) {
+            stream.send(another);
+            assertThat(next(stream).getCreated()).isTrue();
+            long revision = client.delete(DeleteRangeRequest.newBuilder()
+                            .setKey(copyFromUtf8("part/"))
+                            .setRangeEnd(copyFromUtf8("part0"))
+                            .build())
+                    .getHeader()
+                    .getRevision();
+            assertThat(next(stream).getFragment()).isTrue();
+            stream.send(another);
+            for (int i = 2; i <= keys; i++) {
+                WatchResponse fragment = next(stream);
+                assertThat(fragment.getWatchId()).isZero();
+                assertThat(fragment.getFragment()).isEqualTo(i < keys);
+                assertThat(fragment.getHeader().getRevision()).isEqualTo(revision);
+            }
+            assertThat(List.of(next(stream).getWatchId(), next(stream).getWatchId()))
+                    .containsExactlyInAnyOrder(1L, 2L);
+        }
     }
 }

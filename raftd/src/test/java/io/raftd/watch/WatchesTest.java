@@ -203,6 +203,34 @@ class WatchesTest {
     }
 
     @Test
+    void crowdIsWokenAndReviewedInSlices() {
+        List<Recorder> crowd =
+                Stream.generate(() -> new Recorder("a", 0)).limit(40_000).toList();
+        crowd.forEach(recorder -> recorder.allow(0));
+        Recorder last = crowd.get(crowd.size() - 1);
+        last.allow(1);
+        settle();
+        store.put(1, "a");
+        compactAll();
+        services.runTurn(now);
+        assertThat(crowd.get(0).watch.isCurrent()).isFalse();
+        assertThat(last.watch.isCurrent()).as("not woken yet").isTrue();
+        assertThat(watches.through(last.watch)).isOne();
+        watches.close(crowd.get(crowd.size() - 2).watch);
+        settle();
+        assertThat(last.seen).containsExactly("a@2");
+
+        pass(1);
+        now += 2 * Watches.STALL_NS;
+        services.runTurn(now);
+        assertThat(watches.cancelled()).isBetween(1L, crowd.size() / 2L);
+        assertThat(watches.oldestNeeded()).isEqualTo(2);
+        settle();
+        assertThat(watches.cancelled()).isEqualTo(crowd.size() - 2);
+        assertThat(watches.oldestNeeded()).isEqualTo(4);
+    }
+
+    @Test
     void watchesThatResumeTogetherShareOneScan() {
         fill("busy", 20_000);
         fill("host", 1000);
