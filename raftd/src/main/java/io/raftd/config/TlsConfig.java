@@ -109,6 +109,7 @@ public record TlsConfig(
     /** Returns what the node will warn of when it runs. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(policy.flaws(certificate).values());
+        warnings.addAll(certificate.nestedCas());
         if (!certificate.status().getViolation().isEmpty()) {
             warnings.add(certificate.status().getViolation());
         }

@@ -1,6 +1,7 @@
 package io.raftd.security;
 
 import io.raftd.protocol.wire.TlsStatus;
+import io.raftd.text.Advice;
 import io.raftd.tls.CertificatePath;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsCredentials;
@@ -35,10 +36,15 @@ public final class NodeCertificate {
     /** Why the node cannot use the files on its disk, or empty. */
     private volatile String problem = "";
 
-    /** Checked credentials. They are the same object unless the peers have files of their own. */
+    /**
+     * Checked credentials. They are the same object unless the peers have files of their own.
+     *
+     * @param peerPath the path of this node's own certificate for peers
+     */
     record InUse(
             TlsCredentials forClients,
             TlsCredentials forPeers,
+            CertificatePath peerPath,
             TlsServer server,
             TlsStatus status) {
         List<X509Certificate> own() {
@@ -58,10 +64,23 @@ public final class NodeCertificate {
                     .equals(forClients.authorities().certificates());
         }
 
-        /** Returns whether no CA for peers is also one for clients. */
-        boolean hasPeerCa() {
-            return forPeers.authorities().certificates().stream()
+        /** Returns whether no CA for clients is one for peers too, or is on a peer's path. */
+        boolean isOnlyForPeers(CertificatePath path) {
+            return Stream.concat(
+                            forPeers.authorities().certificates().stream(),
+                            path.certificates().stream())
                     .noneMatch(forClients.authorities()::includes);
+        }
+
+        /**
+         * Returns whether a CA is meant for clients alone, even if a CA for peers has issued it.
+         * One that has issued this node's own certificate for peers is shared.
+         */
+        boolean isOnlyForClients(X509Certificate ca) {
+            return forClients.authorities().includes(ca)
+                    && !forPeers.authorities().includes(ca)
+                    && peerPath.certificates().stream()
+                            .noneMatch(own -> own.getPublicKey().equals(ca.getPublicKey()));
         }
     }
 
@@ -87,6 +106,10 @@ public final class NodeCertificate {
         return credentials;
     }
 
+    String node() {
+        return node;
+    }
+
     InUse inUse() {
         return inUse;
     }
@@ -94,6 +117,37 @@ public final class NodeCertificate {
     /** Describes the certificate in use. If the last reload failed, the status also says why. */
     public TlsStatus status() {
         return inUse.status.toBuilder().setProblem(problem).build();
+    }
+
+    /** Returns a warning for each CA for clients that is below one for peers, and the reverse. */
+    public List<String> nestedCas() {
+        InUse own = inUse;
+        TrustedAuthorities clients = own.forClients.authorities();
+        TrustedAuthorities peers = own.forPeers.authorities();
+        List<String> warnings = new ArrayList<>();
+        for (X509Certificate ca : issuedBy(peers, clients)) {
+            warnings.add("the clients' CA '" + Certificates.name(ca)
+                    + "' is issued by the peers' CA, so its certificates can act as nodes"
+                    + (own.isOnlyForClients(ca) ? " wherever --cacert lacks it" : ""));
+        }
+        for (X509Certificate ca : issuedBy(clients, peers)) {
+            warnings.add("the peers' CA '" + Certificates.name(ca)
+                    + "' is issued by the clients' CA, so its certificates can act as clients");
+        }
+        warnings.replaceAll(
+                warning -> Advice.join(warning, "use two CAs of which neither issues the other"));
+        return warnings;
+    }
+
+    private static List<X509Certificate> issuedBy(
+            TrustedAuthorities upper, TrustedAuthorities lower) {
+        var names = upper.certificates().stream()
+                .map(X509Certificate::getSubjectX500Principal)
+                .toList();
+        return lower.certificates().stream()
+                .filter(ca -> !ca.getIssuerX500Principal().equals(ca.getSubjectX500Principal()))
+                .filter(ca -> !upper.includes(ca) && names.contains(ca.getIssuerX500Principal()))
+                .toList();
     }
 
     /** Verifies any chain as strictly as this node is configured to. */
@@ -157,7 +211,12 @@ public final class NodeCertificate {
                 .authorities()
                 .certificates()
                 .forEach(ca -> status.addTrustedKeys(Certificates.fingerprint(ca.getPublicKey())));
-        return new InUse(forClients, forPeers, new TlsServer(forClients, forPeers), status.build());
+        return new InUse(
+                forClients,
+                forPeers,
+                paths.get(0),
+                new TlsServer(forClients, forPeers),
+                status.build());
     }
 
     private static long earliestMs(Stream<Instant> times) {

@@ -123,15 +123,32 @@ public final class NodeTls {
                             + self.node() + " has other CAs for its peers",
                     "upgrade " + id + ", and give it --peer-cacert, --peer-cert and --peer-key");
         }
-        boolean vouchedFor = own.hasPeerCa() || caller.role() == AccessRole.ADMIN;
-        if (!vouchedFor && policy.lists(presented)) {
-            throw new TlsException(
-                    Certificates.describe(presented) + " has only the role " + caller.role(),
-                    "if it is a node, map it to admin under [roles] on " + self.node());
+        if (facts == null) {
+            throw new TlsException("the connection of " + id + " has closed", "let it reconnect");
         }
-        peers.check(presented, vouchedFor, id, host, self, members);
+        checkMayBeNode(facts.path, facts.role);
+        peers.check(presented, isVouchedFor(facts.path, facts.role), id, host, self, members);
         admitted.computeIfPresent(
                 channel, (same, was) -> new Admitted(was.presented, was.path, was.role, true));
+    }
+
+    private boolean isVouchedFor(CertificatePath path, AccessRole role) {
+        return role == AccessRole.ADMIN || certificate.inUse().isOnlyForPeers(path);
+    }
+
+    /** Throws if a verified certificate is only a client's, whichever side has dialled. */
+    private void checkMayBeNode(CertificatePath path, AccessRole role) throws TlsException {
+        X509Certificate leaf = path.certificates().get(0);
+        if (path.certificates().stream().anyMatch(certificate.inUse()::isOnlyForClients)) {
+            throw new TlsException(
+                    Certificates.describe(leaf) + " comes from a CA for clients",
+                    "if it is a node, give it a --peer-cert from the CA for peers");
+        }
+        if (!isVouchedFor(path, role) && policy.lists(leaf)) {
+            throw new TlsException(
+                    Certificates.describe(leaf) + " has only the role " + role,
+                    "if it is a node, map it to admin under [roles] on " + certificate.node());
+        }
     }
 
     public AuditTrail audit() {
@@ -246,6 +263,9 @@ public final class NodeTls {
         X509Certificate leaf = presented.chain.get(0);
         CertificatePath path = verify(presented, presented.at);
         AccessRole role = policy.roleOf(leaf);
+        if (presented.side == Side.SERVER) {
+            checkMayBeNode(path, role);
+        }
         warnings.admitted(policy, leaf);
         admitted.put(channel, new Admitted(presented, path, role, presented.side == Side.SERVER));
         channel.closeFuture().addListener(closed -> admitted.remove(channel));
@@ -322,6 +342,7 @@ public final class NodeTls {
 
     private void restartWarnings() {
         warnings.restart(policy.flaws(certificate));
+        certificate.nestedCas().forEach(log::warn);
         noteViolation(certificate.status().getViolation());
     }
 
@@ -351,6 +372,9 @@ public final class NodeTls {
         try {
             boolean asAtHandshake = facts.isNode || now.isBefore(presented.at);
             CertificatePath path = verify(presented, asAtHandshake ? presented.at : now);
+            if (facts.isNode) {
+                checkMayBeNode(path, facts.role);
+            }
             unchanged = policy.roleOf(presented.chain.get(0)) == facts.role;
             warnings.admitted(policy, presented.chain.get(0));
             admitted.computeIfPresent(

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
@@ -38,8 +37,8 @@ record Mutant(String name, String fault, List<String> killers, List<Diff> diffs)
      * Matches the paths of source files that the simulator does not run. These files handle
      * sockets, framing and real disk access.
      */
-    private static final Pattern UNSIMULATED =
-            Pattern.compile(".*/(transport|server|protocol|client)/.*|.*/DiskFiles\\.java");
+    private static final Pattern UNSIMULATED = Pattern.compile(
+            ".*/(transport|server|security|protocol|client)/.*|.*/DiskFiles\\.java");
 
     private static final JavaCompiler COMPILER =
             Objects.requireNonNull(ToolProvider.getSystemJavaCompiler(), "needs a JDK");

@@ -7,7 +7,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
+import io.raftd.acceptance.Case;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateAuthority;
 import io.raftd.tls.CertificateAuthority.Validity;
 import io.raftd.tls.CertificateClaims;
@@ -15,9 +17,11 @@ import io.raftd.tls.CertifiedKey;
 import io.raftd.tls.Pem;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsFiles;
+import io.raftd.tls.TlsServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -36,6 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs real handshakes with a node's TLS layer, over channels in memory. */
 class NodeTlsTest {
     private static final ReplicaId SELF = new ReplicaId("n1", new UUID(1, 1));
+    private static final CertificateClaims EXTERNAL =
+            new CertificateClaims(null, null, "", List.of("n1.example"));
 
     private final CertificateAuthority ca = CertificateAuthority.create(Validity.days(9));
     private final Queue<Runnable> tasks = new ArrayDeque<>();
@@ -52,7 +58,9 @@ class NodeTlsTest {
 
         Connection(NodeTls tls, SSLEngine engine) {
             connections.add(this);
-            caller = tls.accept(node, offered -> offered.get(0), false);
+            caller = engine.getUseClientMode()
+                    ? tls.accept(node, offered -> offered.get(0), false)
+                    : tls.connect(node, "n1.example");
             other.pipeline().addLast(new SslHandler(engine));
             exchange();
         }
@@ -96,8 +104,13 @@ class NodeTlsTest {
     }
 
     private TlsFiles files(CertificateAuthority signer, String node, int days) throws IOException {
-        CertifiedKey key = signer.issue(
-                node, CertificateClaims.ofNode(node, List.of("n1.example")), Validity.days(days));
+        return files(signer, node, CertificateClaims.ofNode(node, List.of("n1.example")), days);
+    }
+
+    private TlsFiles files(
+            CertificateAuthority signer, String node, CertificateClaims claims, int days)
+            throws IOException {
+        CertifiedKey key = signer.issue(node, claims, Validity.days(days));
         TlsFiles files = TlsFiles.in(Files.createTempDirectory(directory, node));
         Files.writeString(files.ca(), Pem.encode(signer.signer().chain()));
         Files.writeString(files.certificate(), Pem.encode(key.chain()));
@@ -160,6 +173,84 @@ class NodeTlsTest {
         TlsFiles posing = new TlsFiles(n2.ca(), other.certificate(), other.key());
         assertThat(new Connection(tls, engine(posing, TlsCredentials.PEER_ALPN)).caller.cause())
                 .hasMessageContaining("is not signed by a CA in the node's CA file for peers");
+    }
+
+    /** Loads the CA "root", or the CA "applications" that it has issued. */
+    private static CertificateAuthority stored(String name) throws IOException {
+        Path stored = Path.of("src/test/resources/certificates");
+        var chain = Pem.read(stored.resolve(name + ".crt")).certificates();
+        var key = Pem.read(stored.resolve(name + ".key")).key(chain.get(0));
+        return new CertificateAuthority(new CertifiedKey(key, chain));
+    }
+
+    /** Returns files that trust the root, with a certificate that states a host and no role. */
+    private TlsFiles belowRoot(String name) throws IOException {
+        TlsFiles files = files(stored("applications"), name, EXTERNAL, 1);
+        Files.writeString(
+                files.certificate(), Files.readString(files.ca()), StandardOpenOption.APPEND);
+        Files.writeString(files.ca(), Pem.encode(stored("root").signer().chain()));
+        return files;
+    }
+
+    private void join(NodeTls tls, TlsFiles files) throws IOException {
+        Connection peer = new Connection(tls, engine(files, TlsCredentials.PEER_ALPN));
+        tls.checkPeer(peer.node, peer.caller.getNow(), "n2", "n1.example", SELF, null);
+    }
+
+    private Connection dial(NodeTls tls, TlsFiles files) throws IOException {
+        TlsCredentials other = TlsCredentials.load(files);
+        SSLEngine engine = new TlsServer(other, other).newUnverifiedEngine(List.of("TLSv1.3"));
+        engine.setHandshakeApplicationProtocolSelector((unused, offered) -> offered.get(0));
+        return new Connection(tls, engine);
+    }
+
+    @Case("S33/tls")
+    @Test
+    void clientsCaBelowThePeersCaIssuesNoNodes() throws IOException {
+        TlsFiles clients = files(stored("applications"), "n1", 9);
+        TlsFiles peers = files(stored("root"), "n1", 9);
+        NodeTls tls = node(clients, peers, "TLSv1.3");
+        TlsFiles n2 = files(stored("root"), "n2", EXTERNAL, 1);
+        join(tls, n2);
+        assertThat(dial(tls, n2).caller.isSuccess()).isTrue();
+
+        TlsFiles web = belowRoot("web");
+        assertThatThrownBy(() -> join(tls, web)).hasMessageContaining("from a CA for clients");
+        assertThat(dial(tls, web).caller.cause()).hasMessageContaining("from a CA for clients");
+        assertThat(nestedCas(clients, peers))
+                .singleElement()
+                .asString()
+                .startsWith("the clients' CA 'applications'");
+        assertThat(nestedCas(peers, clients))
+                .singleElement()
+                .asString()
+                .startsWith("the peers' CA 'applications'");
+        assertThat(nestedCas(peers, peers)).isEmpty();
+    }
+
+    private static List<String> nestedCas(TlsFiles first, TlsFiles second) throws IOException {
+        return new NodeCertificate(first, second, "n1", "n1.example", false).nestedCas();
+    }
+
+    @Case("S33/tls")
+    @Test
+    void rolesDecideIfTheClientsCaHasIssuedTheNodesToo() throws IOException {
+        NodeTls tls = node(files(stored("applications"), "n1", 9), belowRoot("n1"), "TLSv1.3");
+        TlsFiles web = belowRoot("web");
+        Connection earlier = dial(tls, web);
+        assertThat(earlier.caller.isSuccess()).isTrue();
+        tls.setPolicy(new AccessPolicy(
+                Map.of(
+                        new CertificateRule("web"),
+                        AccessRole.MONITOR,
+                        new CertificateRule("n2"),
+                        AccessRole.ADMIN),
+                List.of()));
+        runTasks();
+        assertThat(earlier.node.isOpen()).isFalse();
+        join(tls, belowRoot("n2"));
+        assertThatThrownBy(() -> join(tls, web)).hasMessageContaining("has only the role");
+        assertThat(dial(tls, web).caller.cause()).hasMessageContaining("has only the role");
     }
 
     @Test
