@@ -5,7 +5,6 @@ import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.raft.model.Configuration;
-
 import java.util.concurrent.Callable;
 
 /** {@code raftctl feature-level raise} takes an upgraded cluster to the newest feature level. */
@@ -19,7 +18,8 @@ final class FeatureLevelRaiseCommand extends Verb implements Callable<Integer> {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Raise the feature level, which cannot be undone",
-                "Level 3 lets the history grow beyond 64 MiB, and gives leases an owner. Every"
+                "Level 3 lets the history grow beyond 64 MiB, and gives leases an owner. Level 4"
+                        + " checks the owner in the same step as the write. Every"
                         + " member must support it. " + FINAL,
                 "Only an upgraded cluster needs this command. A cluster that this release founded"
                         + " rises by itself when a feature needs it.");

@@ -12,7 +12,6 @@ import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.text.Phrases;
-
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -48,117 +47,109 @@ final class CommandSummary implements Command.Handler<String> {
     }
 
     @Override
-    public String restore(RestoreStep step) {
-        return step.step(new StepSummary());
+    public String transaction(Transaction t) {
+        return "txn"
+                + (t.comparisons().isEmpty()
+                        ? ""
+                        : " with " + Phrases.count(t.comparisons().size(), "condition"))
+                + ": " + branch(t.then())
+                + (t.otherwise().isEmpty() ? "" : "; else " + branch(t.otherwise()));
+    }
+
+    private String branch(List<TransactionOp> ops) {
+        return ops.isEmpty()
+                ? "nothing"
+                : operation(ops.get(0))
+                        + (ops.size() == 1 ? "" : " and " + (ops.size() - 1) + " more");
+    }
+
+    private String operation(TransactionOp op) {
+        if (op instanceof TransactionOp.Put put) {
+            return "put " + text(put.key()) + (put.value() == null ? "" : bytes(put.value()))
+                    + expiry(put);
+        }
+        if (op instanceof TransactionOp.Delete delete) {
+            return "del " + range(delete.keys());
+        }
+        return op instanceof TransactionOp.Range read
+                ? "get " + range(read.keys())
+                : "a nested txn";
+    }
+
+    private static String expiry(TransactionOp.Put put) {
+        return switch (put.expiry()) {
+            case TTL -> " for " + Phrases.duration(put.operand());
+            case LEASE -> " with lease " + Long.toHexString(put.operand());
+            case NEVER, KEEP -> "";
+        };
+    }
+
+    private static String range(KeyRange keys) {
+        return text(keys.key()) + (keys.isSingle() ? "" : "...");
     }
 
     @Override
-    public String mvcc(MvccCommand command) {
-        return command.visit(new MvccSummary());
+    public String fenced(MvccCommand.Fenced f) {
+        return f.command().accept(this) + ", with lock token " + f.token();
     }
 
-    private static final class MvccSummary implements MvccCommand.Visitor<String> {
-        @Override
-        public String transaction(Transaction t) {
-            return "txn"
-                    + (t.comparisons().isEmpty()
-                            ? ""
-                            : " with " + Phrases.count(t.comparisons().size(), "condition"))
-                    + ": " + branch(t.then())
-                    + (t.otherwise().isEmpty() ? "" : "; else " + branch(t.otherwise()));
-        }
-
-        private String branch(List<TransactionOp> ops) {
-            return ops.isEmpty()
-                    ? "nothing"
-                    : operation(ops.get(0))
-                            + (ops.size() == 1 ? "" : " and " + (ops.size() - 1) + " more");
-        }
-
-        private String operation(TransactionOp op) {
-            if (op instanceof TransactionOp.Put put) {
-                return "put " + text(put.key()) + (put.value() == null ? "" : bytes(put.value()))
-                        + expiry(put);
-            }
-            if (op instanceof TransactionOp.Delete delete) {
-                return "del " + range(delete.keys());
-            }
-            return op instanceof TransactionOp.Range read
-                    ? "get " + range(read.keys())
-                    : "a nested txn";
-        }
-
-        private static String expiry(TransactionOp.Put put) {
-            return switch (put.expiry()) {
-                case TTL -> " for " + Phrases.duration(put.operand());
-                case LEASE -> " with lease " + Long.toHexString(put.operand());
-                case NEVER, KEEP -> "";
-            };
-        }
-
-        private static String range(KeyRange keys) {
-            return text(keys.key()) + (keys.isSingle() ? "" : "...");
-        }
-
-        @Override
-        public String fenced(MvccCommand.Fenced f) {
-            return f.command().accept(new CommandSummary()) + ", with lock token " + f.token();
-        }
-
-        @Override
-        public String grant(MvccCommand.Grant g) {
-            return "grant a lease for " + Phrases.duration(g.ttlMs());
-        }
-
-        @Override
-        public String renew(MvccCommand.Renew r) {
-            return "renew " + Phrases.count(r.ids().size(), "lease");
-        }
-
-        @Override
-        public String revoke(MvccCommand.Revoke r) {
-            return "revoke lease " + Long.toHexString(r.id());
-        }
-
-        @Override
-        public String expire() {
-            return "expire overdue leases";
-        }
-
-        @Override
-        public String compact(MvccCommand.Compact c) {
-            return "drop the history before revision " + c.revision();
-        }
-
-        @Override
-        public String limitHistory(MvccCommand.LimitHistory l) {
-            return "limit the history to " + Phrases.size(l.bytes());
-        }
+    @Override
+    public String confined(MvccCommand.Confined c) {
+        return c.command().accept(this) + ", for the prefix " + text(c.prefix());
     }
 
-    private static final class StepSummary implements RestoreStep.Handler<String> {
-        @Override
-        public String begin(RestoreStep.Begin b) {
-            return "restore begins: " + Phrases.count(b.items(), "key") + ", " + b.bytes()
-                    + " B, id " + b.id();
-        }
+    @Override
+    public String grant(MvccCommand.Grant g) {
+        return "grant a lease for " + Phrases.duration(g.ttlMs());
+    }
 
-        @Override
-        public String batch(RestoreStep.Batch b) {
-            return "restore, batch " + b.number() + ": "
-                    + Phrases.count(b.pairs().size(), "key") + ", from "
-                    + text(b.pairs().get(0).key());
-        }
+    @Override
+    public String renew(MvccCommand.Renew r) {
+        return "renew " + Phrases.count(r.ids().size(), "lease");
+    }
 
-        @Override
-        public String commit(RestoreStep.Commit c) {
-            return "restore is committed, id " + c.id();
-        }
+    @Override
+    public String revoke(MvccCommand.Revoke r) {
+        return "revoke lease " + Long.toHexString(r.id())
+                + (r.isIfEmpty() ? " if it has no keys" : "");
+    }
 
-        @Override
-        public String abort(RestoreStep.Abort a) {
-            return "restore is aborted, id " + a.id();
-        }
+    @Override
+    public String expire() {
+        return "expire overdue leases";
+    }
+
+    @Override
+    public String compact(MvccCommand.Compact c) {
+        return "drop the history before revision " + c.revision();
+    }
+
+    @Override
+    public String limitHistory(MvccCommand.LimitHistory l) {
+        return "limit the history to " + Phrases.size(l.bytes());
+    }
+
+    @Override
+    public String begin(RestoreStep.Begin b) {
+        return "restore begins: " + Phrases.count(b.items(), "key") + ", " + b.bytes() + " B, id "
+                + b.id();
+    }
+
+    @Override
+    public String batch(RestoreStep.Batch b) {
+        return "restore, batch " + b.number() + ": "
+                + Phrases.count(b.pairs().size(), "key") + ", from "
+                + text(b.pairs().get(0).key());
+    }
+
+    @Override
+    public String commit(RestoreStep.Commit c) {
+        return "restore is committed, id " + c.id();
+    }
+
+    @Override
+    public String abort(RestoreStep.Abort a) {
+        return "restore is aborted, id " + a.id();
     }
 
     private static String text(byte[] key) {

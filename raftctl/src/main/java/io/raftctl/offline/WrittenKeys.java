@@ -9,7 +9,6 @@ import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
-
 import java.util.stream.Stream;
 
 /** Tells whether a log entry may change a key with a given prefix. */
@@ -46,6 +45,8 @@ final class WrittenKeys {
             return keys.contains(increment.key());
         } else if (command instanceof MvccCommand.Fenced fenced) {
             return matches(fenced.command());
+        } else if (command instanceof MvccCommand.Confined confined) {
+            return matches(confined.command());
         } else if (command instanceof Transaction transaction) {
             return writes(transaction);
         }

@@ -16,7 +16,6 @@ import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.SessionStamp;
-import io.raftd.kv.mvcc.History;
 import io.raftd.kv.mvcc.HistoryPolicy;
 import io.raftd.kv.mvcc.KeySpace;
 import io.raftd.kv.mvcc.StoreReader;
@@ -175,7 +174,7 @@ public final class KeyValueStore implements StateMachine {
         SessionStamp stamp = proposal.hasSession() ? proposal.stamp() : null;
         CommandResult known = stamp == null ? null : sessions.admit(stamp, clusterTimeMs());
         return known == null
-                ? new Applying(proposal.command().accept(runner), stamp)
+                ? new Applying(runner.start(proposal.command()), stamp)
                 : new Applying(unused -> known, null);
     }
 
@@ -222,17 +221,17 @@ public final class KeyValueStore implements StateMachine {
         }
         long limit = policy.limit(keys.history(), nowMs, heapBytes(), maxStateBytes, usableLevel);
         if (limit != keys.history().limit()) {
-            return chore(
-                    new MvccCommand.LimitHistory(limit),
-                    limit > History.INITIAL_LIMIT ? HistoryPolicy.LARGE_LEVEL : MvccCommand.LEVEL);
+            return chore(new MvccCommand.LimitHistory(limit));
         }
         return nowMs - clusterTimeMs() >= keys.leases().tickMs()
-                ? chore(new MvccCommand.Expire(), MvccCommand.LEVEL)
+                ? chore(new MvccCommand.Expire())
                 : null;
     }
 
-    private static Chore chore(Command command, int level) {
-        return new Chore(CommandCodec.encode(new Proposal(SessionStamp.NONE, command)), level);
+    private static Chore chore(Command command) {
+        return new Chore(
+                CommandCodec.encode(new Proposal(SessionStamp.NONE, command)),
+                command.featureLevel());
     }
 
     private static Proposal decode(Entry entry) {

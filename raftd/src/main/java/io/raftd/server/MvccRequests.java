@@ -7,9 +7,13 @@ import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.MvccCommand;
+import io.raftd.kv.command.MvccCommand.Confined;
+import io.raftd.kv.command.MvccCommand.Revoke;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.Transaction;
+import io.raftd.kv.command.TransactionOp;
+import io.raftd.kv.mvcc.LeaseAccess;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.StateMachine;
@@ -24,8 +28,10 @@ import io.raftd.protocol.wire.TxnResult;
 import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.server.ClientRequest.Kind;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Handles client requests for transactions, for leases, and for the history of changes to keys
@@ -68,9 +74,45 @@ record MvccRequests(
                     Rejection.Cause.TOO_MANY_OPERATIONS,
                     "the transaction would visit the keys of the store more than four times over;"
                             + " next: use fewer or narrower ranges, or split the transaction");
+        } else {
+            byte[] prefix = prefix(arrival, request.getTxn().getPrefix());
+            List<Long> leases = prefix.length == 0
+                    ? List.of()
+                    : attachedLeases(transaction).distinct().toList();
+            propose(
+                    arrival,
+                    request,
+                    new Confined(prefix, leases, transaction),
+                    ClientResponse::written);
+        }
+    }
+
+    private static Stream<Long> attachedLeases(TransactionOp op) {
+        if (op instanceof Transaction t) {
+            return Stream.concat(t.then().stream(), t.otherwise().stream())
+                    .flatMap(MvccRequests::attachedLeases);
+        }
+        return op instanceof TransactionOp.Put put && put.expiry() == TransactionOp.Expiry.LEASE
+                ? Stream.of(put.operand())
+                : Stream.empty();
+    }
+
+    /**
+     * Proposes a command with its condition. If the feature level does not allow that, this node
+     * checks the condition itself, and so misses the writes that are still pending.
+     */
+    private void propose(
+            Arrival arrival,
+            Request request,
+            Confined write,
+            Function<StateMachine.Result, ClientResponse> answer) {
+        if (write.prefix().length == 0 || write.leases().isEmpty()) {
+            dispatcher.propose(arrival, request, write.command(), answer);
+        } else if (node.get().membership().usableLevel() >= write.featureLevel()) {
+            dispatcher.propose(arrival, request, write, answer);
         } else if (permits(
-                arrival, request.getTxn().getPrefix(), may -> may.mayRun(request.getTxn()))) {
-            dispatcher.propose(arrival, request, transaction);
+                arrival, write.prefix(), may -> write.leases().stream().allMatch(may::mayChange))) {
+            dispatcher.propose(arrival, request, write.command(), answer);
         }
     }
 
@@ -85,16 +127,13 @@ record MvccRequests(
     }
 
     /** Returns true if the caller may use the leases of its request, and else denies it. */
-    private boolean permits(Arrival arrival, ByteString forwarded, Predicate<LeaseAccess> check) {
-        byte[] prefix = prefix(arrival, forwarded);
+    private boolean permits(Arrival arrival, byte[] prefix, Predicate<LeaseAccess> check) {
         if (prefix.length == 0
                 || check.test(new LeaseAccess(services.store().reader().currentLeases(), prefix))) {
             return true;
         }
-        arrival.answer(ClientResponse.of(ResultEncoder.rejected(
-                ErrorCode.DENIED,
-                Rejection.Cause.OUTSIDE_PREFIX,
-                "the lease belongs to keys outside the certificate's prefix")));
+        arrival.answer(ClientResponse.written(new Declined(
+                Declined.Cause.FOREIGN_LEASE, services.store().reader().revision())));
         return false;
     }
 
@@ -111,7 +150,7 @@ record MvccRequests(
             case REVOKE -> revoke(arrival, request, prefix);
             case RENEW -> {
                 List<Long> ids = op.getRenew().getIdsList();
-                if (permits(arrival, op.getPrefix(), may -> ids.stream().allMatch(may::mayRenew))) {
+                if (permits(arrival, prefix, may -> ids.stream().allMatch(may::mayRenew))) {
                     renew(arrival, ids);
                 }
             }
@@ -132,17 +171,20 @@ record MvccRequests(
     }
 
     private void revoke(Arrival arrival, Request request, byte[] prefix) {
-        LeaseOp op = request.getLease();
-        long id = op.getRevoke().getId();
-        if (!permits(arrival, op.getPrefix(), may -> may.mayChange(id))) {
-            return;
-        }
-        if (op.getRevoke().getIfEmpty()
-                && services.store().reader().currentLeases().keyAfter(id, new byte[0]) != null) {
-            arrival.answer(ClientResponse.failed(ErrorCode.COMPARE_FAILED, "the lease has keys"));
-        } else {
-            dispatcher.propose(arrival, request, new MvccCommand.Revoke(id, prefix));
-        }
+        long id = request.getLease().getRevoke().getId();
+        boolean ifEmpty = request.getLease().getRevoke().getIfEmpty();
+        Revoke revoke = ifEmpty ? Revoke.ifEmpty(id) : new Revoke(id, prefix);
+        propose(
+                arrival,
+                request,
+                new Confined(prefix, List.of(id), revoke),
+                result -> ifEmpty && isDeclined(result, Declined.Cause.OUTSIDE_PREFIX)
+                        ? ClientResponse.failed(ErrorCode.COMPARE_FAILED, "the lease has keys")
+                        : ClientResponse.written(result));
+    }
+
+    private static boolean isDeclined(StateMachine.Result result, Declined.Cause cause) {
+        return result instanceof Declined declined && declined.cause() == cause;
     }
 
     private void renew(Arrival arrival, List<Long> ids) {
@@ -191,11 +233,10 @@ record MvccRequests(
     private void compact(Arrival arrival, Request request, long revision) {
         dispatcher.propose(arrival, request, new MvccCommand.Compact(revision), result -> {
             QueryResult.Totals totals = services.store().totals();
-            return result instanceof Declined declined
-                            && declined.cause() == Declined.Cause.COMPACTED
-                            && revision > totals.compacted()
-                    ? new CommandResult.Written(totals.revision(), false, 0)
-                    : result;
+            return ClientResponse.written(
+                    isDeclined(result, Declined.Cause.COMPACTED) && revision > totals.compacted()
+                            ? new CommandResult.Written(totals.revision(), false, 0)
+                            : result);
         });
     }
 

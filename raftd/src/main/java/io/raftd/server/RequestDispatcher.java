@@ -28,7 +28,6 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Scan;
 import io.raftd.protocol.wire.Session;
 import io.raftd.protocol.wire.Transferred;
-import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.server.ClientRequest.Kind;
@@ -38,7 +37,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -260,15 +258,15 @@ public final class RequestDispatcher {
     }
 
     void propose(Arrival arrival, Request request, Command write) {
-        propose(arrival, request, write, result -> result);
+        propose(arrival, request, write, ClientResponse::written);
     }
 
-    /** Proposes a write, and answers with what {@code amend} makes of its result. */
+    /** Proposes a write, and answers with what {@code answer} makes of its result. */
     void propose(
             Arrival arrival,
             Request request,
             Command write,
-            UnaryOperator<StateMachine.Result> amend) {
+            Function<StateMachine.Result, ClientResponse> answer) {
         Command command = request.hasFence()
                 ? new MvccCommand.Fenced(
                         request.getFence().getKey().toByteArray(),
@@ -282,26 +280,18 @@ public final class RequestDispatcher {
                     "the transaction is larger than " + Phrases.size(maxBytes)));
             return;
         }
-        int level = featureLevel(command);
+
         boolean traced = request.getTrace();
         Consumer<ClientResponse> onRestored =
                 RestoreRequests.recorder(arrival, request, journal, report);
         ClientRequest<StateMachine.Result> pending =
                 new ClientRequest<>(arrival, Kind.WRITE, result -> {
                     served.run();
-                    ClientResponse written = ClientResponse.written(amend.apply(result));
+                    ClientResponse written = answer.apply(result);
                     onRestored.accept(written);
                     return traced ? TraceRequests.locate(written, report.node()) : written;
                 });
-        submit(pending, new Input.Propose(encoded, level, pending));
-    }
-
-    private static int featureLevel(Command command) {
-        Command write = command instanceof MvccCommand.Fenced f ? f.command() : command;
-        if (write instanceof MvccCommand.Grant grant && grant.owner().length > 0) {
-            return MvccCommand.OWNER_LEVEL;
-        }
-        return command instanceof MvccCommand ? MvccCommand.LEVEL : Configuration.FIRST_LEVEL;
+        submit(pending, new Input.Propose(encoded, command.featureLevel(), pending));
     }
 
     private static Command command(Request request, byte[] body) {

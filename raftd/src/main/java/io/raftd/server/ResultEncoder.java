@@ -132,6 +132,11 @@ public final class ResultEncoder {
                         ErrorCode.COMPARE_FAILED,
                         Rejection.Cause.LOCK_LOST,
                         "the lock is no longer held; nothing changed");
+            case FOREIGN_LEASE ->
+                rejected(
+                        ErrorCode.DENIED,
+                        Rejection.Cause.OUTSIDE_PREFIX,
+                        "the lease belongs to keys outside the certificate's prefix");
             case OUTSIDE_PREFIX ->
                 rejected(
                         ErrorCode.DENIED,

@@ -15,6 +15,7 @@ import io.raftd.kv.command.Comparison;
 import io.raftd.kv.command.Comparison.Relation;
 import io.raftd.kv.command.Comparison.Target;
 import io.raftd.kv.command.Declined.Cause;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.MvccCommand.Compact;
 import io.raftd.kv.command.MvccCommand.Expire;
 import io.raftd.kv.command.MvccCommand.Fenced;
@@ -77,6 +78,9 @@ class CoordinationFormatTest {
             new Pinned(
                     new Fenced(K, 8, new Command.Delete(V)),
                     "02 000000016b" + n(8) + "0000002d 01 02" + NO_SESSION + "000176"),
+            new Pinned(
+                    new MvccCommand.Confined(K, List.of(4L), new Expire()),
+                    "0a 000000016b 00000001" + n(4) + "0000002b 01 09" + NO_SESSION + "06"),
             new Pinned(new Grant(-2, 1000), "03" + n(-2) + n(1000)),
             new Pinned(new Renew(List.of(4L, 3L)), "04 00000002" + n(4) + n(3)),
             new Pinned(new Revoke(4, K), "05" + n(4) + "000000016b"),
@@ -182,8 +186,9 @@ class CoordinationFormatTest {
                 Throwable failure = catchThrowable(() -> decode(bad));
                 if (failure != null) {
                     assertThat(failure).isInstanceOf(IllegalArgumentException.class);
-                } else if (!(pinned.command instanceof Fenced)) {
-                    // Fenced commands are exempt, because decoding drops their inner session stamp.
+                } else if (!(pinned.command instanceof Fenced
+                        || pinned.command instanceof MvccCommand.Confined)) {
+                    // These commands are exempt, because decoding drops their inner session stamp.
                     assertThat(CommandCodec.encode(decode(bad))).isEqualTo(bad);
                 }
             }

@@ -16,6 +16,7 @@ import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Declined.Cause;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.MvccCommand.Compact;
+import io.raftd.kv.command.MvccCommand.Confined;
 import io.raftd.kv.command.MvccCommand.Expire;
 import io.raftd.kv.command.MvccCommand.Fenced;
 import io.raftd.kv.command.MvccCommand.Grant;
@@ -169,6 +170,12 @@ final class NaiveCoordination {
             boolean held = select(items(), KeyRange.of(fenced.key())).stream()
                     .anyMatch(lock -> lock.createRevision() == fenced.token());
             return held ? execute(fenced.command()) : new Declined(Cause.LOCK_LOST, revision);
+        } else if (command instanceof Confined confined) {
+            boolean own = confined.leases().stream()
+                    .filter(leases::containsKey)
+                    .flatMap(id -> keysOf(id).stream().limit(1))
+                    .allMatch(key -> text(key).startsWith(text(confined.prefix())));
+            return own ? execute(confined.command()) : new Declined(Cause.FOREIGN_LEASE, revision);
         } else if (command instanceof Transaction transaction) {
             Declined declined = objection(chosen(transaction).toList());
             return declined == null ? run(transaction, items()) : declined;

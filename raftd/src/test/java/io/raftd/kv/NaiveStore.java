@@ -12,7 +12,6 @@ import io.raftd.kv.command.CommandResult.NotRestored;
 import io.raftd.kv.command.CommandResult.Rejected;
 import io.raftd.kv.command.CommandResult.Written;
 import io.raftd.kv.command.Item;
-import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.kv.tree.StateHash;
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * A simple reference model of {@link KeyValueStore} for randomized tests. It uses standard
  * collections, and computes the digest and the serialized form from scratch each time.
  */
-final class NaiveStore implements Command.Handler<CommandResult> {
+final class NaiveStore {
     private static final BigInteger MIN = BigInteger.valueOf(Long.MIN_VALUE);
     private static final BigInteger MAX = BigInteger.valueOf(Long.MAX_VALUE);
 
@@ -104,7 +103,7 @@ final class NaiveStore implements Command.Handler<CommandResult> {
         }
         CommandResult kept = session.answers.get(stamp.sequence());
         if (kept == null) {
-            kept = command.accept(this);
+            kept = execute(command);
             session.answers.put(stamp.sequence(), kept);
         }
         return kept;
@@ -140,20 +139,17 @@ final class NaiveStore implements Command.Handler<CommandResult> {
         swept.forEach(sessions::remove);
     }
 
-    @Override
-    public CommandResult put(Put c) {
+    private CommandResult put(Put c) {
         return write(c.key(), c.value(), 0);
     }
 
-    @Override
-    public CommandResult delete(Delete c) {
+    private CommandResult delete(Delete c) {
         boolean existed = items.remove(c.key()) != null;
         revision += existed ? 1 : 0;
         return new Written(revision, existed, 0);
     }
 
-    @Override
-    public CommandResult compareAndSet(CompareAndSet c) {
+    private CommandResult compareAndSet(CompareAndSet c) {
         Item item = items.get(c.key());
         boolean asExpected = c.expect() instanceof Expect.Absent
                 ? item == null
@@ -169,8 +165,7 @@ final class NaiveStore implements Command.Handler<CommandResult> {
                 : new CompareFailed(item.createRevision(), item.modRevision(), item.version());
     }
 
-    @Override
-    public CommandResult increment(Increment c) {
+    private CommandResult increment(Increment c) {
         Item item = items.get(c.key());
         String text = item == null ? "0" : new String(item.value(), StandardCharsets.ISO_8859_1);
         if (!text.matches("0|-?[1-9][0-9]*") || isOutOfRange(new BigInteger(text))) {
@@ -183,8 +178,7 @@ final class NaiveStore implements Command.Handler<CommandResult> {
         return write(c.key(), TestLog.bytes(sum.toString()), sum.longValueExact());
     }
 
-    @Override
-    public CommandResult restore(RestoreStep step) {
+    private CommandResult restore(RestoreStep step) {
         Staged known = staged != null && staged.begin.id().equals(step.id()) ? staged : null;
         if (step instanceof RestoreStep.Begin begin) {
             return begin(begin);
@@ -395,8 +389,18 @@ final class NaiveStore implements Command.Handler<CommandResult> {
                 .array();
     }
 
-    @Override
-    public CommandResult mvcc(MvccCommand command) {
+    private CommandResult execute(Command command) {
+        if (command instanceof Command.Put c) {
+            return put(c);
+        } else if (command instanceof Command.Delete c) {
+            return delete(c);
+        } else if (command instanceof Command.CompareAndSet c) {
+            return compareAndSet(c);
+        } else if (command instanceof Command.Increment c) {
+            return increment(c);
+        } else if (command instanceof RestoreStep c) {
+            return restore(c);
+        }
         throw new IllegalStateException("this model covers only feature level 1: " + command);
     }
 }

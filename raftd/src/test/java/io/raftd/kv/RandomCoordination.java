@@ -7,6 +7,7 @@ import io.raftd.kv.command.Comparison.Relation;
 import io.raftd.kv.command.Comparison.Target;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.MvccCommand.Compact;
+import io.raftd.kv.command.MvccCommand.Confined;
 import io.raftd.kv.command.MvccCommand.Expire;
 import io.raftd.kv.command.MvccCommand.Fenced;
 import io.raftd.kv.command.MvccCommand.Grant;
@@ -35,7 +36,7 @@ record RandomCoordination(SplittableRandom random, NaiveCoordination model) {
     private static final List<String> KEYS = List.of("a", "a\0", "aa", "ab", "b", "ba", "c", "é");
 
     Command command() {
-        return switch (random.nextInt(24)) {
+        return switch (random.nextInt(26)) {
             case 0, 1 -> new Command.Put(key(), value());
             case 2 -> new Command.Delete(key());
             case 3, 4 -> new Grant(random.nextLong(-2, 3), ttl());
@@ -53,6 +54,8 @@ record RandomCoordination(SplittableRandom random, NaiveCoordination model) {
                         pick(List.of(lock.createRevision(), lock.modRevision())),
                         command());
             }
+            case 16 -> new Confined(key(), some(3, this::lease), command());
+            case 17 -> Revoke.ifEmpty(lease());
             case 13, 14, 15 -> Transaction.of(put());
             default ->
                 Stream.generate(() -> transaction(2))

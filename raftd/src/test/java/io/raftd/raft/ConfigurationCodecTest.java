@@ -71,7 +71,7 @@ class ConfigurationCodecTest {
     @Test
     void rejectsUnsupportedFeatureLevel() {
         byte[] b = ConfigurationCodec.encode(SIMPLE.atLevel(2));
-        for (byte level : new byte[] {0, 1, 4}) {
+        for (byte level : new byte[] {0, 1, Configuration.NEWEST_LEVEL + 1}) {
             b[1] = level;
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> ConfigurationCodec.decode(b))

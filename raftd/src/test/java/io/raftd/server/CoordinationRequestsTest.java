@@ -17,12 +17,16 @@ import io.raftd.security.Caller;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateAuthority;
 import io.raftd.watch.Watches;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends transactions, lease requests and watches through a connection to a real store. */
 class CoordinationRequestsTest {
@@ -261,6 +265,44 @@ class CoordinationRequestsTest {
         call("lease {revoke {id: 7 if_empty: true}}", ErrorCode.COMPARE_FAILED);
         call("txn {then {delete {keys {key: 'a'}}}}", ErrorCode.OK);
         call("lease {revoke {id: 7 if_empty: true}}", ErrorCode.OK);
+    }
+
+    @Test
+    void revokingIfEmptySparesAKeyWhosePutIsPending() throws IOException {
+        store.apply(new MvccCommand.Grant(7, 5000));
+        send(1, "txn {then {put {key: '" + "\\0".repeat(4096) + "' lease: 7}}}");
+        send(2, "lease {revoke {id: 7 if_empty: true}}");
+        turn();
+        ServerFixture.expect(client, 1, ErrorCode.OK);
+        ServerFixture.expect(client, 2, ErrorCode.COMPARE_FAILED);
+        assertThat(server.services.store().totals().keys()).isOne();
+        assertThat(level).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "txn {prefix: '%s' then {txn {then {put {key: 'a' lease: 7}}}}}",
+                "lease {prefix: '%s' revoke {id: 7}}",
+                "lease {prefix: '%s' revoke {id: 7 if_empty: true}}"
+            })
+    void fromLevel4APendingGrantProtectsItsLease(String request) throws IOException {
+        server.usableLevel = 4;
+        send(1, "lease {grant {id: 7 ttl_ms: 5000} prefix: 'db/'}");
+        send(2, "session {high: 1 sequence: 1 first_incomplete: 1}" + request.formatted("web/"));
+        send(3, request.formatted("db/"));
+        turn();
+        ServerFixture.expect(client, 1, ErrorCode.OK);
+        ServerFixture.expect(client, 2, ErrorCode.DENIED);
+        ServerFixture.expect(client, 3, ErrorCode.OK);
+        assertThat(level).isEqualTo(4);
+        var snapshot = new ByteArrayOutputStream();
+        server.store.view().writeTo(snapshot);
+        assertThat(server.store
+                        .read(new ByteArrayInputStream(snapshot.toByteArray()))
+                        .digest())
+                .as("a snapshot keeps the session's denial")
+                .isEqualTo(server.store.digest());
     }
 
     @Test

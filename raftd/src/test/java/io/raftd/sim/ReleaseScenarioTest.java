@@ -76,8 +76,8 @@ class ReleaseScenarioTest {
         assertWriteSucceeds();
         cluster.run(LONGEST_TIMEOUT);
         assertThat(lastIndex(cluster.leader())).isEqualTo(before + 2);
-        assertThat(levels()).containsExactly(3, 3, 3);
-        assertThat(formats()).containsExactly(3, 3, 3);
+        assertThat(levels()).containsExactly(4, 4, 4);
+        assertThat(formats()).containsExactly(4, 4, 4);
         SimNode other = cluster.followers().get(0);
         other.install(MixedReleases.OLD);
         assertThat(other.release())
@@ -135,7 +135,7 @@ class ReleaseScenarioTest {
         cluster.run(LONGEST_TIMEOUT);
         assertThat(requireNonNull(raise().value()).unchanged()).isFalse();
         cluster.run(LONGEST_TIMEOUT);
-        assertThat(formats()).containsExactly(3, 3, 3);
+        assertThat(formats()).containsExactly(4, 4, 4);
         assertThat(requireNonNull(raise().value()).unchanged()).isTrue();
     }
 

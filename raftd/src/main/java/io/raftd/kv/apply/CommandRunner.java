@@ -20,13 +20,23 @@ import io.raftd.kv.command.MvccCommand.Revoke;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.mvcc.KeySpace;
+import io.raftd.kv.mvcc.LeaseAccess;
+import io.raftd.kv.mvcc.StoreReader;
 
 /**
  * Turns each command into the task that executes it. The task must run to its end before the next
  * command arrives.
  */
 public record CommandRunner(KeySpace keys, Restores restores)
-        implements Command.Handler<Task<CommandResult>>, MvccCommand.Visitor<Task<CommandResult>> {
+        implements Command.Handler<Task<CommandResult>> {
+    public Task<CommandResult> start(Command command) {
+        if (command.featureLevel() >= MvccCommand.LEVEL && !keys.keepsHistory()) {
+            throw new IllegalStateException(
+                    "entry " + keys.index() + " needs feature level " + command.featureLevel());
+        }
+        return command.accept(this);
+    }
+
     @Override
     public Task<CommandResult> put(Put command) {
         return quota -> new KeyCommands(keys).put(command);
@@ -48,17 +58,23 @@ public record CommandRunner(KeySpace keys, Restores restores)
     }
 
     @Override
-    public Task<CommandResult> restore(RestoreStep step) {
-        return step.step(restores);
+    public Task<CommandResult> begin(RestoreStep.Begin step) {
+        return restores.begin(step);
     }
 
     @Override
-    public Task<CommandResult> mvcc(MvccCommand command) {
-        if (!keys.keepsHistory()) {
-            throw new IllegalStateException(
-                    "entry " + keys.index() + " needs feature level " + MvccCommand.LEVEL);
-        }
-        return command.visit(this);
+    public Task<CommandResult> batch(RestoreStep.Batch step) {
+        return restores.batch(step);
+    }
+
+    @Override
+    public Task<CommandResult> commit(RestoreStep.Commit step) {
+        return restores.commit(step);
+    }
+
+    @Override
+    public Task<CommandResult> abort(RestoreStep.Abort step) {
+        return restores.abort(step);
     }
 
     @Override
@@ -76,6 +92,15 @@ public record CommandRunner(KeySpace keys, Restores restores)
         return lock != null && lock.createRevision() == fenced.token()
                 ? fenced.command().accept(this)
                 : quota -> new Declined(Cause.LOCK_LOST, keys.revision());
+    }
+
+    @Override
+    public Task<CommandResult> confined(MvccCommand.Confined confined) {
+        LeaseAccess access =
+                new LeaseAccess(new StoreReader(keys).currentLeases(), confined.prefix());
+        return confined.leases().stream().allMatch(access::mayChange)
+                ? confined.command().accept(this)
+                : quota -> new Declined(Cause.FOREIGN_LEASE, keys.revision());
     }
 
     @Override

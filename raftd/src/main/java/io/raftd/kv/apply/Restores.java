@@ -20,7 +20,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the steps of restores, and remembers the restore in progress and the last one. */
-public final class Restores implements RestoreStep.Handler<Task<CommandResult>> {
+public final class Restores {
     private final KeySpace keys;
     private @Nullable Restored last;
     private @Nullable StagedRestore staging;
@@ -73,8 +73,7 @@ public final class Restores implements RestoreStep.Handler<Task<CommandResult>> 
         }
     }
 
-    @Override
-    public Task<CommandResult> begin(Begin begin) {
+    Task<CommandResult> begin(Begin begin) {
         return quota -> {
             if (begin.bytes() > RestoreStep.MAX_BYTES) {
                 return NotRestored.TOO_LARGE;
@@ -87,8 +86,7 @@ public final class Restores implements RestoreStep.Handler<Task<CommandResult>> 
         };
     }
 
-    @Override
-    public Task<CommandResult> batch(Batch batch) {
+    Task<CommandResult> batch(Batch batch) {
         return quota -> {
             StagedRestore staged = staged(batch.id());
             if (staged == null) {
@@ -107,8 +105,7 @@ public final class Restores implements RestoreStep.Handler<Task<CommandResult>> 
         };
     }
 
-    @Override
-    public Task<CommandResult> commit(Commit commit) {
+    Task<CommandResult> commit(Commit commit) {
         Restored previous = last;
         if (previous != null && previous.id.equals(commit.id())) {
             return quota -> new Written(previous.before + 1, true, 0);
@@ -163,8 +160,7 @@ public final class Restores implements RestoreStep.Handler<Task<CommandResult>> 
         }
     }
 
-    @Override
-    public Task<CommandResult> abort(Abort abort) {
+    Task<CommandResult> abort(Abort abort) {
         return quota -> {
             boolean existed = staged(abort.id()) != null;
             if (existed) {

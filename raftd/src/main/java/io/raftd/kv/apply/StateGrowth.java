@@ -26,6 +26,9 @@ import java.util.function.ToLongFunction;
  * <i>implicit</i> lease, which is removed when it has no keys left.
  */
 public record StateGrowth(KeySpace keys) implements Command.Handler<Long> {
+    /** The growth of a command that adds no data, and may run even if the state is full. */
+    private static final long FREES = -1;
+
     @Override
     public Long put(Put c) {
         return Pair.bytes(c.key(), c.value()) - bytes(c.key());
@@ -52,27 +55,69 @@ public record StateGrowth(KeySpace keys) implements Command.Handler<Long> {
 
     /** Returns 0, because the items of a restore in progress have a separate memory limit. */
     @Override
-    public Long restore(RestoreStep step) {
+    public Long begin(RestoreStep.Begin step) {
         return 0L;
     }
 
-    /**
-     * Estimates the growth for a transaction or for a command on leases or the history. The result
-     * is -1 for commands such as the renewal or expiry of leases, which add no data. They thus
-     * count as freeing memory, and can run even if the state has reached its size limit.
-     */
     @Override
-    public Long mvcc(MvccCommand command) {
-        if (command instanceof Transaction transaction) {
-            long growth = atMost(transaction) + sum(transaction, this::keptLeaseBytes);
-            return growth == 0 && sum(transaction, this::deletesAKey) > 0 ? -1 : growth;
-        }
-        if (command instanceof MvccCommand.Fenced fenced) {
-            return fenced.command().accept(this);
-        }
-        return command instanceof MvccCommand.Grant grant
-                ? (long) LeaseTable.LEASE_BYTES + grant.owner().length
-                : -1L;
+    public Long batch(RestoreStep.Batch step) {
+        return 0L;
+    }
+
+    @Override
+    public Long commit(RestoreStep.Commit step) {
+        return 0L;
+    }
+
+    @Override
+    public Long abort(RestoreStep.Abort step) {
+        return 0L;
+    }
+
+    @Override
+    public Long transaction(Transaction transaction) {
+        long growth = atMost(transaction) + sum(transaction, this::keptLeaseBytes);
+        return growth == 0 && sum(transaction, this::deletesAKey) > 0 ? FREES : growth;
+    }
+
+    @Override
+    public Long fenced(MvccCommand.Fenced c) {
+        return c.command().accept(this);
+    }
+
+    @Override
+    public Long confined(MvccCommand.Confined c) {
+        return c.command().accept(this);
+    }
+
+    @Override
+    public Long grant(MvccCommand.Grant c) {
+        return (long) LeaseTable.LEASE_BYTES + c.owner().length;
+    }
+
+    @Override
+    public Long renew(MvccCommand.Renew c) {
+        return FREES;
+    }
+
+    @Override
+    public Long revoke(MvccCommand.Revoke c) {
+        return FREES;
+    }
+
+    @Override
+    public Long compact(MvccCommand.Compact c) {
+        return FREES;
+    }
+
+    @Override
+    public Long limitHistory(MvccCommand.LimitHistory c) {
+        return FREES;
+    }
+
+    @Override
+    public Long expire() {
+        return FREES;
     }
 
     private long deletesAKey(TransactionOp op) {
@@ -143,6 +188,9 @@ public record StateGrowth(KeySpace keys) implements Command.Handler<Long> {
     public static long overhead(Command command) {
         if (command instanceof MvccCommand.Fenced fenced) {
             return overhead(fenced.command());
+        }
+        if (command instanceof MvccCommand.Confined confined) {
+            return overhead(confined.command());
         }
         return command instanceof Transaction transaction
                 ? sum(

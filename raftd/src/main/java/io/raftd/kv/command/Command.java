@@ -1,5 +1,7 @@
 package io.raftd.kv.command;
 
+import io.raftd.raft.model.Configuration;
+
 /**
  * A write to the key-value store. A command does not copy its byte arrays, so nobody may modify
  * them afterwards. The constructors throw IllegalArgumentException if the key is empty or too long.
@@ -16,6 +18,11 @@ public sealed interface Command
 
     <R> R accept(Handler<R> handler);
 
+    /** Returns the feature level that a cluster needs before this command may enter its log. */
+    default int featureLevel() {
+        return Configuration.FIRST_LEVEL;
+    }
+
     /** A visitor with one method per command type. */
     interface Handler<R> {
         R put(Put command);
@@ -26,9 +33,31 @@ public sealed interface Command
 
         R increment(Increment command);
 
-        R restore(RestoreStep step);
+        R begin(RestoreStep.Begin step);
 
-        R mvcc(MvccCommand command);
+        R batch(RestoreStep.Batch step);
+
+        R commit(RestoreStep.Commit step);
+
+        R abort(RestoreStep.Abort step);
+
+        R transaction(Transaction transaction);
+
+        R fenced(MvccCommand.Fenced command);
+
+        R confined(MvccCommand.Confined command);
+
+        R grant(MvccCommand.Grant command);
+
+        R renew(MvccCommand.Renew command);
+
+        R revoke(MvccCommand.Revoke command);
+
+        R compact(MvccCommand.Compact command);
+
+        R limitHistory(MvccCommand.LimitHistory command);
+
+        R expire();
     }
 
     /** Sets the value of a key. */

@@ -11,7 +11,6 @@ import io.raftd.kv.command.RestoreStep.Begin;
 import io.raftd.kv.command.RestoreStep.Commit;
 import io.raftd.kv.command.RestoreStep.Pair;
 import io.raftd.raft.model.Entry;
-
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -37,28 +36,28 @@ import java.util.UUID;
  *           restore batch  (kind 6) = number(8) count(4) pair*
  *           commit restore (kind 7) =
  *           abort restore  (kind 8) =
- *           coordination   (kind 9)                                 see MvccCodec
+ *           coordination   (kind 9)                                 see MvccFormat
  *   expect           = 0 | 1 revision(8) | 2 bytes                  absent, revision, value
  *   pair             = key bytes
  * </pre>
  */
 public final class CommandCodec {
-    private static final byte VERSION = 1;
-    private static final byte PUT = 1;
-    private static final byte DELETE = 2;
-    private static final byte COMPARE_AND_SET = 3;
-    private static final byte INCREMENT = 4;
-    private static final byte BEGIN = 5;
-    private static final byte BATCH = 6;
-    private static final byte COMMIT = 7;
-    private static final byte ABORT = 8;
-    private static final byte MVCC = 9;
-    private static final byte ABSENT = 0;
-    private static final byte REVISION = 1;
-    private static final byte VALUE = 2;
+    static final byte VERSION = 1;
+    static final byte PUT = 1;
+    static final byte DELETE = 2;
+    static final byte COMPARE_AND_SET = 3;
+    static final byte INCREMENT = 4;
+    static final byte BEGIN = 5;
+    static final byte BATCH = 6;
+    static final byte COMMIT = 7;
+    static final byte ABORT = 8;
+    static final byte MVCC = 9;
+    static final byte ABSENT = 0;
+    static final byte REVISION = 1;
+    static final byte VALUE = 2;
 
     /** The size of the fields before the key: version, kind, stamp and key length. */
-    private static final int FIXED = 44;
+    static final int FIXED = 44;
 
     /** The maximum combined size of the key and value in a put. */
     public static final int MAX_ITEM_BYTES = Entry.MAX_BYTES - Entry.HEADER - FIXED - Integer.BYTES;
@@ -80,7 +79,7 @@ public final class CommandCodec {
     private CommandCodec() {}
 
     public static byte[] encode(Proposal proposal) {
-        return proposal.command().accept(new Encoder(proposal.stamp()));
+        return proposal.command().accept(new CommandEncoder(proposal.stamp())).toArray();
     }
 
     /**
@@ -124,7 +123,7 @@ public final class CommandCodec {
             case BATCH -> new Batch(id(in), in.getLong(), pairs(in));
             case COMMIT -> new Commit(id(in));
             case ABORT -> new Abort(id(in));
-            case MVCC -> MvccCodec.decode(in);
+            case MVCC -> MvccFormat.decode(in);
             default ->
                 throw new IllegalArgumentException(
                         "command kind " + kind + " is not known to this version");
@@ -177,115 +176,5 @@ public final class CommandCodec {
         byte[] bytes = new byte[length];
         in.get(bytes);
         return bytes;
-    }
-
-    private record Encoder(SessionStamp stamp)
-            implements Command.Handler<byte[]>, RestoreStep.Handler<byte[]> {
-        @Override
-        public byte[] put(Put c) {
-            return putBytes(head(PUT, c.key(), 4 + c.value().length), c.value()).array();
-        }
-
-        @Override
-        public byte[] delete(Delete c) {
-            return head(DELETE, c.key(), 0).array();
-        }
-
-        @Override
-        public byte[] compareAndSet(CompareAndSet c) {
-            Expect expect = c.expect();
-            int valueSize = 4 + c.value().length;
-            ByteBuffer out;
-            if (expect instanceof Expect.Value e) {
-                out = head(COMPARE_AND_SET, c.key(), 5 + e.value().length + valueSize);
-                putBytes(out.put(VALUE), e.value());
-            } else if (expect instanceof Expect.Revision e) {
-                out = head(COMPARE_AND_SET, c.key(), 9 + valueSize);
-                out.put(REVISION).putLong(e.revision());
-            } else {
-                out = head(COMPARE_AND_SET, c.key(), 1 + valueSize);
-                out.put(ABSENT);
-            }
-            return putBytes(out, c.value()).array();
-        }
-
-        @Override
-        public byte[] increment(Increment c) {
-            return head(INCREMENT, c.key(), 8).putLong(c.by()).array();
-        }
-
-        @Override
-        public byte[] restore(RestoreStep step) {
-            return step.step(this);
-        }
-
-        @Override
-        public byte[] mvcc(MvccCommand c) {
-            return MvccCodec.encode(head(MVCC, 256), c);
-        }
-
-        @Override
-        public byte[] begin(Begin b) {
-            return head(BEGIN, b.id(), 3 * Long.BYTES)
-                    .putLong(b.items())
-                    .putLong(b.bytes())
-                    .putLong(b.digest())
-                    .array();
-        }
-
-        @Override
-        public byte[] batch(Batch b) {
-            int size = Long.BYTES + Integer.BYTES;
-            for (Pair pair : b.pairs()) {
-                size += PAIR_FIXED + pair.key().length + pair.value().length;
-            }
-            ByteBuffer out = head(BATCH, b.id(), size).putLong(b.number());
-            return putPairs(out, b.pairs()).array();
-        }
-
-        private static ByteBuffer putPairs(ByteBuffer out, List<Pair> pairs) {
-            out.putInt(pairs.size());
-            for (Pair pair : pairs) {
-                out.putShort((short) pair.key().length).put(pair.key());
-                putBytes(out, pair.value());
-            }
-            return out;
-        }
-
-        @Override
-        public byte[] commit(Commit c) {
-            return head(COMMIT, c.id(), 0).array();
-        }
-
-        @Override
-        public byte[] abort(Abort a) {
-            return head(ABORT, a.id(), 0).array();
-        }
-
-        private ByteBuffer head(byte kind, byte[] key, int bodySize) {
-            return head(kind, FIXED + key.length + bodySize)
-                    .putShort((short) key.length)
-                    .put(key);
-        }
-
-        private ByteBuffer head(byte kind, UUID restore, int bodySize) {
-            return putId(head(kind, RESTORE_FIXED + bodySize), restore);
-        }
-
-        private ByteBuffer head(byte kind, int size) {
-            ByteBuffer out = ByteBuffer.allocate(size).put(VERSION).put(kind);
-            return putId(out, stamp.session())
-                    .putLong(stamp.sequence())
-                    .putLong(stamp.firstIncomplete())
-                    .putLong(stamp.clusterTimeMs());
-        }
-
-        private static ByteBuffer putId(ByteBuffer out, UUID id) {
-            return out.putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
-        }
-
-        private static ByteBuffer putBytes(ByteBuffer out, byte[] bytes) {
-            return out.putInt(bytes.length).put(bytes);
-        }
     }
 }

@@ -29,6 +29,9 @@ public record Declined(Cause cause, long revision) implements CommandResult {
         LOCK_LOST,
 
         /** The lease cannot be revoked, because one of its keys is outside the permitted prefix. */
-        OUTSIDE_PREFIX
+        OUTSIDE_PREFIX,
+
+        /** A lease of a {@link MvccCommand.Confined} belongs to another prefix. */
+        FOREIGN_LEASE
     }
 }

@@ -6,12 +6,13 @@ import java.util.List;
  * A command that needs the multi-version store, which keeps leases and a history: a transaction, or
  * a command on leases or on the history.
  *
- * <p>These commands need feature level {@value #LEVEL}. The constructors throw
+ * <p>These commands need at least feature level {@value #LEVEL}. The constructors throw
  * IllegalArgumentException for arguments that are out of bounds.
  */
 public sealed interface MvccCommand extends Command
         permits Transaction,
                 MvccCommand.Fenced,
+                MvccCommand.Confined,
                 MvccCommand.Grant,
                 MvccCommand.Renew,
                 MvccCommand.Revoke,
@@ -23,33 +24,21 @@ public sealed interface MvccCommand extends Command
     /** The feature level that a {@link Grant} with an owner needs. */
     int OWNER_LEVEL = 3;
 
+    /** The feature level that {@link Confined} needs. */
+    int CONFINED_LEVEL = 4;
+
+    /** The highest {@link LimitHistory} below {@link #LARGE_HISTORY_LEVEL}. */
+    long SMALL_HISTORY_BYTES = 64L << 20;
+
+    /** The feature level that a larger history needs. */
+    int LARGE_HISTORY_LEVEL = 3;
+
     /** The maximum time to live (TTL) of a lease. etcd has the same limit. */
     long MAX_TTL_MS = 9_000_000_000_000L;
 
-    <R> R visit(Visitor<R> visitor);
-
     @Override
-    default <R> R accept(Command.Handler<R> handler) {
-        return handler.mvcc(this);
-    }
-
-    /** A visitor with one method per command type. */
-    interface Visitor<R> {
-        R transaction(Transaction transaction);
-
-        R fenced(Fenced fenced);
-
-        R grant(Grant grant);
-
-        R renew(Renew renew);
-
-        R revoke(Revoke revoke);
-
-        R expire();
-
-        R compact(Compact compact);
-
-        R limitHistory(LimitHistory limit);
+    default int featureLevel() {
+        return LEVEL;
     }
 
     /**
@@ -62,8 +51,26 @@ public sealed interface MvccCommand extends Command
         }
 
         @Override
-        public <R> R visit(Visitor<R> visitor) {
-            return visitor.fenced(this);
+        public <R> R accept(Handler<R> handler) {
+            return handler.fenced(this);
+        }
+
+        @Override
+        public int featureLevel() {
+            return Math.max(LEVEL, command.featureLevel());
+        }
+    }
+
+    /** Runs a command only if a client that is limited to a key prefix may change these leases. */
+    record Confined(byte[] prefix, List<Long> leases, Command command) implements MvccCommand {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.confined(this);
+        }
+
+        @Override
+        public int featureLevel() {
+            return Math.max(CONFINED_LEVEL, command.featureLevel());
         }
     }
 
@@ -85,16 +92,21 @@ public sealed interface MvccCommand extends Command
         }
 
         @Override
-        public <R> R visit(Visitor<R> visitor) {
-            return visitor.grant(this);
+        public <R> R accept(Handler<R> handler) {
+            return handler.grant(this);
+        }
+
+        @Override
+        public int featureLevel() {
+            return owner.length == 0 ? LEVEL : OWNER_LEVEL;
         }
     }
 
     /** Restarts the timers of the given leases, each with its full TTL. Unknown ids are ignored. */
     record Renew(List<Long> ids) implements MvccCommand {
         @Override
-        public <R> R visit(Visitor<R> visitor) {
-            return visitor.renew(this);
+        public <R> R accept(Handler<R> handler) {
+            return handler.renew(this);
         }
     }
 
@@ -104,9 +116,21 @@ public sealed interface MvccCommand extends Command
      * name starts with the prefix.
      */
     record Revoke(long id, byte[] prefix) implements MvccCommand {
+        /**
+         * Returns a command that is declined if the lease has any key. Its prefix is longer than a
+         * key can be, which has this effect in every release.
+         */
+        public static Revoke ifEmpty(long id) {
+            return new Revoke(id, new byte[MAX_KEY_BYTES + 1]);
+        }
+
+        public boolean isIfEmpty() {
+            return prefix.length > MAX_KEY_BYTES;
+        }
+
         @Override
-        public <R> R visit(Visitor<R> visitor) {
-            return visitor.revoke(this);
+        public <R> R accept(Handler<R> handler) {
+            return handler.revoke(this);
         }
     }
 
@@ -117,16 +141,16 @@ public sealed interface MvccCommand extends Command
      */
     record Expire() implements MvccCommand {
         @Override
-        public <R> R visit(Visitor<R> visitor) {
-            return visitor.expire();
+        public <R> R accept(Handler<R> handler) {
+            return handler.expire();
         }
     }
 
     /** Removes all changes that are older than the given revision from the history. */
     record Compact(long revision) implements MvccCommand {
         @Override
-        public <R> R visit(Visitor<R> visitor) {
-            return visitor.compact(this);
+        public <R> R accept(Handler<R> handler) {
+            return handler.compact(this);
         }
     }
 
@@ -140,8 +164,13 @@ public sealed interface MvccCommand extends Command
         }
 
         @Override
-        public <R> R visit(Visitor<R> visitor) {
-            return visitor.limitHistory(this);
+        public <R> R accept(Handler<R> handler) {
+            return handler.limitHistory(this);
+        }
+
+        @Override
+        public int featureLevel() {
+            return bytes > SMALL_HISTORY_BYTES ? LARGE_HISTORY_LEVEL : LEVEL;
         }
     }
 

@@ -32,24 +32,6 @@ public sealed interface RestoreStep extends Command {
     /** Returns the id of the restore, which the client chooses at random. */
     UUID id();
 
-    <R> R step(Handler<R> handler);
-
-    @Override
-    default <R> R accept(Command.Handler<R> handler) {
-        return handler.restore(this);
-    }
-
-    /** A visitor with one method per step type. */
-    interface Handler<R> {
-        R begin(Begin begin);
-
-        R batch(Batch batch);
-
-        R commit(Commit commit);
-
-        R abort(Abort abort);
-    }
-
     /**
      * Starts a restore and announces its contents. It replaces any restore in progress.
      *
@@ -67,7 +49,7 @@ public sealed interface RestoreStep extends Command {
         }
 
         @Override
-        public <R> R step(Handler<R> handler) {
+        public <R> R accept(Handler<R> handler) {
             return handler.begin(this);
         }
     }
@@ -89,7 +71,7 @@ public sealed interface RestoreStep extends Command {
         }
 
         @Override
-        public <R> R step(Handler<R> handler) {
+        public <R> R accept(Handler<R> handler) {
             return handler.batch(this);
         }
     }
@@ -101,7 +83,7 @@ public sealed interface RestoreStep extends Command {
      */
     record Commit(UUID id) implements RestoreStep {
         @Override
-        public <R> R step(Handler<R> handler) {
+        public <R> R accept(Handler<R> handler) {
             return handler.commit(this);
         }
     }
@@ -109,7 +91,7 @@ public sealed interface RestoreStep extends Command {
     /** Discards the staged items. */
     record Abort(UUID id) implements RestoreStep {
         @Override
-        public <R> R step(Handler<R> handler) {
+        public <R> R accept(Handler<R> handler) {
             return handler.abort(this);
         }
     }

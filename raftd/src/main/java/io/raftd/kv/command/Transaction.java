@@ -30,8 +30,8 @@ public record Transaction(
     }
 
     @Override
-    public <R> R visit(Visitor<R> visitor) {
-        return visitor.transaction(this);
+    public <R> R accept(Handler<R> handler) {
+        return handler.transaction(this);
     }
 
     /** Returns whether both branches only read keys. */

@@ -1,5 +1,6 @@
 package io.raftd.kv.mvcc;
 
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.mvcc.HistoryChunk.Field;
 import io.raftd.kv.tree.Cell;
 import io.raftd.kv.tree.KeyTree;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class History {
     /** The limit with which a history starts, and the highest limit at feature level 2. */
-    public static final long INITIAL_LIMIT = 64 << 20;
+    public static final long INITIAL_LIMIT = MvccCommand.SMALL_HISTORY_BYTES;
 
     /** The hash seed: "history" in ASCII. */
     private static final long HISTORY_TAG = 0x686973746f7279L;

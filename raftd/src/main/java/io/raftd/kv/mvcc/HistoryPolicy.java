@@ -1,5 +1,7 @@
 package io.raftd.kv.mvcc;
 
+import io.raftd.kv.command.MvccCommand;
+
 /**
  * Turns "keep the changes of the last ten minutes" into the history's limit in bytes. The leader
  * asks for that limit and writes it to the log, so all replicas drop the same changes.
@@ -14,7 +16,7 @@ public record HistoryPolicy(long windowMs) {
     public static final HistoryPolicy DEFAULT = new HistoryPolicy(600_000);
 
     /** The feature level that a limit above {@link History#INITIAL_LIMIT} needs. */
-    public static final int LARGE_LEVEL = 3;
+    public static final int LARGE_LEVEL = MvccCommand.LARGE_HISTORY_LEVEL;
 
     /** A history that memory cuts shorter than this is worth a warning. */
     private static final long SHORT_MS = 60_000;

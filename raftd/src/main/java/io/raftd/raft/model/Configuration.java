@@ -30,7 +30,7 @@ public record Configuration(
     public static final int FIRST_LEVEL = 1;
 
     /** The highest feature level that this version of raftd supports. */
-    public static final int NEWEST_LEVEL = 3;
+    public static final int NEWEST_LEVEL = 4;
 
     /** The maximum length of {@link #removed}. The length must fit into one byte when encoded. */
     public static final int MAX_REMOVED = 255;
