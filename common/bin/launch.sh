@@ -18,35 +18,29 @@ target=$root/raftctl/target
 build_command="mvn -B -DskipChecks package"
 
 # If a standard stream is closed, the next file that the program opens would get its descriptor.
-# This function fills such descriptors with /dev/null. It opens each in the wrong direction, so that
-# using the stream is still an error.
-open_streams() {
-    { true 3<&0; } 2>/dev/null || exec 0>/dev/null
-    { true 3>&1; } 2>/dev/null || exec 1</dev/null
-    true 3>&2 || exec 2</dev/null
-}
-if ! [ -e /proc/self/fd/0 ] || ! [ -e /proc/self/fd/1 ] || ! [ -e /proc/self/fd/2 ]; then
-    open_streams
-fi
+# So fill such descriptors with /dev/null, opened in the wrong direction, so that using the stream is
+# still an error.
+{ true 3<&0; } 2>/dev/null || exec 0>/dev/null
+{ true 3>&1; } 2>/dev/null || exec 1</dev/null
+true 3>&2 || exec 2</dev/null
 
 # Gives the JVM a UTF-8 locale. The JVM replaces characters that the locale lacks with question
 # marks, so in the C locale it could open the wrong directory. RAFTCTL_LOCALE keeps the user's
 # locale, from which the dashboard learns what the terminal can display.
 use_utf8() {
     RAFTCTL_LOCALE=${LC_ALL:-${LC_CTYPE:-${LANG-}}}
-    LC_ALL=C.UTF-8
+    utf8=C.UTF-8
     if ! [ -d /usr/lib/locale/C.utf8 ] && ! [ -d /usr/lib/locale/C.UTF-8 ]; then
         for name in $(locale -a 2>/dev/null); do
             case $name in
-            C.utf8 | C.UTF-8) LC_ALL=$name && break ;;
-            en_*.utf8) LC_ALL=$name ;;
-            *.utf8) [ "$LC_ALL" != C.UTF-8 ] || LC_ALL=$name ;;
+            C.utf8 | C.UTF-8) utf8=$name && break ;;
+            en_*.utf8 | en_*.UTF-8) utf8=$name ;;
+            *.utf8) [ "$utf8" != C.UTF-8 ] || utf8=$name ;;
             esac
         done
     fi
     # Keep system messages in English, because Java can recognize some errors only by their text.
-    LANGUAGE=C
-    export LC_ALL LANGUAGE RAFTCTL_LOCALE
+    export LC_ALL="$utf8" LANGUAGE=C RAFTCTL_LOCALE
 }
 use_utf8
 
@@ -95,6 +89,9 @@ find_java() {
     done
     newest=16 newest_version=
     on_path=$(command -v java) && on_path=$(readlink -f "$on_path")
+    # On macOS, /usr/bin/java only stands in for an installed Java.
+    [ "$on_path" != /usr/bin/java ] || ! [ -x /usr/libexec/java_home ] ||
+        on_path=$(/usr/libexec/java_home 2>/dev/null) || on_path=
     for home in ${on_path:+"${on_path%/bin/java}"} /usr/lib/jvm/*; do
         if [ -x "$home/bin/$1" ] && java_version "$home" && [ "$major" -gt "$newest" ]; then
             newest=$major newest_version=$version
@@ -217,8 +214,8 @@ fit_collector_to_heap() {
 [ -z "$collector" ] || fit_collector_to_heap
 
 # The JVM suspends its own threads with SIGUSR2. Give it a real-time signal instead, so that a USR2
-# from outside cannot crash it.
-export _JAVA_SR_SIGNUM="${_JAVA_SR_SIGNUM:-40}"
+# from outside cannot crash it. Only Linux has those.
+! [ -d /proc/self ] || export _JAVA_SR_SIGNUM="${_JAVA_SR_SIGNUM:-40}"
 
 # The flags of raftd. The build uses the flags in this file too, because an ahead-of-time cache is
 # valid only with the flags that it was created with.
@@ -302,7 +299,7 @@ choose_flags() {
 # directory has a stamp for each: a link to one file, and an empty file with that file's time.
 #
 # Succeeds if the stamp $1 describes the file $2.
-# shellcheck disable=SC3013 # every Linux shell has these operators
+# shellcheck disable=SC3013 # dash, bash and busybox have these operators
 stamped() { [ "$1" -ef "$2" ] && ! [ "$1.time" -nt "$2" ] && ! [ "$1.time" -ot "$2" ]; }
 
 # Succeeds if the archives in directory $1 were created for the selected Java and build.
@@ -358,21 +355,30 @@ run_maven() {
         done
 }
 
-# Compiles and packages the project. A file lock allows one build at a time. The kernel releases the
-# lock if its holder dies.
+# Takes the lock $1, a link that holds the id of this process, or fails. Deleting it releases it.
+# The lock of a dead process is deleted under a second lock, so that only one successor does that.
+try_lock() (
+    if holder=$(readlink "$1") && { [ "$holder" = $$ ] || ! kill -0 "$holder"; } &&
+        try_lock "$1.$holder"; then
+        [ "$(readlink "$1")" != "$holder" ] || rm "$1"
+        rm "$1.$holder"
+    fi
+    ln -s $$ "$1"
+) 2>/dev/null
+
+# Compiles and packages the project, unless another process does that meanwhile.
 build() {
     command -v mvn >/dev/null || cannot_build "Maven (mvn) is not on the PATH" "install it"
-    command -v flock >/dev/null || cannot_build "flock is not on the PATH" "install util-linux"
     find_java javac || cannot_build "there is no javac 17 or newer" "install a JDK or set JAVA_HOME"
     # Use "true" instead of ":", because a failed redirection of a special built-in exits the shell.
-    { mkdir -p "$target" && true >>"$target/build.lock"; } 2>/dev/null ||
+    { mkdir -p "$target" && true >>"$target/build.log"; } 2>/dev/null ||
         cannot_build "$target is not writable" "switch to a user who can write there"
-    exec 9>>"$target/build.lock"
-    if ! flock -n 9; then
-        say "another build is running; waiting for it"
-        flock 9
+    lock=$target/build.pid
+    if ! try_lock "$lock"; then
+        say "another build is running; waiting for it (if none is, delete $lock)"
+        until try_lock "$lock"; do sleep 1; done
     fi
-    find_build || run_maven 9>&-
-    exec 9>&-
+    find_build || run_maven
+    rm -f "$lock"
     find_build || cannot_build "the build failed" "fix the error in $target/build.log"
 }

@@ -14,6 +14,8 @@ export RAFTCTL_NODE_FILES="$scripts/training-node.toml"
 # A cache must hold no machine code, because it may be used on an older processor than this one.
 aot_flags="-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching"
 
+sha256() { if command -v sha256sum >/dev/null; then sha256sum "$@"; else shasum -a 256 "$@"; fi; }
+
 daemons='' with_nodes=1
 stop_nodes() {
     for pid in $daemons; do

@@ -66,7 +66,7 @@ record RpmPackage(Path tree, String version, String architecture, int time) {
 
     private void require(RpmBuilder rpm) {
         for (String name :
-                List.of("systemd", "coreutils", "grep", "sed", "iproute", "/usr/bin/flock")) {
+                List.of("systemd", "coreutils", "grep", "sed", "iproute", "/usr/bin/unshare")) {
             rpm.addRequirement(name, "");
         }
         if (architecture.equals("noarch")) {

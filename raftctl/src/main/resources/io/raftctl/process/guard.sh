@@ -50,7 +50,8 @@ find_marked() {
     to_seconds $((limit > second ? second : limit < poll ? poll : limit))
     found='' incomplete='' timeout="timeout -s KILL $seconds"
     [ -z "$killed" ] || timeout=''
-    files=$($timeout grep -lsF "$job" [0-9]*/environ) || [ $? -le 2 ] || incomplete=1
+    # With -F, the grep of busybox would stop at the first NUL.
+    files=$($timeout grep -ls "$job" [0-9]*/environ) || [ $? -le 2 ] || incomplete=1
     for file in $files; do found="$found ${file%/*}"; done
 }
 

@@ -42,8 +42,8 @@ class ArchivesIT {
         cache = machine.resolve(".cache/raftd");
         checkout = new Checkout(machine)
                 .with("HOME", machine)
-                .having("cat", "cp", "cut", "grep", "mv", "rm")
-                .having("id", "sha256sum", "sleep", "tail", "touch");
+                .having("cat", "cp", "cut", "mv", "tr")
+                .having("id", "sha256sum", "tail", "touch");
         checkout.java("jvm/builder", "17.0.1", JAVA);
         String jar = Files.createFile(machine.resolve("a.jar")).toString();
         assertThat(checkout.run("raftctl/src/build/publish", jar, jar).exit()).isZero();

@@ -67,7 +67,7 @@ final class Checkout {
                         .replace("/sys/fs/cgroup", machine + "/cgroups")
                         .replace("/var/cache", machine + "/cache")
                         .replace("/usr/lib/locale", machine + "/locale"));
-        having("flock", "ln", "mkdir", "readlink", "tee");
+        having("ln", "mkdir", "readlink", "rm", "sleep", "tee");
         environment.put("PATH", machine.resolve("bin").toString());
     }
 
@@ -75,6 +75,16 @@ final class Checkout {
     Checkout having(String... tools) throws IOException {
         for (var tool : tools) {
             script(machine.resolve("bin").resolve(tool), "exec " + tool(tool) + " \"$@\"");
+        }
+        return this;
+    }
+
+    /** Makes the scripts find no /proc, as on macOS. */
+    Checkout withoutProc() throws IOException {
+        for (var file : List.of(
+                "common/bin/launch.sh", "raftctl/bin/raftctl", "raftctl/src/build/publish")) {
+            var script = root.resolve(file);
+            Files.writeString(script, Files.readString(script).replace("/proc/", "/no-proc/"));
         }
         return this;
     }

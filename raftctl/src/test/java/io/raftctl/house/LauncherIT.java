@@ -3,6 +3,7 @@ package io.raftctl.house;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.raftctl.cli.Cli;
 import io.raftctl.house.Checkout.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.ScopeType;
 
 /**
  * Tests the launcher scripts of raftd and raftctl with a fake Java and a fake Maven. The tests
@@ -83,13 +85,70 @@ class LauncherIT {
         assertThat(outcome).isEqualTo(new Outcome(42, running.process().pid() + "\n", ""));
     }
 
-    @Test
-    void benchEnablesOptimizingCompiler() throws Exception {
+    @ParameterizedTest
+    @CsvSource({
+        "bench put, true",
+        "-e a:1 bench put, true",
+        "-qe a:1 -ojson --tls=pki bench, true",
+        "--context bench status, false",
+        "-q lock bench, false"
+    })
+    void onlyBenchGetsOptimizingCompiler(String line, boolean optimized) throws Exception {
         checkout.built();
         checkout.java("jvm/a", "17", PRINT_ARGS);
-        assertThat(checkout.run(CTL, "bench", "put").out().lines())
-                .containsSubsequence(
-                        "-XX:TieredStopAtLevel=1", "-XX:TieredStopAtLevel=4", "io.raftctl.Main");
+
+        assertThat(checkout.run(CTL, line.split(" ")).out().lines())
+                .filteredOn(flag -> flag.startsWith("-XX:TieredStopAtLevel"))
+                .last()
+                .isEqualTo("-XX:TieredStopAtLevel=" + (optimized ? 4 : 1));
+    }
+
+    @Test
+    void findsTheVerbAfterEveryGlobalOption() throws Exception {
+        checkout.built();
+        checkout.java("jvm/a", "17", PRINT_ARGS);
+        var options = Cli.RUNNER
+                .parser(new Cli().globals(), List.of("--help"))
+                .getCommandSpec()
+                .options();
+
+        assertThat(options)
+                .filteredOn(
+                        option -> option.scopeType() == ScopeType.INHERIT && !option.usageHelp())
+                .isNotEmpty()
+                .allSatisfy(option -> {
+                    for (String name : option.names()) {
+                        String line = name + (option.arity().min() > 0 ? " value" : "") + " bench";
+                        assertThat(checkout.run(CTL, line.split(" ")).out()).contains("AtLevel=4");
+                    }
+                });
+    }
+
+    @Test
+    void savesTheCallersEnvironmentWithoutProc() throws Exception {
+        checkout.built();
+        checkout.java("jvm/a", "17", """
+                i=1
+                while printenv RAFTCTL_ENVIRON_$i; do i=$((i + 1)); done | base64 -d
+                echo "signal ${_JAVA_SR_SIGNUM-unset}\"""");
+        checkout.withoutProc().having("base64", "env", "printenv").with("root", "a\nb");
+
+        assertThat(checkout.run(CTL).out().split("\0", -1))
+                .contains("root=a\nb", "signal unset\n")
+                .noneMatch(entry -> entry.startsWith("LC_ALL="));
+    }
+
+    @Test
+    void killedBuildDoesNotBlockTheNext() throws Exception {
+        checkout.java("jvm/a", "17", PRINT_ARGS);
+        checkout.maven("kill -9 $(readlink raftctl/target/build.pid)");
+        assertThat(checkout.run(CTL).exit()).isEqualTo(137);
+
+        checkout.maven(BUILD);
+
+        assertThat(checkout.run(CTL).exit()).isZero();
+        assertThat(checkout.root.resolve("raftctl/target"))
+                .isDirectoryNotContaining("glob:**/build.pid*");
     }
 
     @ParameterizedTest
@@ -184,6 +243,7 @@ class LauncherIT {
         "C POSIX, C.UTF-8",
         "C POSIX de_DE.utf8 fr_FR.utf8, de_DE.utf8",
         "C POSIX de_DE.utf8 en_GB.utf8 fr_FR.utf8, en_GB.utf8",
+        "C POSIX de_DE.UTF-8 en_US.UTF-8, en_US.UTF-8",
         "C C.utf8 POSIX en_GB.utf8, C.utf8"
     })
     void fallsBackToAnotherUtf8Locale(String installed, String taken) throws Exception {
@@ -302,9 +362,9 @@ class LauncherIT {
     void reportsUnwritableTargetDirectory() throws Exception {
         checkout.java("jvm/a", "17", PRINT_ARGS);
         checkout.maven(BUILD);
-        // The launcher cannot open its lock file if a directory has that name. Unlike file
+        // The launcher cannot open its log if a directory has that name. Unlike file
         // permissions, this stops even the root user.
-        Files.createDirectories(checkout.root.resolve("raftctl/target/build.lock"));
+        Files.createDirectories(checkout.root.resolve("raftctl/target/build.log"));
         assertRefused(checkout.run(CTL), "is not writable");
     }
 

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the script {@code publish}, the last step of a build. The script copies the jars of raftd
@@ -27,7 +29,7 @@ class PublishIT {
 
     @BeforeEach
     void copy() throws IOException {
-        checkout = new Checkout(machine).having("cp", "cut", "grep", "mv", "rm", "sha256sum");
+        checkout = new Checkout(machine).having("cat", "cp", "cut", "mv", "sha256sum", "tr");
         stage = checkout.root.resolve("raftctl/target/stage");
     }
 
@@ -53,7 +55,20 @@ class PublishIT {
     }
 
     @Test
-    void deletesOldBuildsExceptPreviousAndRunning() throws Exception {
+    void deletesNothingIfProcessesCannotBeListed() throws Exception {
+        checkout.withoutProc();
+
+        assertThat(List.of(publish("one"), publish("two"), publish("three")))
+                .allSatisfy(kept -> assertThat(kept).exists());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void deletesOldBuildsExceptPreviousAndRunning(boolean hasProc) throws Exception {
+        if (!hasProc) {
+            RequiredPrograms.needs("ps");
+            checkout.withoutProc().having("ps");
+        }
         var one = publish("one");
         var gate = checkout.gate();
         var java = checkout.java("jvm/a", "17", "echo started; read -r _ <\"" + gate + "\"");
@@ -77,7 +92,7 @@ class PublishIT {
     @Test
     void sendsNoRequestsIfTrainingPortIsTaken() throws Exception {
         var asked = machine.resolve("asked");
-        checkout.having("sleep", "touch");
+        checkout.having("touch");
         checkout.java("jvm/a", "17", """
                 case "$*" in
                 -XX:DumpLoadedClassList=*) : >"${1#*=}" ;;
@@ -94,7 +109,7 @@ class PublishIT {
     @Test
     void anInterruptedBuildLeavesNothingRunning() throws Exception {
         var pid = machine.resolve("pid");
-        checkout.having("sleep");
+
         checkout.java("jvm/a", "17", """
                 case "$*" in
                 *'--id r0'*) echo $$ >'%s'; exec sleep 60 ;;
