@@ -1,5 +1,6 @@
 package io.raftctl.bench;
 
+import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
@@ -23,7 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -182,26 +182,11 @@ final class BenchCluster implements Closeable {
 
     /** Waits for the condition. Fails with the message {@code failure} after the timeout. */
     static void await(Duration timeout, String failure, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new Failure(
-                                ErrorCode.WAIT_TIMED_OUT,
-                                failure + " after " + Phrases.duration(timeout.toMillis()))
-                        .withNext(RETRY);
-            }
-            sleep(INTERVAL);
-        }
-    }
-
-    /** Sleeps for the given time. Fails if the thread is interrupted. */
-    static void sleep(Duration time) {
-        long end = System.nanoTime() + time.toNanos();
-        for (long left = time.toNanos(); left > 0; left = end - System.nanoTime()) {
-            LockSupport.parkNanos(left);
-            if (Thread.interrupted()) {
-                throw new Failure(ErrorCode.INTERRUPTED, "interrupted");
-            }
+        if (!Deadline.after(timeout).await(INTERVAL, condition)) {
+            throw new Failure(
+                            ErrorCode.WAIT_TIMED_OUT,
+                            failure + " after " + Phrases.duration(timeout.toMillis()))
+                    .withNext(RETRY);
         }
     }
 

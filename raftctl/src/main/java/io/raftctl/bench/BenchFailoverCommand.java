@@ -1,6 +1,7 @@
 package io.raftctl.bench;
 
 import io.raftctl.bench.ReadBackCheck.Verification;
+import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -80,7 +81,7 @@ final class BenchFailoverCommand extends Verb implements Callable<Integer> {
                         .say("Trial " + trial + " of " + trials + ": " + times.get(times.size() - 1)
                                 + " ms");
                 if (trial < trials) {
-                    BenchCluster.sleep(SETTLING);
+                    Deadline.after(SETTLING).sleep();
                 }
             }
             try (ClientTraffic traffic = new ClientTraffic(cluster.reach(), CLIENTS, Aim.LEADER)) {

@@ -1,5 +1,6 @@
 package io.raftctl.bench;
 
+import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.text.Phrases;
@@ -52,7 +53,7 @@ final class BenchMemoryCommand extends Verb implements Callable<Integer> {
         List<Long> loaded;
         int leader;
         try (BenchCluster cluster = BenchCluster.start(globals(), dir)) {
-            BenchCluster.sleep(IDLE);
+            Deadline.after(IDLE).sleep();
             idle = resident(cluster);
             LoadPlan plan = BenchWorkloadCommand.plan("W3", duration);
             LoadRun load = new LoadRun(globals(), cluster.reach(), plan.keys(), plan.size());

@@ -5,7 +5,6 @@ import io.raftctl.output.OutputFormat;
 import io.raftctl.output.TextStyle;
 import io.raftd.text.TerminalText;
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -204,8 +203,7 @@ public final class Globals {
     /** Flushes the output and waits between two polls. Throws a failure if interrupted. */
     public void pause(Duration interval) {
         output().flush();
-        LockSupport.parkNanos(interval.toNanos());
-        Failure.checkInterrupted();
+        Deadline.after(interval).sleep();
     }
 
     /** Prints an informational message to standard error, unless {@code --quiet} is set. */

@@ -1,5 +1,6 @@
 package io.raftctl.cluster;
 
+import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -75,12 +76,10 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
 
     private int await(List<WaitCondition> conditions, Duration timeout) {
         boolean service = conditions.stream().anyMatch(c -> c.name().equals(WaitCondition.HEALTHY));
-        long deadline = System.nanoTime() + timeout.toNanos();
+        Deadline deadline = Deadline.after(timeout);
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             while (true) {
-                Duration pollTimeout = Duration.ofNanos(Math.max(
-                        MIN_POLL_TIMEOUT.toNanos(),
-                        Math.min(MAX_POLL_TIMEOUT.toNanos(), deadline - System.nanoTime())));
+                Duration pollTimeout = deadline.left(MIN_POLL_TIMEOUT, MAX_POLL_TIMEOUT);
                 ClusterView seen = probe.tryView(ClusterProbe.MAX_LAG, pollTimeout);
                 ClusterView view = service ? probe.checkService(seen, pollTimeout) : seen;
                 List<WaitCondition> missing = conditions.stream()
@@ -89,7 +88,7 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
                 if (missing.isEmpty()) {
                     return 0;
                 }
-                if (System.nanoTime() - deadline > 0) {
+                if (deadline.isOver()) {
                     throw timedOut(probe, missing, view, timeout);
                 }
                 globals().pause(INTERVAL);

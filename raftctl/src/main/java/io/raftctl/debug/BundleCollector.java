@@ -3,6 +3,7 @@ package io.raftctl.debug;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftctl.cli.Console;
+import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
@@ -81,7 +82,7 @@ final class BundleCollector implements Closeable {
 
     /** Returns the bundle. Fails only if no node answers. */
     SupportBundle collect() {
-        long deadline = System.nanoTime() + timeout.multipliedBy(TIMEOUTS).toNanos();
+        Deadline deadline = Deadline.after(timeout.multipliedBy(TIMEOUTS));
         for (String verb : List.of("status", "version")) {
             start(verb, () -> runVerb(verb, patience));
         }
@@ -137,9 +138,9 @@ final class BundleCollector implements Closeable {
         parts.put(name, threads.submit(part));
     }
 
-    private void finish(String name, Future<?> part, long deadline) {
+    private void finish(String name, Future<?> part, Deadline deadline) {
         try {
-            part.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+            part.get(deadline.left().toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             missing.add(name + ": not finished in time; try a longer --timeout");
         } catch (ExecutionException e) {

@@ -1,6 +1,7 @@
 package io.raftctl.drill;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.offline.LogEntry;
 import io.raftctl.offline.RecordDecoder;
@@ -31,7 +32,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +43,6 @@ import org.jspecify.annotations.Nullable;
 final class PlaygroundCluster implements DrillCluster, Closeable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
-    private static final Duration INTERVAL = Duration.ofMillis(20);
 
     private static final Request QUERY =
             Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
@@ -269,15 +268,9 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
 
     @Override
     public boolean await(Duration bound, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + bound.toNanos();
-        while (!condition.getAsBoolean()) {
-            checkInterrupt();
-            if (System.nanoTime() - deadline > 0) {
-                return false;
-            }
-            LockSupport.parkNanos(INTERVAL.toNanos());
-        }
-        return true;
+        boolean met = Deadline.after(bound).await(condition);
+        checkInterrupt();
+        return met;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.raftctl.lock;
 
 import io.raftctl.cli.CommandExit;
+import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.process.ChildCommand;
@@ -17,7 +18,6 @@ import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +95,7 @@ final class LockedJob implements AutoCloseable {
      * Returns an empty result if that takes longer than {@code wait}.
      */
     Optional<HeldLock> acquire(Duration wait) throws InterruptedException {
-        long deadline = System.nanoTime() + wait.toNanos();
+        Deadline deadline = Deadline.after(wait);
         if (!persistent && !mayQueue(wait)) {
             return Optional.empty();
         }
@@ -104,23 +104,19 @@ final class LockedJob implements AutoCloseable {
                 .holder(self(System.currentTimeMillis()));
         do {
             try {
-                Optional<HeldLock> lock = client.tryLock(name, options, until(deadline));
+                Optional<HeldLock> lock = client.tryLock(name, options, deadline.left());
                 persistent = true;
                 if (lock.isEmpty() || awaitStart(lock.get(), deadline)) {
                     return lock;
                 }
             } catch (RaftdException e) {
-                if (!persistent || until(deadline).isZero()) {
+                if (!persistent || deadline.isOver()) {
                     throw e;
                 }
                 pauseAfter(e);
             }
-        } while (!until(deadline).isZero());
+        } while (!deadline.isOver());
         return Optional.empty();
-    }
-
-    private static Duration until(long deadline) {
-        return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
     }
 
     private boolean mayQueue(Duration wait) {
@@ -147,14 +143,14 @@ final class LockedJob implements AutoCloseable {
      * holder's command has stopped. Then records when this process began to hold the lock. The lock
      * stays held only if this method returns true.
      */
-    private boolean awaitStart(HeldLock lock, long deadline) {
+    private boolean awaitStart(HeldLock lock, Deadline deadline) {
         boolean ready = false;
         try {
             boolean recorded = recordStart(lock);
-            if (!recorded && !until(deadline).isZero()) {
+            if (!recorded && !deadline.isOver()) {
                 globals.say("Waiting for the former holder of '" + name + "' to stop its command");
             }
-            while (!recorded && lock.isHeld() && !until(deadline).isZero()) {
+            while (!recorded && lock.isHeld() && !deadline.isOver()) {
                 globals.pause(RETRY_INTERVAL);
                 recorded = client.get(LockNames.stoppingKey(name)).isEmpty() && recordStart(lock);
             }

@@ -1,5 +1,6 @@
 package io.raftctl.lock;
 
+import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -15,7 +16,6 @@ import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.ShellWord;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,20 +125,19 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
     }
 
     private void awaitStop(RaftdClient client, LockOwner holder) {
-        long deadline = System.nanoTime() + globals().timeout(TIMEOUT).toNanos();
+        Deadline deadline = Deadline.after(globals().timeout(TIMEOUT));
         globals().say("Waiting until the holder has stopped its command, or its ttl has passed");
-        while (client.get(LockNames.stoppingKey(name)).isPresent()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new Failure(
-                                ErrorCode.PARTLY_DONE,
-                                "lock '" + name + "' is broken, but " + holder.name()
-                                        + " may still run")
-                        .withDetails(List.of(
-                                "the next command starts when that holder's ttl has passed"))
-                        .withNext("if that process is dead: raftctl locks break --force "
-                                + ShellWord.of(name));
-            }
-            globals().pause(LockedJob.RETRY_INTERVAL);
+        if (!deadline.await(
+                LockedJob.RETRY_INTERVAL,
+                () -> client.get(LockNames.stoppingKey(name)).isEmpty())) {
+            throw new Failure(
+                            ErrorCode.PARTLY_DONE,
+                            "lock '" + name + "' is broken, but " + holder.name()
+                                    + " may still run")
+                    .withDetails(
+                            List.of("the next command starts when that holder's ttl has passed"))
+                    .withNext("if that process is dead: raftctl locks break --force "
+                            + ShellWord.of(name));
         }
     }
 

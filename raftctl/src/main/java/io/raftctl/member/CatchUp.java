@@ -1,5 +1,6 @@
 package io.raftctl.member;
 
+import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
@@ -37,7 +38,7 @@ final class CatchUp {
     private final Globals globals;
     private final ClusterProbe probe;
     private final Duration stallTimeout;
-    private final long deadline;
+    private final Deadline deadline;
     private final ArrayDeque<Sample> samples = new ArrayDeque<>();
     /** The average size of a log entry, or null until the leader's log statistics are requested. */
     private @Nullable Long bytesPerEntry;
@@ -55,8 +56,7 @@ final class CatchUp {
         }
     }
 
-    /** Creates a waiter that gives up at {@code deadline}, a {@link System#nanoTime} value. */
-    CatchUp(Globals globals, ClusterProbe probe, Duration stallTimeout, long deadline) {
+    CatchUp(Globals globals, ClusterProbe probe, Duration stallTimeout, Deadline deadline) {
         this.globals = globals;
         this.probe = probe;
         this.stallTimeout = stallTimeout;
@@ -67,7 +67,7 @@ final class CatchUp {
     void await(Name learner) {
         samples.clear();
         bytesPerEntry = null;
-        long movedAt = System.nanoTime();
+        Deadline stall = Deadline.after(stallTimeout);
         Reached reached = new Reached(0, 0);
         try (ProgressReporter progress = globals.progress()) {
             while (true) {
@@ -76,14 +76,13 @@ final class CatchUp {
                 if (isCaughtUp(node)) {
                     return;
                 }
-                long now = System.nanoTime();
                 Reached next = reached(node);
                 if (next.isBeyond(reached)) {
-                    movedAt = now;
+                    stall = Deadline.after(stallTimeout);
                 }
                 reached = next;
-                show(progress, view, node, now);
-                check(now, movedAt, learner.getNode(), node);
+                show(progress, view, node, System.nanoTime());
+                check(stall, learner.getNode(), node);
                 globals.pause(INTERVAL);
             }
         }
@@ -117,15 +116,15 @@ final class CatchUp {
                 transfer == null ? 0 : transfer.doneBytes());
     }
 
-    private void check(long now, long movedAt, String id, @Nullable NodeView node) {
+    private void check(Deadline stall, String id, @Nullable NodeView node) {
         if (Thread.currentThread().isInterrupted()) {
             throw new Failure(ErrorCode.INTERRUPTED, "interrupted while waiting for " + id);
         }
-        if (now - deadline >= 0) {
+        if (deadline.isOver()) {
             throw new Failure(
                     ErrorCode.WAIT_TIMED_OUT, id + " did not catch up before the timeout");
         }
-        if (now - movedAt >= stallTimeout.toNanos()) {
+        if (stall.isOver()) {
             throw new Failure(
                             ErrorCode.WAIT_TIMED_OUT,
                             id + " made no progress for "

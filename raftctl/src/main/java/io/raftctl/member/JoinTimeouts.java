@@ -1,8 +1,8 @@
 package io.raftctl.member;
 
+import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
-
 import java.time.Duration;
 
 /** The options that limit how long a command waits for a joining node to catch up. */
@@ -23,7 +23,7 @@ final class JoinTimeouts {
      * {@code --timeout} is given, that option limits the total time.
      */
     JoinProcedure startJoin(Globals globals, ChangeRequester changes) {
-        long deadline = System.nanoTime() + globals.timeout(NO_LIMIT).toNanos();
+        Deadline deadline = Deadline.after(globals.timeout(NO_LIMIT));
         return new JoinProcedure(
                 changes, new CatchUp(globals, changes.probe(), stallTimeout, deadline));
     }

@@ -1,5 +1,6 @@
 package io.raftctl.playground;
 
+import io.raftctl.cli.Deadline;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import java.io.File;
@@ -152,7 +153,7 @@ public final class LocalNode {
      * of {@code raftd.log}.
      */
     PlaygroundException failed(Process process) {
-        Polling.until(STOP_TIME, this::isGone);
+        Deadline.after(STOP_TIME).await(this::isGone);
         return new PlaygroundException(
                 ErrorCode.FAILED,
                 id + " exited with code " + process.exitValue() + " while starting",
@@ -177,7 +178,7 @@ public final class LocalNode {
         }
         Processes.signal("TERM", pid);
         Processes.signal("CONT", pid);
-        if (!Polling.until(STOP_TIME, this::isGone)) {
+        if (!Deadline.after(STOP_TIME).await(this::isGone)) {
             kill();
         }
         return true;
@@ -190,7 +191,7 @@ public final class LocalNode {
             return false;
         }
         Processes.signal("KILL", pid);
-        if (!Polling.until(KILL_TIME, this::isGone)) {
+        if (!Deadline.after(KILL_TIME).await(this::isGone)) {
             throw new PlaygroundException(
                     ErrorCode.FAILED,
                     id + " (process " + pid + ") is still running after SIGKILL",

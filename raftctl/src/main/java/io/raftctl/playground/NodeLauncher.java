@@ -1,11 +1,12 @@
 package io.raftctl.playground;
 
+import io.raftctl.cli.CodedException;
+import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,7 +127,7 @@ public final class NodeLauncher {
     }
 
     private void awaitLeader(Map<LocalNode, Process> processes) {
-        long deadline = System.nanoTime() + settings.timeout().toNanos();
+        Deadline deadline = Deadline.after(settings.timeout());
 
         try (ClusterClient client = new ClusterClient(playground.reach(ATTEMPT))) {
             Outcome outcome = client.barrier();
@@ -142,7 +143,7 @@ public final class NodeLauncher {
                 if (outcome.code() == ErrorCode.DENIED) {
                     throw Failure.of(outcome);
                 }
-                if (System.nanoTime() - deadline > 0) {
+                if (deadline.isOver()) {
                     throw new PlaygroundException(
                             ErrorCode.WAIT_TIMED_OUT,
                             "the cluster is not ready after "
@@ -192,7 +193,7 @@ public final class NodeLauncher {
     private void stopAtExit() {
         try {
             stop();
-        } catch (PlaygroundException e) {
+        } catch (CodedException e) {
             settings.progress().accept(String.valueOf(e.getMessage()));
         }
     }

@@ -2,6 +2,7 @@ package io.raftctl.playground;
 
 import static io.raftctl.playground.PlaygroundException.refused;
 
+import io.raftctl.cli.Deadline;
 import io.raftctl.cli.TlsOptions;
 import io.raftctl.playground.LocalNode.State;
 import io.raftctl.tls.CaDirectory;
@@ -262,8 +263,8 @@ public final class Playground {
             }
             RequestedLayout.checkFree(node.port());
             Process process = settings.start(node, this);
-            boolean ended =
-                    Polling.until(settings.timeout(), () -> node.isReady() || !process.isAlive());
+            boolean ended = Deadline.after(settings.timeout())
+                    .await(() -> node.isReady() || !process.isAlive());
             if (!process.isAlive()) {
                 throw node.failed(process);
             }
@@ -290,7 +291,7 @@ public final class Playground {
                 return false;
             }
             Processes.signal(paused ? "STOP" : "CONT", pid);
-            if (!Polling.until(SIGNAL_TIME, () -> node.state() == wanted)) {
+            if (!Deadline.after(SIGNAL_TIME).await(() -> node.state() == wanted)) {
                 throw new PlaygroundException(
                         ErrorCode.FAILED,
                         node.id() + " did not react to " + (paused ? "SIGSTOP" : "SIGCONT"),
@@ -387,7 +388,7 @@ public final class Playground {
     private static <T> T locked(Path dir, Work<T> work) {
         try (FileChannel channel = FileChannel.open(
                 dir.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            if (!Polling.until(LOCK_TIME, () -> isLocked(channel))) {
+            if (!Deadline.after(LOCK_TIME).await(() -> isLocked(channel))) {
                 throw refused(
                         "another raftctl is starting or stopping nodes in " + dir,
                         "try again when it has finished");

@@ -1,7 +1,7 @@
 package io.raftctl.playground;
 
+import io.raftctl.cli.Deadline;
 import io.raftd.protocol.ErrorCode;
-
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -92,8 +92,8 @@ final class Processes {
      */
     private static String commandLine(long pid) {
         StringBuilder words = new StringBuilder();
-        Polling.until(
-                EXEC_TIME, () -> !words.append(read(pid, "cmdline")).isEmpty() || !hasMemory(pid));
+        Deadline.after(EXEC_TIME)
+                .await(() -> !words.append(read(pid, "cmdline")).isEmpty() || !hasMemory(pid));
         return words.toString();
     }
 

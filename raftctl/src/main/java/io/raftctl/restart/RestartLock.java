@@ -1,6 +1,7 @@
 package io.raftctl.restart;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.output.Json;
@@ -118,10 +119,10 @@ final class RestartLock implements AutoCloseable {
         Holder holder = Holder.of(found.body());
         String who = holder.user + " on " + holder.host;
         globals.say("Checking whether the restart by " + who + " is still running");
-        long end = System.nanoTime() + ABANDONED.toNanos();
+        Deadline abandoned = Deadline.after(ABANDONED);
         for (boolean last = false; !last; ) {
             globals.pause(POLL);
-            last = System.nanoTime() - end >= 0;
+            last = abandoned.isOver();
             Outcome now = client.get(KEY_BYTES, false);
             if (now.code() == ErrorCode.NOT_FOUND) {
                 return false;

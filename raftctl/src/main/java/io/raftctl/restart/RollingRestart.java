@@ -3,6 +3,7 @@ package io.raftctl.restart;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
@@ -214,14 +215,15 @@ final class RollingRestart {
 
     /** Polls until {@code obstacle} returns null, and returns that poll's view. */
     private ClusterView await(Duration limit, Function<ClusterPoll, @Nullable String> obstacle) {
-        long deadlineMs = nowMs() + limit.toMillis();
+        Deadline deadline = Deadline.after(limit);
         while (true) {
+            boolean last = deadline.isOver();
             ClusterPoll poll = poll();
             String problem = obstacle.apply(poll);
             if (problem == null) {
                 return poll.view();
             }
-            if (poll.askedMs() >= deadlineMs) {
+            if (last) {
                 throw new Failure(
                         ErrorCode.REFUSED,
                         problem + " (waited " + Phrases.duration(limit.toMillis()) + ")");

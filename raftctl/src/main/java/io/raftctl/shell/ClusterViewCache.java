@@ -1,5 +1,6 @@
 package io.raftctl.shell;
 
+import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
@@ -57,13 +58,11 @@ final class ClusterViewCache implements Closeable {
 
     /** Waits until all refreshes requested so far are done, or the timeout expires. */
     synchronized void await(Duration timeout) {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        Deadline deadline = Deadline.after(timeout);
         long wanted = requested;
         try {
-            for (long left = timeout.toNanos();
-                    completed < wanted && left > 0;
-                    left = deadline - System.nanoTime()) {
-                TimeUnit.NANOSECONDS.timedWait(this, left);
+            while (completed < wanted && !deadline.isOver()) {
+                TimeUnit.NANOSECONDS.timedWait(this, deadline.left().toNanos());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

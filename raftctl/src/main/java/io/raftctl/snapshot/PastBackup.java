@@ -62,7 +62,7 @@ record PastBackup(
             UUID cluster,
             List<String> candidates,
             long commit,
-            Deadline deadline) {
+            TransferDeadline deadline) {
         RemoteSnapshots node = choose(probe, candidates, deadline);
         RemoteArchive source = new RemoteArchive(node);
         try (ProgressReporter progress = globals.progress()) {
@@ -79,7 +79,8 @@ record PastBackup(
     }
 
     /** If no node reaches the moment, returns the one that comes closest. */
-    private RemoteSnapshots choose(ClusterProbe probe, List<String> candidates, Deadline deadline) {
+    private RemoteSnapshots choose(
+            ClusterProbe probe, List<String> candidates, TransferDeadline deadline) {
         RemoteSnapshots closest = new RemoteSnapshots(probe, candidates.get(0), deadline);
         long earliest = Long.MAX_VALUE;
         for (String candidate : candidates) {

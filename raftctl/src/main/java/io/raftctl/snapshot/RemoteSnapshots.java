@@ -14,14 +14,14 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Phrases;
 import io.raftd.text.WireText;
-
 import java.util.List;
 
 /**
  * Lists, takes and reads the snapshots of a running node, retrying after transient errors.
  *
  * <p>Writing a snapshot can take a long time, and the node answers BUSY meanwhile. A BUSY answer
- * therefore counts as progress, so that the {@link Deadline} does not mistake the wait for a stall.
+ * therefore counts as progress, so that the {@link TransferDeadline} does not mistake the wait for
+ * a stall.
  */
 final class RemoteSnapshots {
     static final String ANOTHER_NODE = "save from another node with --node ID";
@@ -35,9 +35,9 @@ final class RemoteSnapshots {
 
     private final ClusterProbe probe;
     private final String node;
-    private final Deadline deadline;
+    private final TransferDeadline deadline;
 
-    RemoteSnapshots(ClusterProbe probe, String node, Deadline deadline) {
+    RemoteSnapshots(ClusterProbe probe, String node, TransferDeadline deadline) {
         this.probe = probe;
         this.node = node;
         this.deadline = deadline;

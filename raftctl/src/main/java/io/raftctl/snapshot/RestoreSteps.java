@@ -2,7 +2,6 @@ package io.raftctl.snapshot;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.RestoreSource;
@@ -14,7 +13,6 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Restore;
 import io.raftd.protocol.wire.Restoring;
 import io.raftd.text.WireText;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +32,7 @@ final class RestoreSteps {
     private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(3);
 
     private final ClusterProbe probe;
-    private final Deadline deadline;
+    private final TransferDeadline deadline;
     private final ByteString id = Uuids.bytes(UUID.randomUUID());
     private long next;
 
@@ -44,7 +42,7 @@ final class RestoreSteps {
      */
     private long revision;
 
-    RestoreSteps(ClusterProbe probe, Deadline deadline, long revision) {
+    RestoreSteps(ClusterProbe probe, TransferDeadline deadline, long revision) {
         this.probe = probe;
         this.deadline = deadline;
         this.revision = revision;

@@ -107,7 +107,7 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
      * asked to send its own newest snapshot.
      */
     private void await(ClusterProbe probe, NodeView member, SnapshotInfo snapshot) {
-        Deadline deadline = timeouts.begin(globals());
+        TransferDeadline deadline = timeouts.begin(globals());
         String askedLeader = null;
         Long askedTerm = null;
         long reached = -1;

@@ -155,7 +155,7 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
             for (NodeView each : nodes) {
                 if (each.isReachable()) {
                     RemoteSnapshots snapshots = new RemoteSnapshots(
-                            probe, each.name(), new Deadline(globals(), timeout, timeout));
+                            probe, each.name(), new TransferDeadline(globals(), timeout, timeout));
                     SnapshotInfo earliest = earliest(new RemoteArchive(snapshots).tryReach());
                     List<Row> rows = snapshots.list().stream()
                             .map(info -> new Row(SnapshotRow.of(each.name(), info), earliest))

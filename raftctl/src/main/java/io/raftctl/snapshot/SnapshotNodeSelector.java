@@ -25,7 +25,7 @@ final class SnapshotNodeSelector {
      * performs a linearizable read, and polls again. It repeats these steps until both polls show
      * the same leader and term.
      */
-    static ClusterView confirmed(Globals globals, ClusterProbe probe, Deadline deadline) {
+    static ClusterView confirmed(Globals globals, ClusterProbe probe, TransferDeadline deadline) {
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
         while (true) {
             ClusterView before = probe.view(ClusterProbe.MAX_LAG, timeout);

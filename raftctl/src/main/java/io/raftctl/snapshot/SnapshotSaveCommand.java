@@ -186,7 +186,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
             past.fromStopped(dataDirectory);
             return 0;
         }
-        Deadline deadline = timeouts.begin(globals());
+        TransferDeadline deadline = timeouts.begin(globals());
         try (ClusterProbe probe = new ClusterProbe(globals(), Globals.REQUEST_TIMEOUT)) {
             ClusterView view = view(probe, deadline);
             NodeView source = stale
@@ -227,7 +227,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private ClusterView view(ClusterProbe probe, Deadline deadline) {
+    private ClusterView view(ClusterProbe probe, TransferDeadline deadline) {
         if (stale) {
             return probe.view(ClusterProbe.MAX_LAG, globals().timeout(Globals.REQUEST_TIMEOUT));
         }

@@ -2,7 +2,6 @@ package io.raftctl.snapshot;
 
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
-
 import java.time.Duration;
 
 /**
@@ -24,7 +23,7 @@ final class SnapshotTimeouts {
     }
 
     /** Starts the stall timer. The total time is unlimited unless {@code --timeout} is given. */
-    Deadline begin(Globals globals) {
-        return new Deadline(globals, stallTimeout, globals.timeout(NO_LIMIT));
+    TransferDeadline begin(Globals globals) {
+        return new TransferDeadline(globals, stallTimeout, globals.timeout(NO_LIMIT));
     }
 }

@@ -1,5 +1,6 @@
 package io.raftctl.trace;
 
+import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.kv.KeyValueArguments;
@@ -70,7 +71,7 @@ final class TracePutCommand extends Verb implements Callable<Integer> {
         }
         WriteTrace position = written.getTraced();
         WriteTrace trace = null;
-        long start = System.nanoTime();
+        Deadline deadline = Deadline.after(wait);
         while (true) {
             Outcome outcome =
                     client.ask(position.getLeader(), TraceCommand.query(position.getIndex()));
@@ -79,7 +80,7 @@ final class TracePutCommand extends Verb implements Callable<Integer> {
                 return trace;
             }
             trace = outcome.response().getTrace();
-            if (trace.getPendingCount() == 0 || System.nanoTime() - start >= wait.toNanos()) {
+            if (trace.getPendingCount() == 0 || deadline.isOver()) {
                 return trace;
             }
             globals().pause(POLL_INTERVAL);

@@ -1,0 +1,60 @@
+package io.raftctl.cli;
+
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/** The end of a bounded wait. An interrupt ends a wait with a {@link Failure}, and stays set. */
+public final class Deadline {
+    private static final Duration INTERVAL = Duration.ofMillis(20);
+
+    private final long nanoTime;
+
+    private Deadline(long nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
+    public static Deadline after(Duration time) {
+        return new Deadline(System.nanoTime() + time.toNanos());
+    }
+
+    public boolean isOver() {
+        return left().isZero();
+    }
+
+    /** Returns the time that is left, which is never negative. */
+    public Duration left() {
+        return Duration.ofNanos(Math.max(0, nanoTime - System.nanoTime()));
+    }
+
+    /** Returns the time that is left, within the bounds for the timeout of one request. */
+    public Duration left(Duration least, Duration most) {
+        return Duration.ofNanos(
+                Math.max(least.toNanos(), Math.min(most.toNanos(), left().toNanos())));
+    }
+
+    public boolean await(BooleanSupplier condition) {
+        return await(INTERVAL, condition);
+    }
+
+    /**
+     * Polls the condition, at least once, until it holds. Returns false if the time is up first.
+     */
+    public boolean await(Duration interval, BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            if (isOver()) {
+                return false;
+            }
+            after(interval).sleep();
+        }
+        return true;
+    }
+
+    /** Waits until the time is up. */
+    public void sleep() {
+        do {
+            LockSupport.parkNanos(left().toNanos());
+            Failure.checkInterrupted();
+        } while (!isOver());
+    }
+}
