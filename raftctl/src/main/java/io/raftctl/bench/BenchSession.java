@@ -54,6 +54,10 @@ final class BenchSession {
      * cluster is unavailable, or if one of these keys already holds the user's own data.
      */
     void run(int keyCount, Runnable benchmark) {
+        if (globals.get().invocation().isNested()) {
+            globals.get()
+                    .say("The shell lacks Java's optimizing compiler; bench is faster outside it");
+        }
         keys = keyCount;
         cluster = globals.get().connection().cluster();
         try (ClusterClient client = client()) {

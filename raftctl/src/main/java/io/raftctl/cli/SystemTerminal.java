@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
+import org.jline.utils.InfoCmp;
 
 /** Opens the terminal of this process with JLine, for the shell and the dashboard. */
 public final class SystemTerminal {
@@ -15,6 +16,12 @@ public final class SystemTerminal {
      * baud rate to zero. A rate of zero hangs up a serial connection.
      */
     public static Terminal open() throws IOException {
+        // Without infocmp, JLine knows few types. Today's terminals all understand what it sends to
+        // "screen".
+        String type = System.getenv("TERM");
+        if (type != null && InfoCmp.getDefaultInfoCmp(type) == null) {
+            InfoCmp.setDefaultInfoCmp(type, () -> InfoCmp.getDefaultInfoCmp("screen"));
+        }
         return TerminalBuilder.builder()
                 .name("raftctl")
                 .system(true)

@@ -268,9 +268,11 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
 
     @Override
     public boolean await(Duration bound, BooleanSupplier condition) {
-        boolean met = Deadline.after(bound).await(condition);
-        checkInterrupt();
-        return met;
+        try {
+            return Deadline.after(bound).await(condition);
+        } finally {
+            checkInterrupt();
+        }
     }
 
     /**

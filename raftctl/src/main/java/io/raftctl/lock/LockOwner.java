@@ -5,13 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.raftctl.output.Json;
 import io.raftctl.output.JsonFields;
 import io.raftctl.output.Text;
+import io.raftctl.process.Host;
 import io.raftd.client.api.Bytes;
-import java.io.BufferedReader;
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Arrays;
@@ -35,16 +31,13 @@ public record LockOwner(
     private static final int MAX_LENGTH = 256;
 
     static LockOwner self(String program, long nowMs) {
-        try (BufferedReader host = Files.newBufferedReader(Path.of("/proc/sys/kernel/hostname"))) {
-            return new LockOwner(
-                    System.getProperty("user.name"),
-                    host.readLine(),
-                    ProcessHandle.current().pid(),
-                    new File(program).getName(),
-                    nowMs);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+
+        return new LockOwner(
+                System.getProperty("user.name"),
+                Host.LOCAL.name(),
+                ProcessHandle.current().pid(),
+                new File(program).getName(),
+                nowMs);
     }
 
     /**

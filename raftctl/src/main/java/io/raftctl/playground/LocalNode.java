@@ -1,6 +1,7 @@
 package io.raftctl.playground;
 
 import io.raftctl.cli.Deadline;
+import io.raftctl.process.Host;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import java.io.File;
@@ -82,7 +83,7 @@ public final class LocalNode {
 
     /** Returns the process id, or null if the node is stopped. */
     public @Nullable Long pid() {
-        List<Long> pids = Processes.with("--data", dataDir().toString());
+        List<Long> pids = Host.LOCAL.processesWith("--data", dataDir().toString());
         return pids.isEmpty() ? null : pids.get(0);
     }
 
@@ -91,7 +92,7 @@ public final class LocalNode {
         if (pid == null) {
             return State.STOPPED;
         }
-        return Processes.isPaused(pid) ? State.PAUSED : State.RUNNING;
+        return Host.LOCAL.isPaused(pid) ? State.PAUSED : State.RUNNING;
     }
 
     /** Starts raftd with the given extra options. The new process can outlive raftctl. */
@@ -110,10 +111,10 @@ public final class LocalNode {
                 readyFile().toString(),
                 "--enable-fault-injection"));
         command.addAll(options);
-        ProcessBuilder raftd = new ProcessBuilder(inSession(command.toArray(String[]::new)));
+        ProcessBuilder raftd = new ProcessBuilder(Host.LOCAL.detached(command));
         raftd.environment().put("RAFTD_SHARED_BY", Integer.toString(nodes));
-        List<String> logger =
-                inSession("sh", "-c", CAPPED_LOG, LOGGER_NAME, logFile().toString());
+        List<String> logger = Host.LOCAL.detached(
+                List.of("sh", "-c", CAPPED_LOG, LOGGER_NAME, logFile().toString()));
         try {
             Files.createDirectories(dir);
             Files.deleteIfExists(readyFile());
@@ -126,22 +127,6 @@ public final class LocalNode {
         } catch (IOException e) {
             throw PlaygroundException.failed("cannot start " + id, e);
         }
-    }
-
-    /**
-     * Prefixes the command with setsid, if available, to shield the new process from terminal
-     * signals.
-     */
-    static List<String> inSession(String... command) {
-        List<String> words = new ArrayList<>();
-        for (String directory : System.getenv().getOrDefault("PATH", "").split(":", -1)) {
-            Path setsid = Path.of(directory, "setsid");
-            if (words.isEmpty() && Files.isExecutable(setsid)) {
-                words.add(setsid.toString());
-            }
-        }
-        words.addAll(List.of(command));
-        return words;
     }
 
     boolean isReady() {
@@ -176,8 +161,8 @@ public final class LocalNode {
         if (pid == null) {
             return false;
         }
-        Processes.signal("TERM", pid);
-        Processes.signal("CONT", pid);
+        Host.LOCAL.signal("TERM", pid);
+        Host.LOCAL.signal("CONT", pid);
         if (!Deadline.after(STOP_TIME).await(this::isGone)) {
             kill();
         }
@@ -190,7 +175,7 @@ public final class LocalNode {
         if (pid == null) {
             return false;
         }
-        Processes.signal("KILL", pid);
+        Host.LOCAL.signal("KILL", pid);
         if (!Deadline.after(KILL_TIME).await(this::isGone)) {
             throw new PlaygroundException(
                     ErrorCode.FAILED,
@@ -203,6 +188,6 @@ public final class LocalNode {
     /** Returns whether both raftd and the script that writes {@code raftd.log} have exited. */
     private boolean isGone() {
         return pid() == null
-                && Processes.with(LOGGER_NAME, logFile().toString()).isEmpty();
+                && Host.LOCAL.processesWith(LOGGER_NAME, logFile().toString()).isEmpty();
     }
 }

@@ -1,5 +1,6 @@
 package io.raftctl.playground;
 
+import io.raftctl.process.Host;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -26,13 +27,13 @@ final class NodeReaper {
     }
 
     static NodeReaper of(Path playground, List<LocalNode> nodes) {
-        List<String> words = new ArrayList<>(LocalNode.inSession("sh", "-c", SCRIPT, "raftctl"));
+        List<String> words = new ArrayList<>(List.of("sh", "-c", SCRIPT, "raftctl"));
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(List.of("-cp", System.getProperty("java.class.path"), "io.raftctl.Main"));
         words.addAll(List.of("playground", "down", "--quiet", "--dir", playground.toString()));
         nodes.forEach(node -> words.add(node.id()));
         try {
-            return new NodeReaper(new ProcessBuilder(words)
+            return new NodeReaper(new ProcessBuilder(Host.LOCAL.detached(words))
                     .redirectOutput(Redirect.DISCARD)
                     .redirectError(Redirect.DISCARD)
                     .start());

@@ -5,6 +5,7 @@ import static io.raftctl.playground.PlaygroundException.refused;
 import io.raftctl.cli.Deadline;
 import io.raftctl.cli.TlsOptions;
 import io.raftctl.playground.LocalNode.State;
+import io.raftctl.process.Host;
 import io.raftctl.tls.CaDirectory;
 import io.raftd.client.ClientOptions;
 import io.raftd.files.FileProblem;
@@ -290,7 +291,7 @@ public final class Playground {
             if (node.state() == wanted) {
                 return false;
             }
-            Processes.signal(paused ? "STOP" : "CONT", pid);
+            Host.LOCAL.signal(paused ? "STOP" : "CONT", pid);
             if (!Deadline.after(SIGNAL_TIME).await(() -> node.state() == wanted)) {
                 throw new PlaygroundException(
                         ErrorCode.FAILED,

@@ -2,10 +2,13 @@ package io.raftctl.playground;
 
 import static io.raftctl.playground.PlaygroundException.refused;
 
+import io.raftctl.process.Host;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,9 +69,18 @@ public record RequestedLayout(int nodes, @Nullable Integer basePort) {
         if (LoopbackPorts.isFree(port)) {
             return;
         }
-        Long pid = LoopbackPorts.owner(port);
-        String owner =
-                pid == null ? "another process" : Processes.name(pid) + " (process " + pid + ")";
-        throw refused(owner + " uses port " + port, next);
+        Host.Listener owner = Host.LOCAL.listener(port);
+        throw refused(
+                (owner == null ? "another process" : name(owner)) + " uses port " + port, next);
+    }
+
+    /** Names the program and its process. A node is named with its id, as in "raftd n1". */
+    private static String name(Host.Listener owner) {
+        Matcher node = Pattern.compile(" io[.]raftd[.]Main (?:.* )?--id[= ]([A-Za-z0-9._-]+)")
+                .matcher(String.join(" ", Host.LOCAL.commandLine(owner.pid())));
+        String program = node.find()
+                ? "raftd " + node.group(1)
+                : owner.program().replaceAll("\\p{Cntrl}", "?");
+        return program + " (process " + owner.pid() + ")";
     }
 }

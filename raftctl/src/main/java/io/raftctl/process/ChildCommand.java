@@ -6,17 +6,18 @@ import io.raftctl.cli.CommandExit;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Phrases;
 import io.raftd.text.RawBytes;
 import io.raftd.text.ShellWord;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +49,10 @@ public final class ChildCommand {
     private final Duration grace;
     private final Map<String, String> environment;
 
-    /** Fails with exit code 126 or 127 unless the first word names an executable file. */
+    /**
+     * Fails with exit code 126 or 127 unless the first word names an executable file, and this
+     * machine can guard it.
+     */
     public ChildCommand(Globals globals, List<String> words, Duration grace) {
         this.globals = globals;
         this.words = List.copyOf(words);
@@ -58,20 +62,23 @@ public final class ChildCommand {
         if (!RawBytes.occurIn(words.get(0))) {
             checkProgram(words.get(0));
         }
+        List<String> lacking = Host.LOCAL.lacksForGuard();
+        if (!lacking.isEmpty()) {
+            throw new Failure(
+                            ErrorCode.FAILED,
+                            "cannot run '" + words.get(0) + "': this machine lacks "
+                                    + Phrases.and(lacking))
+                    .withDetails(List.of("raftctl could not stop all of the command's processes"))
+                    .withNext(
+                            "run it on Linux, with busybox or with coreutils, grep and util-linux")
+                    .withExit(CommandExit.CANNOT_EXECUTE);
+        }
     }
 
     private static void checkProgram(String name) {
-        List<File> files = new ArrayList<>();
-        if (name.contains("/")) {
-            files.add(new File(name));
-        } else {
-            for (String directory :
-                    System.getenv().getOrDefault("PATH", "/bin:/usr/bin").split(":", -1)) {
-                files.add(new File(directory.isEmpty() ? "." : directory, name));
-            }
-            files.removeIf(File::isDirectory);
-        }
-        files.removeIf(file -> !file.exists());
+        List<File> files = name.contains("/")
+                ? Stream.of(new File(name)).filter(File::exists).toList()
+                : Host.LOCAL.onPath(name);
         if (files.isEmpty()) {
             throw new Failure(ErrorCode.NOT_FOUND, "command '" + name + "' not found")
                     .withNext(
@@ -136,7 +143,7 @@ public final class ChildCommand {
         } catch (IOException e) {
             throw new Failure(ErrorCode.FAILED, "cannot run '" + words.get(0) + "'")
                     .withDetails(List.of(String.valueOf(e.getMessage())))
-                    .withNext("check that it runs by itself, and that setsid is installed")
+                    .withNext("check that it runs by itself")
                     .withExit(CommandExit.CANNOT_EXECUTE);
         }
     }

@@ -1,7 +1,6 @@
 package io.raftctl.process;
 
 import io.raftd.text.RawBytes;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +26,7 @@ final class ExecLine {
     static List<String> of(List<String> words, boolean ownSession, Map<String, String> variables) {
         List<String> line = new ArrayList<>(UNBLOCK_QUIT);
         if (ownSession) {
-            line.addAll(List.of("setsid", "--"));
+            line.addAll(Host.LOCAL.detached(List.of()));
         }
         if (words.stream().anyMatch(RawBytes::occurIn)) {
             // Java can pass only text, so a shell turns escapes back into the bytes.

@@ -72,7 +72,7 @@ final class GuardProcess implements Closeable {
     TimeLeft updateDeadline(Supplier<@Nullable TimeLeft> limit) {
         // The deadline is the current time plus the remaining time. Read the clock first, so that a
         // pause between the two reads can only make the deadline earlier.
-        long now = ProcFiles.uptime();
+        long now = Host.LOCAL.uptime();
         TimeLeft left = limit.get();
         if (left != null) {
             long term = now + left.untilTerm().toMillis() / TICK_MS;

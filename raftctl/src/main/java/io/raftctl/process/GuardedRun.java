@@ -51,7 +51,7 @@ final class GuardedRun implements Closeable {
 
     /** Waits until the command's whole process tree is gone. */
     ChildCommand.Result await(Process command, StopSignals signals) throws IOException {
-        long session = ownSession ? command.pid() : ProcFiles.session();
+        long session = ownSession ? command.pid() : Host.LOCAL.session();
         try {
             guard.started(command.pid(), session);
             while (!superviseUntilGuardExits(command, signals)) {
@@ -108,7 +108,7 @@ final class GuardedRun implements Closeable {
         // Do not forward INT to the terminal's foreground process group, which already got that
         // signal from Ctrl-C. Many programs skip their cleanup if they get a second INT.
         guard.signal(
-                signal, signal.equals("INT") && !ownSession ? ProcFiles.foregroundGroup() : "");
+                signal, signal.equals("INT") && !ownSession ? Host.LOCAL.foregroundGroup() : "");
     }
 
     private void readReports() throws IOException {

@@ -5,6 +5,8 @@
  * shell process that sends all signals to the command. The guard knows the deadlines and notices
  * when raftctl dies. It can therefore stop the command even if raftctl is suspended or has been
  * killed with {@code kill -9}.
+ *
+ * <p>{@link io.raftctl.process.Host} hides how systems differ in showing their processes.
  */
 @NullMarked
 package io.raftctl.process;

@@ -6,14 +6,11 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.output.Json;
 import io.raftctl.output.JsonFields;
+import io.raftctl.process.Host;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.CompareAndSet;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -42,7 +39,11 @@ final class RestartLock implements AutoCloseable {
     private final ClusterClient client;
     private final ScheduledExecutorService renewals = Executors.newSingleThreadScheduledExecutor();
     private volatile Holder self = new Holder(
-            UUID.randomUUID().toString(), System.getProperty("user.name"), hostName(), null, null);
+            UUID.randomUUID().toString(),
+            System.getProperty("user.name"),
+            Host.LOCAL.name(),
+            null,
+            null);
 
     /**
      * The value of the key.
@@ -195,13 +196,5 @@ final class RestartLock implements AutoCloseable {
 
     private static @Nullable Long startedMs(ProcessHandle process) {
         return process.info().startInstant().map(Instant::toEpochMilli).orElse(null);
-    }
-
-    private static String hostName() {
-        try (var name = Files.newBufferedReader(Path.of("/proc/sys/kernel/hostname"))) {
-            return name.readLine();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

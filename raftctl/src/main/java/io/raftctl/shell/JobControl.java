@@ -1,10 +1,9 @@
 package io.raftctl.shell;
 
-import java.io.IOException;
+import io.raftctl.process.Host;
 import java.io.OutputStream;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import org.jline.reader.LineReader;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.Terminal.Signal;
@@ -74,16 +73,7 @@ final class JobControl {
 
     /** Suspends this process, and returns when the process is resumed. */
     private static void stop() {
-        String self = String.valueOf(ProcessHandle.current().pid());
-        try {
-            new ProcessBuilder(List.of("sh", "-c", "kill -STOP " + self))
-                    .start()
-                    .waitFor();
-        } catch (IOException e) {
-            throw new IllegalStateException("cannot suspend process " + self, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Host.LOCAL.signal("STOP", ProcessHandle.current().pid());
     }
 
     /**

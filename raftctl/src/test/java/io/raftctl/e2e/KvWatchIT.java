@@ -20,6 +20,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests {@code raftctl kv watch} as a real process. Some tests kill that process, and others kill
  * the nodes.
  */
+@EnabledOnOs(OS.LINUX)
 class KvWatchIT {
     private static final String RECORD = "echo $RAFTCTL_EVENT $RAFTCTL_KEY $(cat)";
 

@@ -14,6 +14,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -257,6 +259,7 @@ class LauncherIT {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
     void attachesClosedStandardStreamsToDevNull() throws Exception {
         checkout.built();
         checkout.having("readlink").java("jvm/a", "17", """

@@ -203,7 +203,7 @@ class LayeringTest {
             Map.entry(CLI, Set.of(TLS, PROTOCOL, CLIENT, OUTPUT, FILES, UNITS, SIGNALS)),
             Map.entry(OFFLINE, Set.of(RAFT, NODE, STORAGE, KV, FILES, PROTOCOL, CLI)),
             Map.entry(TIMELINE, Set.of()),
-            Map.entry(PROCESS, Set.of(CLI, PROTOCOL, SIGNALS)),
+            Map.entry(PROCESS, Set.of(CLI, FILES, PROTOCOL, SIGNALS)),
             Map.entry(
                     DASHBOARD_UI,
                     Set.of(PROTOCOL, CLIENT, OUTPUT, TIMELINE, LOCK, LOG, CLUSTER, CLI)));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.raftctl.playground.LocalNode.State;
+import io.raftctl.process.Host;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -60,6 +63,7 @@ class LocalNodeTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
     void findsProcessWhileItExecutesAnotherProgram() throws IOException {
         Process process = start("exec \"$0\" \"$@\"");
         try {
@@ -85,7 +89,7 @@ class LocalNodeTest {
     void stopsPausedNode() throws IOException {
         Process process = start(RUNS_UNTIL_SIGTERM);
         await().until(node::isReady);
-        Processes.signal("STOP", process.pid());
+        Host.LOCAL.signal("STOP", process.pid());
         await().until(() -> node.state() == State.PAUSED);
         assertThat(node.stop()).isTrue();
         assertThat(node.logFile()).hasContent("hello\nbye");
@@ -117,7 +121,7 @@ class LocalNodeTest {
         Files.write(node.logFile(), new byte[cap - 5]);
         start("echo the last; echo the first");
         await().until(() ->
-                Processes.with("raftd.log", node.logFile().toString()).isEmpty());
+                Host.LOCAL.processesWith("raftd.log", node.logFile().toString()).isEmpty());
         assertThat(node.logFile()).hasContent("the first");
         assertThat(node.logFile().resolveSibling("raftd.log.1")).hasSize(cap - 5 + 9);
     }

@@ -3,6 +3,7 @@ package io.raftctl.playground;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.raftctl.process.Host;
 import io.raftd.protocol.ErrorCode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -11,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,10 +36,12 @@ class RequestedLayoutTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
     void refusesPortInUseAndNamesOwner() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThat(LoopbackPorts.isFree(taken.getLocalPort())).isFalse();
-            assertThat(LoopbackPorts.owner(taken.getLocalPort()))
+            assertThat(Host.LOCAL.listener(taken.getLocalPort()))
+                    .extracting(Host.Listener::pid)
                     .isEqualTo(ProcessHandle.current().pid());
             assertThatThrownBy(() -> new RequestedLayout(1, taken.getLocalPort()).choose())
                     .isInstanceOfSatisfying(
@@ -49,7 +54,7 @@ class RequestedLayoutTest {
 
     @Test
     void freePortHasNoOwner() {
-        assertThat(LoopbackPorts.owner(LoopbackPorts.free(1).get(0))).isNull();
+        assertThat(Host.LOCAL.listener(LoopbackPorts.free(1).get(0))).isNull();
     }
 
     @Test

@@ -18,12 +18,15 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@link ChildCommand} with real process trees. */
 @Timeout(120)
+@EnabledOnOs(OS.LINUX)
 class ChildCommandTest {
     private static final Duration LONG = Duration.ofMinutes(10);
 

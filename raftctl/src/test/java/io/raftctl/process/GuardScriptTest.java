@@ -10,6 +10,8 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * the environments of all processes to find the command's descendants. The script must send its
  * signals even if that search hangs.
  */
+@EnabledOnOs(OS.LINUX)
 class GuardScriptTest {
     private static final String BLOCKING_GREP = """
             #!/bin/sh
