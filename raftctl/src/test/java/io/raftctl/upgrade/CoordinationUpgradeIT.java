@@ -26,10 +26,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Rolls a cluster at feature level 2 from the previous release to this one and back, while clients
- * of both releases hold locks, compete for one, and watch all keys.
+ * Rolls a cluster from the release of its feature level to this one and back, while clients of both
+ * releases hold locks, compete for one, and watch all keys.
  */
 @Tag("upgrade")
+@Timeout(900)
 class CoordinationUpgradeIT {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
 
@@ -43,8 +44,8 @@ class CoordinationUpgradeIT {
      * Frequent snapshots make each release start from leases and a history that the other saved.
      */
     @RegisterExtension
-    final OperatedCluster daemons = new OperatedCluster(
-            Release.PREVIOUS.checkout(), "--snapshot-entries=500", "--segment-size=64KiB");
+    final OperatedCluster daemons =
+            new OperatedCluster("--snapshot-entries=500", "--segment-size=64KiB");
 
     private final List<ClientProgram> programs = new ArrayList<>();
     private final List<EtcdWatcher> watchers = new ArrayList<>();
@@ -56,23 +57,39 @@ class CoordinationUpgradeIT {
     }
 
     @Test
-    @Timeout(900)
-    void locksStayExclusiveAndWatchesMissNothing() throws Exception {
-        daemons.bootstrap(NODES.size());
+    void locksStayExclusiveAndWatchesMissNothingAtLevel2() throws Exception {
+        rollAndReturn(2);
+    }
+
+    @Test
+    void locksStayExclusiveAndWatchesMissNothingAtLevel3() throws Exception {
+        rollAndReturn(3);
+    }
+
+    private void rollAndReturn(int level) throws Exception {
+        Release earlier = Release.ofLevel(level);
+        daemons.bootstrap(NODES.size(), node -> node.use(earlier.checkout()));
         daemons.awaitHealthy();
+        if (level > 2) {
+            assertThat(earlier.ctl(daemons, "feature-level", "raise", "--yes"))
+                    .matches(ended -> ended.exit() == 0);
+        }
         try (RaftdClient client = RaftdClient.connect(daemons.reach(BOUND))) {
-            startClients(1
-                    + client.txn(TxnRequest.of(TxnOp.put(CoordinationLoad.TURNS, "0")))
-                            .revision());
+            startClients(
+                    earlier,
+                    1
+                            + client.txn(TxnRequest.of(TxnOp.put(CoordinationLoad.TURNS, "0")))
+                                    .revision());
             awaitWork(client);
-            for (Release next : List.of(Release.CURRENT, Release.PREVIOUS)) {
+            for (Release next : List.of(Release.CURRENT, earlier)) {
                 for (String id : NODES) {
                     restart(daemons.get(id), next);
                     awaitWork(client);
                     daemons.look("leader", "transfer", id);
                     awaitWork(client);
                     assertEqualDigests();
-                    assertThat(daemons.status().get("featureLevel").getAsInt()).isEqualTo(2);
+                    daemons.look("snapshot", "take", id);
+                    assertThat(daemons.status().get("featureLevel").getAsInt()).isEqualTo(level);
                 }
             }
             checkOutputs(client);
@@ -80,10 +97,10 @@ class CoordinationUpgradeIT {
         daemons.look("log", "compare");
     }
 
-    private void startClients(long revision) throws Exception {
-        for (Release library : List.of(Release.PREVIOUS, Release.CURRENT)) {
+    private void startClients(Release earlier, long revision) throws Exception {
+        for (Release library : List.of(earlier, Release.CURRENT)) {
             programs.add(new ClientProgram(
-                    Release.PREVIOUS,
+                    earlier,
                     library,
                     CoordinationLoad.class,
                     directory,

@@ -26,7 +26,7 @@ class OwnCaUpgradeIT {
 
     @RegisterExtension
     final OperatedCluster daemons = new OperatedCluster(
-            Release.PREVIOUS.checkout(), words("--config " + pki.file("raftd.toml")));
+            Release.ofLevel(2).checkout(), words("--config " + pki.file("raftd.toml")));
 
     private String[] words(String more) {
         return Stream.concat(identity.stream(), Stream.of(more.split(" "))).toArray(String[]::new);

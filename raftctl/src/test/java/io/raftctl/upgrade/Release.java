@@ -3,7 +3,7 @@ package io.raftctl.upgrade;
 import io.raftctl.e2e.Launchers;
 import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.e2e.ProcessCluster;
-
+import io.raftd.fixture.Releases;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,20 +20,12 @@ import java.util.stream.Stream;
 record Release(String name, Path checkout) {
     static final Release CURRENT = new Release("current", Launchers.ROOT);
 
-    /** Commit dac5d5c, of feature level 1. The Maven profile {@code upgrade} builds it. */
-    static final Release FIRST = built("dac5d5c", "upgrade.first");
+    static final Release FIRST = ofLevel(1);
 
-    /** Commit 62c5fe66, of feature level 2. The same profile builds it. */
-    static final Release PREVIOUS = built("62c5fe66", "upgrade.from");
-
-    private static Release built(String name, String property) {
-        Release release =
-                new Release(name, Path.of(System.getProperty(property, "")).toAbsolutePath());
-        if (!Files.exists(release.library())) {
-            throw new IllegalStateException(
-                    "-D" + property + " names no build: there is no " + release.library());
-        }
-        return release;
+    /** Returns the last release whose highest feature level is this one. */
+    static Release ofLevel(int level) {
+        Path checkout = Releases.ofLevel(level);
+        return new Release(checkout.getFileName().toString(), checkout);
     }
 
     private Path library() {

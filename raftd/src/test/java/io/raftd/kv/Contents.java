@@ -60,7 +60,7 @@ public record Contents(List<Item> items, long revision) {
     }
 
     /** Returns the changes in a range of keys, from a revision on that the history has. */
-    static List<Change> changes(StoreReader store, KeyRange keys, long from) {
+    public static List<Change> changes(StoreReader store, KeyRange keys, long from) {
         List<Change> changes = new ArrayList<>();
         try (HistoryView history = store.history()) {
             for (ChangeCursor cursor = history.cursor(from, 0); cursor.advance(); ) {

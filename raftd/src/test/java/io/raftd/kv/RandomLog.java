@@ -33,14 +33,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A seeded log with every command of feature level 2, on enough keys to fill many pages and chunks.
- * It depends only on the seed and on the results of its earlier entries.
+ * A seeded log with every command of feature level 2 or 3, on enough keys to fill many pages and
+ * chunks. It depends only on the seed and on the results of its earlier entries.
  */
 final class RandomLog {
     private static final int KEYS = 3000;
     private static final byte[] NONE = {};
 
     private final Random random;
+    private final int level;
     private final TestLog log = new TestLog();
     private final ArrayDeque<Command> queued = new ArrayDeque<>();
     private int entries;
@@ -48,7 +49,8 @@ final class RandomLog {
     private long revision;
 
     /** Unlike other generators, {@link Random} gives the same numbers in every version of Java. */
-    RandomLog(long seed) {
+    RandomLog(long seed, int level) {
+        this.level = level;
         random = new Random(seed);
     }
 
@@ -90,12 +92,15 @@ final class RandomLog {
             return restore();
         }
         return switch (random.nextInt(40)) {
-            case 0, 1, 2, 3 -> new Grant(oneIn(8) ? 0 : lease(), 1 + random.nextInt(8000));
+            case 0, 1, 2, 3 -> new Grant(oneIn(8) ? 0 : lease(), 1 + random.nextInt(8000), owner());
             case 4 -> new Renew(List.of(lease(), lease()));
             case 5 -> new Revoke(lease(), oneIn(2) ? NONE : Arrays.copyOf(key(), 1));
             case 6, 7 -> new Expire();
             case 8 -> oneIn(4) ? new Compact(oldRevision()) : plain();
-            case 9 -> oneIn(4) ? new LimitHistory(1L << (10 + random.nextInt(15))) : plain();
+            case 9 ->
+                oneIn(4)
+                        ? new LimitHistory(1L << (10 + random.nextInt(level < 3 ? 15 : 20)))
+                        : plain();
             case 10 -> new Fenced(key(), oldRevision(), plain());
             case 11, 12, 13 -> fill();
             default ->
@@ -179,6 +184,10 @@ final class RandomLog {
 
     private long oldRevision() {
         return Math.max(0, revision + 1 - random.nextInt(oneIn(2) ? 10 : 200));
+    }
+
+    private byte[] owner() {
+        return level < 3 || oneIn(2) ? NONE : Arrays.copyOf(key(), 1);
     }
 
     private long lease() {

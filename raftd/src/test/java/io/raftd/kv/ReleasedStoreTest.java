@@ -3,6 +3,8 @@ package io.raftd.kv;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.fixture.Releases;
+import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.raft.model.Entry;
 import io.raftd.work.Quota;
@@ -17,8 +19,10 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -29,8 +33,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A released node and a new one must agree on every result, digest and snapshot of a log. Here the
- * new store applies its entries in small slices, and now and then continues from its snapshot.
+ * A released node and a new one must agree on every result, event, digest and snapshot of a log.
+ * Here the new store applies its entries in small slices, and now and then continues from its
+ * snapshot.
  */
 class ReleasedStoreTest {
     private static final int ENTRIES = 2500;
@@ -39,8 +44,10 @@ class ReleasedStoreTest {
     /** The fields of the results of the release. Later releases may add others. */
     private static final Set<String> FIELDS = Set.of(("revision existed value createRevision"
                     + " modRevision version failed deleted leases id ttlMs remainingMs keys summary"
-                    + " results items count more nested key lease cause")
+                    + " results items count more nested key lease cause item previous")
             .split(" "));
+
+    private static final Map<Class<?>, RecordComponent[]> COMPONENTS = new HashMap<>();
 
     private interface Store {
         Object apply(Entry entry) throws Exception;
@@ -50,19 +57,38 @@ class ReleasedStoreTest {
         long revision() throws Exception;
 
         byte[] snapshot() throws Exception;
+
+        /** Returns the changes from a revision on, or from the oldest that a watch can start at. */
+        List<?> events(long from) throws Exception;
     }
 
     /** The fingerprints are those of the released store, as the test below checks. */
     @ParameterizedTest
-    @CsvSource({"1, e24de9c72708c623", "2, 7746b7f00cb40a90", "3, 758752ebb7592fee"})
-    void agreesWithRecordedFingerprints(long seed, String fingerprint) throws Exception {
-        assertThat(fingerprint(transcript(seed, new NewStore()))).isEqualTo(fingerprint);
+    @CsvSource({
+        "2, 1, e24de9c72708c623",
+        "2, 2, 7746b7f00cb40a90",
+        "2, 3, 758752ebb7592fee",
+        "3, 4, 4824fdd6d8383f3b",
+        "3, 5, d9e6fed7f972ce00"
+    })
+    void agreesWithRecordedFingerprints(int level, long seed, String fingerprint) throws Exception {
+        assertThat(fingerprint(transcript(level, seed, new NewStore()))).isEqualTo(fingerprint);
     }
 
     @Tag("upgrade")
     @Test
-    void agreesWithReleasedClasses() throws Exception {
-        Path built = Path.of(System.getProperty("upgrade.from", ""));
+    void agreesWithReleasedClassesAtLevel2() throws Exception {
+        compareWithRelease(2);
+    }
+
+    @Tag("upgrade")
+    @Test
+    void agreesWithReleasedClassesAtLevel3() throws Exception {
+        compareWithRelease(3);
+    }
+
+    private static void compareWithRelease(int level) throws Exception {
+        Path built = Releases.ofLevel(level);
         URL[] classes = {
             built.resolve("raftd/target/classes").toUri().toURL(),
             built.resolve("common/target/classes").toUri().toURL()
@@ -70,8 +96,8 @@ class ReleasedStoreTest {
         try (URLClassLoader released =
                 new URLClassLoader(classes, ClassLoader.getPlatformClassLoader())) {
             for (long seed : LongStream.rangeClosed(1, 12).toArray()) {
-                List<String> expected = transcript(seed, new OldStore(released));
-                List<String> actual = transcript(seed, new NewStore());
+                List<String> expected = transcript(level, seed, new OldStore(released, level));
+                List<String> actual = transcript(level, seed, new NewStore());
                 for (int i = 0; i < expected.size(); i++) {
                     assertThat(actual.get(i)).as("seed %d", seed).isEqualTo(expected.get(i));
                 }
@@ -79,12 +105,21 @@ class ReleasedStoreTest {
         }
     }
 
-    private static List<String> transcript(long seed, Store store) throws Exception {
-        RandomLog log = new RandomLog(seed);
+    /** Has events only from level 3 on, whose release is the first with a cursor for them. */
+    private static List<String> transcript(int level, long seed, Store store) throws Exception {
+        RandomLog log = new RandomLog(seed, level);
         List<String> lines = new ArrayList<>();
         for (int index = 1; index <= ENTRIES; index++) {
-            Object result = store.apply(log.next(store.revision()));
+            long revision = store.revision();
+            Object result = store.apply(log.next(revision));
             lines.add(index + ": " + describe(result) + ", digest " + store.digest());
+
+            if (level >= 3) {
+                long from = index % SNAPSHOT_EVERY == 0 ? 0 : revision + 1;
+                String events = describe(store.events(from));
+                lines.add(index + ": events from " + from + " "
+                        + sha256(events.getBytes(ISO_8859_1)));
+            }
             if (index % SNAPSHOT_EVERY == 0) {
                 lines.add(index + ": snapshot " + sha256(store.snapshot()));
             }
@@ -106,7 +141,8 @@ class ReleasedStoreTest {
         if (!(value instanceof Record)) {
             return String.valueOf(value);
         }
-        for (RecordComponent field : value.getClass().getRecordComponents()) {
+        for (RecordComponent field :
+                COMPONENTS.computeIfAbsent(value.getClass(), Class::getRecordComponents)) {
             if (FIELDS.contains(field.getName())) {
                 parts.add(describe(field.getAccessor().invoke(value)));
             }
@@ -153,6 +189,15 @@ class ReleasedStoreTest {
             }
             return bytes;
         }
+
+        @Override
+        public List<?> events(long from) {
+            var reader = store.reader();
+            long first = Math.max(from, reader.oldestRevision());
+            return !reader.keepsHistory() || first > revision()
+                    ? List.of()
+                    : Contents.changes(reader, KeyRange.prefix(new byte[0]), first);
+        }
     }
 
     private static final class OldStore implements Store {
@@ -163,17 +208,20 @@ class ReleasedStoreTest {
         private final Method query;
         private final Method write;
 
-        OldStore(ClassLoader released) throws ReflectiveOperationException {
+        OldStore(ClassLoader released, int level) throws ReflectiveOperationException {
+            String commands = level < 3 ? "io.raftd.kv" : "io.raftd.kv.command";
+            String ports = level < 3 ? "io.raftd.node" : "io.raftd.node.port";
             Class<?> type = released.loadClass("io.raftd.kv.KeyValueStore");
-            Class<?> entry = released.loadClass("io.raftd.raft.Entry");
+            Class<?> entry = released.loadClass(
+                    level < 3 ? "io.raftd.raft.Entry" : "io.raftd.raft.model.Entry");
             store = type.getConstructor().newInstance();
-            totals = released.loadClass("io.raftd.kv.Query$Totals")
+            totals = released.loadClass(commands + ".Query$Totals")
                     .getConstructor()
                     .newInstance();
             parse = entry.getMethod("view", byte[].class, int.class);
             apply = type.getMethod("apply", entry);
-            query = type.getMethod("query", released.loadClass("io.raftd.node.StateMachine$Query"));
-            write = released.loadClass("io.raftd.node.StateMachine$View")
+            query = type.getMethod("query", released.loadClass(ports + ".StateMachine$Query"));
+            write = released.loadClass(ports + ".StateMachine$View")
                     .getMethod("writeTo", OutputStream.class);
         }
 
@@ -201,6 +249,24 @@ class ReleasedStoreTest {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             write.invoke(call(store, "view"), out);
             return out.toByteArray();
+        }
+
+        @Override
+        public List<?> events(long from) throws Exception {
+            Object reader = call(store, "reader");
+            long first = Math.max(from, (Long) call(reader, "oldestRevision"));
+            List<Object> events = new ArrayList<>();
+            if ((Boolean) call(reader, "keepsHistory") && first <= revision()) {
+                try (AutoCloseable history = (AutoCloseable) call(reader, "history")) {
+                    Object cursor = history.getClass()
+                            .getMethod("cursor", long.class, long.class)
+                            .invoke(history, first, 0);
+                    while ((Boolean) call(cursor, "advance")) {
+                        events.add(call(cursor, "change"));
+                    }
+                }
+            }
+            return events;
         }
     }
 }

@@ -98,7 +98,7 @@ class StoreReaderTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
     void eachRevisionLooksTheSameWheneverItIsRead(long seed) {
-        RandomLog entries = new RandomLog(seed);
+        RandomLog entries = new RandomLog(seed, 2);
         SplittableRandom random = new SplittableRandom(seed);
         Map<Long, Long> seen = new TreeMap<>();
         ArrayDeque<Runnable> later = new ArrayDeque<>();

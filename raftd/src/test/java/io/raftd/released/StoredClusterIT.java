@@ -21,15 +21,17 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Starts three voters and a learner on data directories written by an earlier release, and checks
  * that the cluster works. The ports are fixed, because the stored configuration contains them.
  */
-@Tag("smoke")
+@ParameterizedClass
+@MethodSource("io.raftd.released.StoredNode#samples")
 class StoredClusterIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -39,9 +41,15 @@ class StoredClusterIT {
     private final List<StoredNode> nodes = new ArrayList<>();
     private final List<DaemonProcess> processes = new ArrayList<>();
 
+    private final String sample;
+
+    StoredClusterIT(String sample) {
+        this.sample = sample;
+    }
+
     @BeforeEach
     void start() throws IOException {
-        StoredNode.unpack("dac5d5c", directory);
+        StoredNode.unpack(sample, directory);
         for (String id : List.of("n1", "n2", "n3", "n4")) {
             StoredNode node = StoredNode.in(directory, id);
             nodes.add(node);

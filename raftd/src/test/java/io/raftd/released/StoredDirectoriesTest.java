@@ -1,11 +1,15 @@
 package io.raftd.released;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.raftd.keys.KeyRange;
 import io.raftd.kv.Contents;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.command.Item;
+import io.raftd.node.port.Archive;
 import io.raftd.node.port.JournalPage;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.StateMachine;
@@ -17,10 +21,15 @@ import io.raftd.raft.model.ReadLease;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DataDirectory.Opened;
+import io.raftd.storage.archive.ArchiveDirectory;
+import io.raftd.storage.archive.Retention;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.journal.JournalReader;
 import io.raftd.storage.offline.OfflineReplica;
+import io.raftd.storage.snapshot.SnapshotReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -28,8 +37,11 @@ import java.util.Properties;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -37,15 +49,23 @@ import org.junit.jupiter.params.provider.ValueSource;
  * same contents as that release. There are five directories: three from voters, one from a learner,
  * and one from a node whose cluster was restored from a snapshot.
  */
+@ParameterizedClass
+@MethodSource("io.raftd.released.StoredNode#samples")
 class StoredDirectoriesTest {
     private static final int PAGE = 1 << 20;
 
     @TempDir
     Path directory;
 
+    private final String sample;
+
+    StoredDirectoriesTest(String sample) {
+        this.sample = sample;
+    }
+
     @BeforeEach
     void unpack() throws IOException {
-        StoredNode.unpack("dac5d5c", directory);
+        StoredNode.unpack(sample, directory);
     }
 
     @ParameterizedTest
@@ -58,6 +78,7 @@ class StoredDirectoriesTest {
             assertThat(facts(stored, events(files))).containsAllEntriesOf(node.facts());
             StateMachine replayed = stored.replay(files, new KeyValueStore());
             assertThat(keys(replayed)).isEqualTo(node.keys());
+            assertHistoryAndLeases(node, replayed);
         }
     }
 
@@ -80,9 +101,55 @@ class StoredDirectoriesTest {
                 }
             }
             assertThat(keys(machine)).isEqualTo(node.keys());
+            assertHistoryAndLeases(node, machine);
             assertThat(last).hasToString(node.facts().getProperty("lastIndex"));
             assertThat(recovered.hardState().term()).hasToString(node.facts().getProperty("term"));
             assertThat(recovered.rebuilding()).isFalse();
+        }
+    }
+
+    /**
+     * The file {@code n5.past} has an index that the log has dropped, and the keys at that index.
+     */
+    @Test
+    void archiveReachesThePast() throws IOException {
+        StoredNode node = StoredNode.in(directory, "n5");
+        assumeTrue(node.level() > 1, "the first release had no archive");
+        List<String> past = Files.readAllLines(directory.resolve("n5.past"));
+        long index = Long.parseLong(past.get(0));
+        try (DiskFiles files = DiskFiles.openToRead(node.data())) {
+            OfflineReplica stored = OfflineReplica.read(files);
+            assertThat(stored.firstIndex()).isGreaterThan(index);
+            Archive archive = new ArchiveDirectory(files, Retention.NONE, () -> false);
+            long base = archive.reach(stored.committedIndex()).bases().get(0).index();
+            var snapshot = new ByteArrayInputStream(archive.snapshot(base, 0, PAGE));
+            StateMachine machine = new SnapshotReader(snapshot).load(new KeyValueStore());
+            archive.entries(base + 1, index, PAGE).forEach(machine::apply);
+            assertThat(keys(machine)).isEqualTo(past.subList(1, past.size()));
+        }
+    }
+
+    /** The leases 10 and 11 are in the snapshot, and 20 and 21 in the log after it. */
+    private static void assertHistoryAndLeases(StoredNode node, StateMachine machine)
+            throws IOException {
+        if (node.level() == 1) {
+            return;
+        }
+        var store = ((KeyValueStore) machine).reader();
+        assertThat(Contents.changes(
+                        store, KeyRange.of("greeting".getBytes(UTF_8)), store.oldestRevision()))
+                .map(change -> change.revision() + " "
+                        + (change.item() == null
+                                ? null
+                                : new String(change.item().value(), UTF_8)))
+                .isEqualTo(node.history());
+        for (long lease : List.of(10L, 20L)) {
+            assertThat(store.leases().keyAfter(lease, new byte[0]))
+                    .asString(UTF_8)
+                    .isEqualTo("leased/" + lease);
+            assertThat(store.leases().owner(lease + 1))
+                    .asString(UTF_8)
+                    .isEqualTo(node.level() < 3 ? "" : "web/");
         }
     }
 
@@ -106,6 +173,7 @@ class StoredDirectoriesTest {
         facts.setProperty(
                 "snapshotIndex", Long.toString(requireNonNull(stored.snapshot()).index()));
         facts.setProperty("configIndex", Long.toString(end.configurationIndex()));
+        facts.setProperty("level", Integer.toString(configuration.featureLevel()));
         facts.setProperty("joint", Boolean.toString(configuration.isJoint()));
         facts.setProperty("voters", members(voters));
         facts.setProperty("learners", members(learners));

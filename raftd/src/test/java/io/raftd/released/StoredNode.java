@@ -1,13 +1,12 @@
 package io.raftd.released;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Properties;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
@@ -20,11 +19,21 @@ import java.util.zip.ZipInputStream;
  *     the revisions of the key's creation and last change, and the key's version.
  */
 record StoredNode(String id, Path data, Properties facts, List<String> keys) {
-    /** Unpacks the fixtures of one release, which is identified by its Git commit. */
-    static void unpack(String commit, Path directory) throws IOException {
-        InputStream file = Objects.requireNonNull(
-                StoredNode.class.getResourceAsStream("/released/" + commit + ".zip"), commit);
-        try (ZipInputStream zip = new ZipInputStream(file)) {
+    private static final Path SAMPLES = Path.of("src/test/resources/released");
+
+    /** Returns the names of the zip files, each of which one release wrote at one feature level. */
+    static List<String> samples() throws IOException {
+        try (Stream<Path> files = Files.list(SAMPLES)) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(".zip"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    static void unpack(String sample, Path directory) throws IOException {
+        try (ZipInputStream zip =
+                new ZipInputStream(Files.newInputStream(SAMPLES.resolve(sample)))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path path = directory.resolve(entry.getName());
                 Files.createDirectories(entry.isDirectory() ? path : path.resolveSibling(""));
@@ -41,6 +50,15 @@ record StoredNode(String id, Path data, Properties facts, List<String> keys) {
         facts.load(new StringReader(Files.readString(directory.resolve(id + ".properties"))));
         List<String> keys = Files.readAllLines(directory.resolve(id + ".keys"));
         return new StoredNode(id, directory.resolve(id), facts, keys);
+    }
+
+    int level() {
+        return Integer.parseInt(facts.getProperty("level", "1"));
+    }
+
+    /** Returns the changes of the key {@code greeting}, as {@code REVISION VALUE}. */
+    List<String> history() throws IOException {
+        return Files.readAllLines(data.resolveSibling(id + ".history"));
     }
 
     /** Returns the node's address in the stored configuration. */
