@@ -21,6 +21,7 @@ import io.raftd.metrics.Histogram;
 import io.raftd.monitoring.MonitoringPages;
 import io.raftd.monitoring.NodeSample;
 import io.raftd.monitoring.NodeTotals;
+import io.raftd.names.EventType;
 import io.raftd.node.Node;
 import io.raftd.node.NodeOptions;
 import io.raftd.node.NodeStatus;
@@ -253,7 +254,7 @@ final class Daemon {
                 self,
                 System::nanoTime,
                 config.timing().slowWrite(),
-                (fields, inTerm) -> journal.record("slow_write", inTerm, fields));
+                (fields, inTerm) -> journal.record(EventType.SLOW_WRITE, inTerm, fields));
         peers.timeWith(made);
         return made;
     }
@@ -355,7 +356,7 @@ final class Daemon {
                         ? null
                         : now.snapshots().newest().index());
         values.put("notes", notes);
-        journal.record("started", now.term(), values);
+        journal.record(EventType.STARTED, now.term(), values);
     }
 
     /**
@@ -493,7 +494,7 @@ final class Daemon {
         term = node.term();
         if (node.isRemoved()) {
             nodeLoop.stop();
-            journal.record("removed", term, Map.of());
+            journal.record(EventType.REMOVED, term, Map.of());
             fatal.accept(ExitException.removed(config));
         }
         shutdown.afterTurn();
@@ -526,7 +527,7 @@ final class Daemon {
     private final class Parts implements Shutdown.Parts {
         @Override
         public void stopAccepting() {
-            journal.record("stopping", term, Map.of());
+            journal.record(EventType.STOPPING, term, Map.of());
             listener.close();
             etcd.drain();
         }

@@ -12,6 +12,7 @@ import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.NodeReply;
 import io.raftd.files.FileProblem;
+import io.raftd.names.NodeRole;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
@@ -107,7 +108,7 @@ final class BenchCluster implements Closeable {
         await(UP_TIMEOUT, "the test cluster has no leader", () -> {
             for (NodeReply reply : client.askAll(QUERY, POLL_TIMEOUT)) {
                 Status status = reply.outcome().response().getStatus();
-                if (status.getRole().equals("leader") && status.getTerm() > found[0].getTerm()) {
+                if (NodeRole.LEADER.is(status.getRole()) && status.getTerm() > found[0].getTerm()) {
                     found[0] = status;
                 }
             }
@@ -126,7 +127,7 @@ final class BenchCluster implements Closeable {
             long committed =
                     all.stream().mapToLong(Status::getCommitIndex).max().orElse(0);
             return all.size() == NODES
-                    && all.stream().anyMatch(status -> status.getRole().equals("leader"))
+                    && all.stream().anyMatch(status -> NodeRole.LEADER.is(status.getRole()))
                     && all.stream().allMatch(status -> status.getAppliedIndex() >= committed);
         });
     }

@@ -8,6 +8,8 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.DiskHeadroom;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Reason;
+import io.raftd.names.MemberState;
+import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +51,7 @@ public final class NodeStateText {
             return "snapshot " + ProgressBar.percent(transfer.doneBytes(), transfer.totalBytes())
                     + "%";
         }
-        if (!status.getState().equals("member")) {
+        if (!MemberState.MEMBER.is(status.getState())) {
             return status.getState();
         }
         if (DiskHeadroom.of(status).isLow()) {
@@ -94,13 +96,12 @@ public final class NodeStateText {
      */
     public static @Nullable String role(ClusterView view, NodeView node) {
         Status status = node.status();
-        if (status == null) {
+        if (status == null || status.getRole().isEmpty()) {
             return null;
         }
-        return switch (status.getRole()) {
-            case "" -> null;
-            case "leader" -> node.equals(view.leaderNode()) ? "leader" : null;
-            case "precandidate" -> "candidate";
+        return switch (NodeRole.of(status.getRole())) {
+            case LEADER -> node.equals(view.leaderNode()) ? status.getRole() : null;
+            case PRECANDIDATE -> NodeRole.CANDIDATE.word();
             default -> status.getRole();
         };
     }
@@ -123,11 +124,11 @@ public final class NodeStateText {
         if (has(view, node, Reason.Code.OTHER_CLUSTER)) {
             return "other cluster";
         }
-        return status.getState().equals("member") ? "not a member" : status.getState();
+        return MemberState.MEMBER.is(status.getState()) ? "not a member" : status.getState();
     }
 
     private static boolean isOldLeader(ClusterView view, Status status) {
-        return status.getRole().equals("leader")
+        return NodeRole.LEADER.is(status.getRole())
                 && view.term() != null
                 && status.getTerm() < view.term();
     }

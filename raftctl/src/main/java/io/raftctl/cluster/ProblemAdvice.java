@@ -5,6 +5,7 @@ import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Reason;
+import io.raftd.names.MemberState;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import io.raftd.text.Remedy;
@@ -87,8 +88,8 @@ record ProblemAdvice(
 
     private Remedy notFormed() {
         List<NodeView> waiting = view.nodes().stream()
-                .filter(node ->
-                        node.status() != null && node.status().getState().equals("waiting"))
+                .filter(node -> node.status() != null
+                        && MemberState.WAITING.is(node.status().getState()))
                 .toList();
         if (waiting.isEmpty()) {
             return next("start every node of the --bootstrap list, then:", "wait leader");

@@ -6,6 +6,7 @@ import com.google.protobuf.Message;
 import io.raftctl.events.EventRows;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.output.Json;
+import io.raftd.names.EventType;
 import io.raftd.protocol.Uuids;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,8 +46,8 @@ final class BundleJson {
             boolean text = value instanceof String || value instanceof List;
             // An "access" event gives the reason why a client was refused. That reason can quote
             // the key prefix to which the client's certificate is limited.
-            boolean harmless =
-                    EVENT_TEXTS.contains(name) && !(event.is("access") && name.equals("reason"));
+            boolean harmless = EVENT_TEXTS.contains(name)
+                    && !(event.is(EventType.ACCESS) && name.equals("reason"));
             fields.put(name, text && !harmless ? OMITTED : value);
         });
         NodeEvent safe = new NodeEvent(

@@ -6,8 +6,8 @@ import io.raftctl.events.timeline.ElectionHistory;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.LeaderChange.Cause;
 import io.raftctl.events.timeline.NodeEvent;
+import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,9 +30,6 @@ final class JournalCheck implements DoctorCheck {
     /** A leader change with one of these causes does not indicate a failure. */
     private static final Set<Cause> PLANNED = Set.of(
             Cause.FIRST_ELECTION, Cause.TRANSFER, Cause.LEADER_REMOVED, Cause.LEADER_STOPPED);
-
-    private static final String FAULT = "storage_fault";
-    private static final String RECOVERED = "storage_recovered";
 
     @Override
     public List<Finding> examine(ClusterFacts facts) {
@@ -64,7 +61,7 @@ final class JournalCheck implements DoctorCheck {
     private static void faults(ClusterFacts facts, List<Finding> findings) {
         Map<String, NodeEvent> last = new TreeMap<>();
         for (NodeEvent event : facts.journals().events()) {
-            if (event.is(FAULT) && ageMs(facts, event) <= HOUR_MS) {
+            if (event.is(EventType.STORAGE_FAULT) && ageMs(facts, event) <= HOUR_MS) {
                 last.merge(
                         event.node() + " " + event.text("kind"),
                         event,
@@ -74,7 +71,7 @@ final class JournalCheck implements DoctorCheck {
         last.values().forEach(fault -> {
             String node = fault.node();
             boolean recovered = facts.journals().events().stream()
-                    .anyMatch(event -> event.is(RECOVERED)
+                    .anyMatch(event -> event.is(EventType.STORAGE_RECOVERED)
                             && Objects.equals(event.text("kind"), fault.text("kind"))
                             && event.node().equals(node)
                             && event.seq() > fault.seq());
@@ -85,7 +82,7 @@ final class JournalCheck implements DoctorCheck {
                                     + Phrases.duration(ageMs(facts, fault)) + " ago"
                                     + (recovered ? " and has recovered: " : ": ")
                                     + fault.text("message"),
-                            "events --since 1h --type " + FAULT + "," + RECOVERED)
+                            "events --since 1h --type storage_fault,storage_recovered")
                     .with("kind", String.valueOf(fault.text("kind")))
                     .with("ageMs", ageMs(facts, fault)));
         });

@@ -1,6 +1,7 @@
 package io.raftctl.doctor;
 
 import io.raftctl.doctor.ClusterFacts.Answer;
+import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import java.util.ArrayList;
@@ -68,7 +69,7 @@ final class LeadershipCheck implements DoctorCheck {
     }
 
     private static boolean leads(Status status) {
-        return status.getRole().equals("leader");
+        return NodeRole.LEADER.is(status.getRole());
     }
 
     private static @Nullable Finding disagreement(Status leader, Answer member) {

@@ -5,8 +5,8 @@ import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.ClusterView.Removed;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Membership;
+import io.raftd.names.MemberState;
 import io.raftd.text.WireText;
-
 import java.util.List;
 
 /**
@@ -66,7 +66,7 @@ final class NonMemberCheck implements DoctorCheck {
     }
 
     private static boolean isRemoved(ClusterFacts facts, Answer nonMember) {
-        return nonMember.status().getState().equals("removed")
+        return MemberState.REMOVED.is(nonMember.status().getState())
                 || facts.now()
                         .removed()
                         .contains(new Removed(
@@ -76,7 +76,7 @@ final class NonMemberCheck implements DoctorCheck {
 
     private static Finding waiting(Answer nonMember) {
         String name = nonMember.name();
-        boolean forming = nonMember.status().getState().equals("forming");
+        boolean forming = MemberState.FORMING.is(nonMember.status().getState());
         String hint = nonMember.status().getHint();
         String address = nonMember.node().address();
         Finding finding = forming

@@ -1,10 +1,9 @@
 package io.raftctl.doctor;
 
-import io.raftctl.events.timeline.EventTypes;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.events.timeline.SlowWriteText;
+import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,7 +27,7 @@ final class SlowWriteCheck implements DoctorCheck {
     public List<Finding> examine(ClusterFacts facts) {
         Map<String, List<NodeEvent>> byCause = new TreeMap<>();
         for (NodeEvent event : facts.journals().events()) {
-            if (event.is(EventTypes.SLOW_WRITE) && JournalCheck.ageMs(facts, event) <= RECENT_MS) {
+            if (event.is(EventType.SLOW_WRITE) && JournalCheck.ageMs(facts, event) <= RECENT_MS) {
                 byCause.computeIfAbsent(
                                 event.text("stepNode") + " " + causingStep(event),
                                 cause -> new ArrayList<>())
@@ -87,7 +86,7 @@ final class SlowWriteCheck implements DoctorCheck {
                         FindingCode.SLOW_WRITES,
                         node,
                         SlowWriteText.step(step, node, medianUs),
-                        "events --since 10m --type " + EventTypes.SLOW_WRITE)
+                        "events --since 10m --type " + EventType.SLOW_WRITE.word())
                 .first(remedy(step, node))
                 .explained("That slowed at least " + writes(events) + " writes; last reported "
                         + Phrases.duration(ageMs) + " ago.")

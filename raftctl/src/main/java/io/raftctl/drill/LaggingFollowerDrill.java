@@ -1,5 +1,6 @@
 package io.raftctl.drill;
 
+import io.raftd.names.NodeRole;
 import java.util.List;
 import java.util.Set;
 
@@ -52,7 +53,7 @@ final class LaggingFollowerDrill extends DrillScenario {
 
     private void expectPreVote(Evidence evidence, String isolated, NodeReport leader) {
         NodeReport asking =
-                find(() -> probe(isolated, report -> report.role().equals("precandidate")));
+                find(() -> probe(isolated, report -> NodeRole.PRECANDIDATE.is(report.role())));
         evidence.expect(
                 asking != null && asking.term() == leader.term(),
                 asking == null ? isolated + ": did not start a pre-vote" : asking.line());

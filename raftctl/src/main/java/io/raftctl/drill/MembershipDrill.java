@@ -1,5 +1,6 @@
 package io.raftctl.drill;
 
+import io.raftd.names.MemberState;
 import io.raftd.text.Phrases;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +39,8 @@ final class MembershipDrill extends DrillScenario {
                 "n4 waits to be added; the voters do not change",
                 evidence -> {
                     cluster.start(JOINING);
-                    NodeReport waiting =
-                            find(() -> probe(JOINING, report -> report.role().equals("waiting")));
+                    NodeReport waiting = find(
+                            () -> probe(JOINING, report -> MemberState.WAITING.is(report.role())));
                     evidence.expect(
                             waiting != null,
                             waiting == null ? "n4: not waiting" : "n4: waiting to be added");

@@ -1,5 +1,7 @@
 package io.raftctl.drill;
 
+import io.raftd.names.NodeRole;
+
 /**
  * The part of a node's status that is checked in failure drills.
  *
@@ -17,7 +19,7 @@ record NodeReport(
         long commitIndex,
         long appliedIndex) {
     boolean leads() {
-        return role.equals("leader");
+        return NodeRole.LEADER.is(role);
     }
 
     /** Formats the status as one line of a drill's output. */

@@ -14,6 +14,7 @@ import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.NodeReply;
 import io.raftd.client.Outcome;
+import io.raftd.names.NodeRole;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
@@ -182,7 +183,7 @@ final class PlaygroundCluster implements DrillCluster, Closeable {
     public List<String> voters() {
         for (NodeReply reply : client.askAll(QUERY, PROBE_TIMEOUT)) {
             Status status = reply.outcome().response().getStatus();
-            if (status.getRole().equals("leader")) {
+            if (NodeRole.LEADER.is(status.getRole())) {
                 return status.getVotersList().stream()
                         .map(MemberInfo::getNode)
                         .sorted()

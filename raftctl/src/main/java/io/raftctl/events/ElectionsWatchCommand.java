@@ -5,11 +5,9 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.events.timeline.ElectionNarrator;
 import io.raftctl.events.timeline.EventOrder;
-import io.raftctl.events.timeline.EventTypes;
 import io.raftctl.events.timeline.ReorderBuffer;
 import io.raftctl.output.Text;
 import io.raftd.text.TerminalText;
-
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -62,7 +60,7 @@ final class ElectionsWatchCommand extends Verb implements Callable<Integer> {
                 globals(),
                 "elections watch",
                 source,
-                event -> span.has(event.timeMs()) && EventTypes.ELECTIONS.contains(event.type()));
+                event -> span.has(event.timeMs()) && event.kind().concernsElections());
         try (RemoteJournals journals = JournalSourceOptions.running(globals())) {
             if (timeRange.hasBeginning()) {
                 stream.show(EventOrder.ordered(

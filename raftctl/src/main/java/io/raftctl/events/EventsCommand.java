@@ -4,17 +4,15 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.events.timeline.EventOrder;
-import io.raftctl.events.timeline.EventTypes;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.output.Listing;
+import io.raftd.names.EventType;
 import io.raftd.text.Spelling;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** {@code raftctl events}: merges the nodes' event journals and prints them as one timeline. */
 public final class EventsCommand extends Verb implements Callable<Integer> {
@@ -97,10 +95,7 @@ public final class EventsCommand extends Verb implements Callable<Integer> {
      * place of an underscore.
      */
     private static String type(String typed) {
-        List<String> known = Stream.concat(
-                        EventTypes.ELECTIONS.stream(), EventTypes.OTHERS.stream())
-                .sorted()
-                .toList();
+        List<String> known = EventType.words().stream().sorted().toList();
         String type = typed.strip().toLowerCase(Locale.ROOT).replace('-', '_');
         if (known.contains(type)) {
             return type;

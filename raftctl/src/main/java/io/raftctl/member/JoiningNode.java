@@ -7,6 +7,7 @@ import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
+import io.raftd.names.MemberState;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
@@ -92,7 +93,7 @@ record JoiningNode(Endpoint address, Status status) {
                         .setNode(joiner.getNode())
                         .setDisk(joiner.getDisk())
                         .setAddress(joiner.getAddress())
-                        .setState("waiting")
+                        .setState(MemberState.WAITING.word())
                         .setMaxFeatureLevel(joiner.getFeatureLevel())
                         .build();
             }
@@ -133,14 +134,14 @@ record JoiningNode(Endpoint address, Status status) {
                             id() + " at " + address + " belongs to another cluster: " + clusterId)
                     .withNext("check the address; to move the node to this cluster:", advice);
         }
-        if (status.getState().equals("removed")) {
+        if (MemberState.REMOVED.is(status.getState())) {
             throw new Failure(
                             ErrorCode.REFUSED,
                             id() + " at " + address + " was removed from the cluster")
                     .withDetails(List.of("its data directory can never join again"))
                     .withNext(advice);
         }
-        if (status.getState().equals("forming")) {
+        if (MemberState.FORMING.is(status.getState())) {
             throw new Failure(
                             ErrorCode.REFUSED,
                             id() + " at " + address + " is forming a cluster of its own")

@@ -88,6 +88,7 @@ class LayeringTest {
     private static final String BUDGET = "io.raftd.budget";
     private static final String WORK = "io.raftd.work";
     private static final String READ = "io.raftd.read";
+    private static final String NAMES = "io.raftd.names";
     private static final String TEXT = "io.raftd.text";
     private static final String TLS = "io.raftd.tls";
     private static final String SECURITY = "io.raftd.security";
@@ -119,7 +120,8 @@ class LayeringTest {
 
     /**
      * Maps each layer to the layers it may use. Verb packages are covered by the next two fields.
-     * Every layer except the Raft core may also use {@link #TEXT} and {@link #KEYS}.
+     * Every layer except the Raft core may also use {@link #TEXT}, {@link #NAMES} and
+     * {@link #KEYS}.
      */
     private static final Map<String, Set<String>> LAYERS = Map.ofEntries(
             Map.entry(RAFT, Set.of()),
@@ -170,6 +172,7 @@ class LayeringTest {
             Map.entry(DISK, Set.of(RAFT, NODE, METRICS, LOGGING)),
             Map.entry(TEXT, Set.of()),
             Map.entry(KEYS, Set.of()),
+            Map.entry(NAMES, Set.of()),
             Map.entry(BUDGET, Set.of(SECURITY, TLS, PROTOCOL)),
             Map.entry(WORK, Set.of()),
             Map.entry(READ, Set.of(KV, WORK, PROTOCOL)),
@@ -311,7 +314,7 @@ class LayeringTest {
                                 .dependOnClassesThat(in(layers())
                                         .as("are in this project")
                                         .and(not(in(layer)
-                                                .or(in(TEXT, KEYS))
+                                                .or(in(TEXT, KEYS, NAMES))
                                                 .or(allowedFor(layer)))))));
     }
 

@@ -1,9 +1,9 @@
 package io.raftctl.reference;
 
 import io.raftctl.cli.CommandSpecs;
-import io.raftctl.events.timeline.EventTypes;
 import io.raftctl.reference.Program.Verb;
 import io.raftd.config.DaemonFacts;
+import io.raftd.names.EventType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -94,10 +94,7 @@ final class Programs {
             case "member demote ID", "leader transfer ID" -> ValueCompletion.VOTERS;
             default ->
                 switch (label) {
-                    case "TYPE,..." ->
-                        ValueCompletion.words(Stream.concat(
-                                        EventTypes.ELECTIONS.stream(), EventTypes.OTHERS.stream())
-                                .toList());
+                    case "TYPE,..." -> ValueCompletion.words(EventType.words());
                     case "ID", "GROUP", "OLD", "NEW" ->
                         path.startsWith("playground ")
                                 ? ValueCompletion.NODES

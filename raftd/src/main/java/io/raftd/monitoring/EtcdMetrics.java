@@ -1,9 +1,9 @@
 package io.raftd.monitoring;
 
 import io.raftd.metrics.RequestType;
+import io.raftd.names.NodeRole;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Status;
-
 import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;
@@ -30,7 +30,7 @@ final class EtcdMetrics {
         NodeTotals totals = sample.totals();
         out.gauge(Metric.ETCD_SERVER_HAS_LEADER, status.getLeader().isEmpty() ? 0 : 1);
         out.gauge(Metric.ETCD_SERVER_IS_LEADER, sample.leads() ? 1 : 0);
-        out.gauge(Metric.ETCD_SERVER_IS_LEARNER, status.getRole().equals("learner") ? 1 : 0);
+        out.gauge(Metric.ETCD_SERVER_IS_LEARNER, NodeRole.LEARNER.is(status.getRole()) ? 1 : 0);
         out.counter(Metric.ETCD_SERVER_LEADER_CHANGES_SEEN_TOTAL, totals.leaderChanges());
         out.counter(Metric.ETCD_SERVER_PROPOSALS_COMMITTED_TOTAL, status.getCommitIndex());
         out.counter(Metric.ETCD_SERVER_PROPOSALS_APPLIED_TOTAL, status.getAppliedIndex());

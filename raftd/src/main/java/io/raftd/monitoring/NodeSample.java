@@ -1,5 +1,8 @@
 package io.raftd.monitoring;
 
+import io.raftd.names.AlarmCode;
+import io.raftd.names.MemberState;
+import io.raftd.names.NodeRole;
 import io.raftd.node.NodeCondition;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.TerminalText;
@@ -13,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodeSample(Status status, NodeCondition condition, NodeTotals totals) {
     boolean leads() {
-        return status.getRole().equals("leader");
+        return NodeRole.LEADER.is(status.getRole());
     }
 
     /** Returns why clients should avoid this node, or null if the node is ready to serve them. */
@@ -28,10 +31,10 @@ public record NodeSample(Status status, NodeCondition condition, NodeTotals tota
     /** Returns the node's alarms by etcd's names. */
     List<String> etcdAlarms() {
         List<String> alarms = new ArrayList<>();
-        if (status.getAlarmsList().contains("NO_SPACE") || status.getStateFull()) {
+        if (status.getAlarmsList().contains(AlarmCode.NO_SPACE.word()) || status.getStateFull()) {
             alarms.add("NOSPACE");
         }
-        if (status.getAlarmsList().contains("DIVERGED")) {
+        if (status.getAlarmsList().contains(AlarmCode.DIVERGED.word())) {
             alarms.add("CORRUPT");
         }
         return alarms;
@@ -42,7 +45,8 @@ public record NodeSample(Status status, NodeCondition condition, NodeTotals tota
         if (status.getRole().isEmpty()) {
             return status.getState() + ": " + TerminalText.escape(status.getHint());
         }
-        String state = status.getState().equals("member") ? "" : " (" + status.getState() + ")";
+        String state =
+                MemberState.MEMBER.is(status.getState()) ? "" : " (" + status.getState() + ")";
         String leader = status.getLeader().isEmpty()
                 ? "no leader"
                 : "lag " + condition.lag() + ", leader " + TerminalText.escape(status.getLeader());

@@ -1,5 +1,6 @@
 package io.raftd.node;
 
+import io.raftd.names.MemberState;
 import io.raftd.node.NodeOptions.Listed;
 import io.raftd.node.port.BootstrapMessage;
 import io.raftd.node.port.BootstrapMessage.Admitted;
@@ -169,10 +170,10 @@ final class Bootstrap {
         return greetAt;
     }
 
-    NodeStatus.State state() {
+    MemberState state() {
         return sawExistingCluster || options.bootstrap().isEmpty()
-                ? NodeStatus.State.WAITING
-                : NodeStatus.State.FORMING;
+                ? MemberState.WAITING
+                : MemberState.FORMING;
     }
 
     /** Returns a message for the operator that says what the node is waiting for. */

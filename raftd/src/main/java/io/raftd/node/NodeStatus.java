@@ -1,5 +1,6 @@
 package io.raftd.node;
 
+import io.raftd.names.MemberState;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.raft.Backlog;
 import io.raftd.raft.model.Configuration;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record NodeStatus(
         ReplicaId self,
         String address,
-        State state,
+        MemberState state,
         @Nullable UUID cluster,
         Leadership leadership,
         LogPosition log,
@@ -97,28 +98,6 @@ public record NodeStatus(
      */
     public record Alarms(
             boolean full, boolean diverged, @Nullable String hint) {}
-
-    /** The node's place in the life cycle from bootstrap to removal. */
-    public enum State {
-        /**
-         * The node is configured to form a new cluster, and is waiting for the other initial
-         * members.
-         */
-        FORMING,
-        /** The node is waiting for an existing cluster to admit it. */
-        WAITING,
-        /** The node belongs to a cluster. */
-        MEMBER,
-        /**
-         * The node is a member that has lost its log. It does not vote until the log is rebuilt.
-         */
-        REBUILDING,
-        /**
-         * The node has been removed from the cluster and is inactive. The removal is recorded in
-         * its data directory.
-         */
-        REMOVED
-    }
 
     /**
      * The extent of the log. Invariants: {@code firstIndex - 1 <= appliedIndex <= commitIndex <=

@@ -1,8 +1,8 @@
 package io.raftd.node;
 
+import io.raftd.names.MemberState;
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.NodeStatus.PendingWork;
-import io.raftd.node.NodeStatus.State;
 import io.raftd.node.NodeStatus.StateSize;
 import io.raftd.node.port.Storage;
 import io.raftd.raft.PeerView;
@@ -61,7 +61,7 @@ final class StatusReader {
         return new NodeStatus(
                 self,
                 options.address(),
-                removed ? State.REMOVED : state(raft),
+                removed ? MemberState.REMOVED : state(raft),
                 c.id,
                 new NodeStatus.Leadership(
                         raft.roleName(), raft.term(), raft.vote(), raft.leader(), priority),
@@ -88,8 +88,8 @@ final class StatusReader {
                 new PendingWork(c.requests.bytes(), c.requests.reads(), raft.backlog()));
     }
 
-    private static State state(Raft raft) {
-        return raft.isRebuilding() ? State.REBUILDING : State.MEMBER;
+    private static MemberState state(Raft raft) {
+        return raft.isRebuilding() ? MemberState.REBUILDING : MemberState.MEMBER;
     }
 
     private static NodeStatus.@Nullable SnapshotProgress incoming(Cluster c) {

@@ -1,5 +1,6 @@
 package io.raftd.security;
 
+import io.raftd.names.EventType;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.tls.Certificates;
 import java.security.cert.X509Certificate;
@@ -38,7 +39,7 @@ public final class AuditTrail {
 
     private static final String LOG_READ = "log read";
 
-    private final BiConsumer<String, Map<String, ?>> journal;
+    private final BiConsumer<EventType, Map<String, ?>> journal;
     private final Map<Map<String, @Nullable Object>, Long> repetitions = new LinkedHashMap<>();
     private final Map<Map<String, @Nullable Object>, Long> logReads = new LinkedHashMap<>();
     private long periods;
@@ -47,7 +48,7 @@ public final class AuditTrail {
     /**
      * Creates a trail. {@code journal} receives each event's type and fields, and must not block.
      */
-    public AuditTrail(BiConsumer<String, Map<String, ?>> journal) {
+    public AuditTrail(BiConsumer<EventType, Map<String, ?>> journal) {
         this.journal = journal;
     }
 
@@ -99,7 +100,7 @@ public final class AuditTrail {
         repetitions.forEach(this::write);
         repetitions.clear();
         if (dropped > 0) {
-            journal.accept("access_dropped", Map.of("count", dropped));
+            journal.accept(EventType.ACCESS_DROPPED, Map.of("count", dropped));
             dropped = 0;
         }
     }
@@ -108,7 +109,7 @@ public final class AuditTrail {
         if (count > 0) {
             Map<String, @Nullable Object> counted = new LinkedHashMap<>(event);
             counted.put("count", count);
-            journal.accept("access", counted);
+            journal.accept(EventType.ACCESS, counted);
         }
     }
 }

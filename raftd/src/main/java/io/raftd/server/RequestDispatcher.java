@@ -10,6 +10,7 @@ import io.raftd.kv.command.SessionStamp;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.metrics.RequestMeter;
 import io.raftd.metrics.RequestType;
+import io.raftd.names.EventType;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Inbox;
 import io.raftd.node.port.Input;
@@ -405,7 +406,7 @@ public final class RequestDispatcher {
                 FaultRequests.put(wire.getFaults(), faults, now.self().node());
         if (faults != null) {
             String active = faults.active().toString();
-            journal.record("fault_injected", now.term(), Map.of("faults", active));
+            journal.record(EventType.FAULT_INJECTED, now.term(), Map.of("faults", active));
         }
         arrival.answer(answer);
     }

@@ -2,6 +2,7 @@ package io.raftd.server;
 
 import com.google.protobuf.ByteString;
 import io.raftd.kv.command.RestoreStep;
+import io.raftd.names.EventType;
 import io.raftd.node.NodeStatus.StateSize;
 import io.raftd.node.StateBudget;
 import io.raftd.protocol.ErrorCode;
@@ -84,7 +85,7 @@ final class RestoreRequests {
         fields.put("keys", request.hasRestoring() ? request.getRestoring().getKeys() : null);
         return answer -> {
             if (answer.header().getCode() == ErrorCode.OK.number()) {
-                journal.record("restored", report.node().term(), fields);
+                journal.record(EventType.RESTORED, report.node().term(), fields);
                 if (!whole) {
                     arrival.connection()
                             .caller()

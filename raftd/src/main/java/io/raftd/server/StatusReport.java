@@ -1,6 +1,8 @@
 package io.raftd.server;
 
 import io.raftd.budget.Pools;
+import io.raftd.names.AlarmCode;
+import io.raftd.names.NodeRole;
 import io.raftd.node.ClusterIds;
 import io.raftd.node.FeatureLevelSupport;
 import io.raftd.node.NodeStatus;
@@ -20,7 +22,6 @@ import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.server.housekeeping.Housekeeping;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -87,7 +88,7 @@ public final class StatusReport {
                 .setNode(now.self().node())
                 .setDisk(Uuids.bytes(now.self().disk()))
                 .setAddress(now.address())
-                .setState(now.state().name().toLowerCase(Locale.ROOT))
+                .setState(now.state().word())
                 .setRole(role(now))
                 .setTerm(now.term())
                 .setVotedFor(name(now.leadership().votedFor()))
@@ -139,10 +140,10 @@ public final class StatusReport {
 
     private static void addAlarms(Status.Builder status, NodeStatus now) {
         if (now.alarms().full()) {
-            status.addAlarms("NO_SPACE");
+            status.addAlarms(AlarmCode.NO_SPACE.word());
         }
         if (now.alarms().diverged()) {
-            status.addAlarms("DIVERGED");
+            status.addAlarms(AlarmCode.DIVERGED.word());
         }
         String hint = hint(now);
         if (hint != null) {
@@ -156,22 +157,22 @@ public final class StatusReport {
         }
         status.setTls(tls);
         if (status.getWallTimeMs() > tls.getRenewByMs()) {
-            status.addAlarms("CERTIFICATE_EXPIRES");
+            status.addAlarms(AlarmCode.CERTIFICATE_EXPIRES.word());
         }
         if (!tls.getProblem().isEmpty()) {
-            status.addAlarms("CERTIFICATE_UNUSABLE");
+            status.addAlarms(AlarmCode.CERTIFICATE_UNUSABLE.word());
         }
         if (tls.getAcceptsPlain()) {
-            status.addAlarms("ACCEPTS_PLAIN");
+            status.addAlarms(AlarmCode.ACCEPTS_PLAIN.word());
         }
         if (!tls.getViolation().isEmpty()) {
-            status.addAlarms("CERTIFICATE_CONSTRAINT");
+            status.addAlarms(AlarmCode.CERTIFICATE_CONSTRAINT.word());
         }
         if (!tls.getFailedReload().isEmpty()) {
-            status.addAlarms("RELOAD_FAILED");
+            status.addAlarms(AlarmCode.RELOAD_FAILED.word());
         }
         if (!tls.getFlawedRule().isEmpty()) {
-            status.addAlarms("RULE_MATCHES_NOTHING");
+            status.addAlarms(AlarmCode.RULE_MATCHES_NOTHING.word());
         }
     }
 
@@ -203,7 +204,7 @@ public final class StatusReport {
         }
         Configuration c = now.membership().configuration();
         boolean learner = role == RoleName.FOLLOWER && c != null && !c.isVoter(now.self());
-        return learner ? "learner" : role.name().toLowerCase(Locale.ROOT);
+        return (learner ? NodeRole.LEARNER : NodeRole.valueOf(role.name())).word();
     }
 
     private static String name(@Nullable ReplicaId replica) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class AuditTrailTest {
     private final List<String> events = new ArrayList<>();
     private final AuditTrail trail = new AuditTrail((type, fields) ->
-            events.add(type + " " + fields.get("action") + " " + fields.get("count")));
+            events.add(type.word() + " " + fields.get("action") + " " + fields.get("count")));
 
     @Test
     void recordsTheFirstEventAtOnceAndCountsRepetitions() {

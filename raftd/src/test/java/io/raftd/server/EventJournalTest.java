@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.raftd.names.EventType;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.wire.EventsPage;
@@ -97,7 +98,7 @@ class EventJournalTest {
     void queuesAtMostOneMebibyteWhileDiskStalls() {
         String text = "x".repeat(1000);
         for (int i = 0; i < 3000; i++) {
-            journal.record("storage_fault", 1, Map.of("message", text));
+            journal.record(EventType.STORAGE_FAULT, 1, Map.of("message", text));
         }
         int waiting = server.writes.size();
         assertThat(waiting).isBetween(900, 1048);

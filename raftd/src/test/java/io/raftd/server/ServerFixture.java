@@ -12,9 +12,9 @@ import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.QueryResult;
+import io.raftd.names.MemberState;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.LogPosition;
-import io.raftd.node.NodeStatus.State;
 import io.raftd.node.port.Input;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -186,7 +186,7 @@ final class ServerFixture {
         return new NodeStatus(
                 N1,
                 "127.0.0.1:7001",
-                State.MEMBER,
+                MemberState.MEMBER,
                 new UUID(1, 2),
                 new NodeStatus.Leadership(RoleName.LEADER, 3, N1, leader, 50),
                 new LogPosition(1, 20, 3, 19, 18, 17),

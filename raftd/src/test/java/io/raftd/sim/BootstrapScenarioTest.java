@@ -5,7 +5,7 @@ import static io.raftd.sim.Scenario.status;
 import static io.raftd.sim.SimPlan.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.node.NodeStatus;
+import io.raftd.names.MemberState;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +17,7 @@ class BootstrapScenarioTest {
         world.nodes().get(0).start();
         world.nodes().get(1).start();
         world.run(20 * SECOND);
-        assertThat(status(world.nodes().get(0)).state()).isEqualTo(NodeStatus.State.FORMING);
+        assertThat(status(world.nodes().get(0)).state()).isEqualTo(MemberState.FORMING);
         assertThat(status(world.nodes().get(0)).alarms().hint())
                 .startsWith("waiting for n3=")
                 .contains(" to connect to n1 at ");
@@ -46,7 +46,7 @@ class BootstrapScenarioTest {
         wiped.files().wipe();
         wiped.start();
         cluster.run(20 * SECOND);
-        assertThat(status(wiped).state()).isEqualTo(NodeStatus.State.WAITING);
+        assertThat(status(wiped).state()).isEqualTo(MemberState.WAITING);
         assertThat(status(wiped).alarms().hint()).contains("raftctl member replace " + wiped.id());
         assertThat(replica(wiped).disk()).isNotEqualTo(lost);
         cluster.write();

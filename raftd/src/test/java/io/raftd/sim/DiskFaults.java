@@ -3,6 +3,7 @@ package io.raftd.sim;
 import static io.raftd.sim.SimPlan.MILLISECOND;
 import static io.raftd.sim.SimPlan.SECOND;
 
+import io.raftd.names.MemberState;
 import io.raftd.node.NodeStatus;
 import io.raftd.sim.SimFiles.Operation;
 import java.util.Arrays;
@@ -219,7 +220,7 @@ final class DiskFaults {
 
     private static boolean isMember(SimNode node) {
         NodeStatus status = node.status();
-        return status != null && status.state() == NodeStatus.State.MEMBER;
+        return status != null && status.state() == MemberState.MEMBER;
     }
 
     private static void damage(FaultInstance fault, Damage damage) {

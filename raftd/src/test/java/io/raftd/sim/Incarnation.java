@@ -6,6 +6,7 @@ import io.raftd.keys.KeyRange;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.mvcc.KeyCursor;
+import io.raftd.names.MemberState;
 import io.raftd.node.Node;
 import io.raftd.node.NodeOptions;
 import io.raftd.node.NodeStatus;
@@ -353,11 +354,11 @@ final class Incarnation {
         if (status.membership().index() > 0) {
             machine.joined();
         }
-        if (status.state() == NodeStatus.State.MEMBER) {
+        if (status.state() == MemberState.MEMBER) {
             machine.hasLog();
         }
         world.invariants().turned(status);
-        if (status.state() == NodeStatus.State.REMOVED) {
+        if (status.state() == MemberState.REMOVED) {
             die();
             machine.retired(recovered.self());
             return;

@@ -6,6 +6,7 @@ import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CommandResult.Rejected;
 import io.raftd.kv.command.SessionStamp;
+import io.raftd.names.MemberState;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.raft.model.Configuration;
@@ -289,13 +290,13 @@ final class Invariants {
         Watched w = watch(status.self());
         NodeStatus before = w.status;
         w.status = status;
-        if (status.state() == NodeStatus.State.REBUILDING) {
+        if (status.state() == MemberState.REBUILDING) {
             unless(
                     status.role() == RoleName.FOLLOWER,
                     "%s has lost its log and must be a follower, but is %s",
                     status.self(),
                     status.role());
-        } else if (status.state() != NodeStatus.State.MEMBER) {
+        } else if (status.state() != MemberState.MEMBER) {
             return;
         }
         if (cluster == null) {

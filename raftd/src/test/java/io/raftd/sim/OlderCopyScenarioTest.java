@@ -11,7 +11,7 @@ import static io.raftd.sim.SimPlan.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
-import io.raftd.node.NodeStatus.State;
+import io.raftd.names.MemberState;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
@@ -89,7 +89,7 @@ class OlderCopyScenarioTest {
         node.start();
         cluster.network().heal();
         cluster.run(10 * LONGEST_TIMEOUT);
-        assertThat(status(node).state()).isEqualTo(State.REBUILDING);
+        assertThat(status(node).state()).isEqualTo(MemberState.REBUILDING);
         assertThat(cluster.world().leader()).isNull();
         assertFullRecovery();
     }

@@ -1,8 +1,8 @@
 package io.raftd.transport;
 
+import io.raftd.names.MemberState;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.LogPosition;
-import io.raftd.node.NodeStatus.State;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
@@ -96,7 +96,7 @@ final class SampleMessages {
         return new NodeStatus(
                 self,
                 address,
-                cluster == null ? State.FORMING : State.MEMBER,
+                cluster == null ? MemberState.FORMING : MemberState.MEMBER,
                 cluster,
                 new NodeStatus.Leadership(null, 3, null, cluster == null ? null : N1, 50),
                 new LogPosition(1, configurationIndex, 0, 1, 1, 1),

@@ -1,10 +1,10 @@
 package io.raftd.client.view;
 
+import io.raftd.names.AlarmCode;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import io.raftd.text.Remedy;
 import io.raftd.text.WireText;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,35 +27,35 @@ public record AlarmText(String state, boolean critical, String message, List<Str
     public static AlarmText of(String code, Status node) {
         String id = node.getNode();
         List<String> advice = remedy(code, node).lines();
-        return switch (code) {
-            case "NO_SPACE" ->
+        return switch (AlarmCode.of(code)) {
+            case NO_SPACE ->
                 new AlarmText("disk full", true, "the disk of " + id + " is full", advice);
-            case "DIVERGED" ->
+            case DIVERGED ->
                 new AlarmText(
                         "diverged",
                         true,
                         id + " ignores the leader, because their logs conflict",
                         advice);
-            case "CERTIFICATE_EXPIRES" ->
+            case CERTIFICATE_EXPIRES ->
                 new AlarmText(
                         "cert expires", false, "the certificate of " + id + expiry(node), advice);
-            case "CERTIFICATE_UNUSABLE" ->
+            case CERTIFICATE_UNUSABLE ->
                 new AlarmText(
                         "cert unusable",
                         false,
                         id + " cannot use its new TLS files and keeps the old ones: "
                                 + WireText.problem(node.getTls().getProblem()),
                         advice);
-            case "ACCEPTS_PLAIN" ->
+            case ACCEPTS_PLAIN ->
                 new AlarmText(
                         "accepts plain", false, id + " accepts connections without TLS", advice);
-            case "CERTIFICATE_CONSTRAINT" ->
+            case CERTIFICATE_CONSTRAINT ->
                 new AlarmText(
                         "cert breaks CA",
                         false,
                         id + " accepts what a CA forbids: " + node.getTls().getViolation(),
                         advice);
-            case "RELOAD_FAILED" ->
+            case RELOAD_FAILED ->
                 new AlarmText(
                         "reload failed",
                         false,
@@ -64,13 +64,14 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                                 + " the old deny and [roles]: "
                                 + node.getTls().getFailedReload(),
                         advice);
-            case "RULE_MATCHES_NOTHING" ->
+            case RULE_MATCHES_NOTHING ->
                 new AlarmText(
                         "useless rule",
                         false,
                         "on " + id + ", " + node.getTls().getFlawedRule(),
                         advice);
-            default -> new AlarmText("alarm", false, id + " reports the alarm " + code, advice);
+            case UNKNOWN ->
+                new AlarmText("alarm", false, id + " reports the alarm " + code, advice);
         };
     }
 
@@ -79,34 +80,33 @@ public record AlarmText(String state, boolean critical, String message, List<Str
         String id = node.getNode();
         String noRestart = "do not restart " + id + " before that: it would not start";
         Remedy remedy = new Remedy();
-        return switch (code) {
-            case "NO_SPACE" ->
-                remedy.next("free space on that disk, then:", "wait caught-up=" + id);
-            case "DIVERGED" ->
+        return switch (AlarmCode.of(code)) {
+            case NO_SPACE -> remedy.next("free space on that disk, then:", "wait caught-up=" + id);
+            case DIVERGED ->
                 remedy.line("A data directory was probably restored from an old copy.")
                         .run("log compare")
                         .line("if the log of " + id + " is wrong: restart it on an empty directory")
                         .line("then:", "member replace " + id + " " + id);
-            case "CERTIFICATE_EXPIRES" ->
+            case CERTIFICATE_EXPIRES ->
                 node.getTls().getSigner().startsWith("raftd CA ")
                         ? remedy.run("tls renew DIR " + id)
                         : remedy.next("have your CA renew it, and replace the files on " + id);
-            case "CERTIFICATE_UNUSABLE" ->
+            case CERTIFICATE_UNUSABLE ->
                 remedy.next("copy all three files to " + id + " again, then:", "health")
                         .line(noRestart);
-            case "ACCEPTS_PLAIN" ->
+            case ACCEPTS_PLAIN ->
                 remedy.next("once all nodes and clients use TLS, restart " + id
                         + " without --accept-plain");
-            case "CERTIFICATE_CONSTRAINT" ->
+            case CERTIFICATE_CONSTRAINT ->
                 remedy.next("replace that certificate, then restart each node with"
                         + " --enforce-ca-constraints");
-            case "RELOAD_FAILED" ->
+            case RELOAD_FAILED ->
                 remedy.next("correct the file (raftd check tests it), then send " + id + " SIGHUP")
                         .line(noRestart);
-            case "RULE_MATCHES_NOTHING" ->
+            case RULE_MATCHES_NOTHING ->
                 remedy.next("copy a name or a subject from:", "tls show FILE -o wide")
                         .line("then: send " + id + " SIGHUP");
-            default -> remedy.run("events --since 1h");
+            case UNKNOWN -> remedy.run("events --since 1h");
         };
     }
 

@@ -1,5 +1,6 @@
 package io.raftd.client.view;
 
+import io.raftd.names.AlarmCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Joiner;
 import java.util.ArrayList;
@@ -45,12 +46,12 @@ public record ClusterView(
     public record Alarm(String code, String node) {
         /** Returns whether the node has entries that conflict with a leader's entries. */
         public boolean isDiverged() {
-            return code.equals("DIVERGED");
+            return AlarmCode.DIVERGED.is(code);
         }
 
         /** Returns whether the node's disk has no space for new entries. */
         boolean isFull() {
-            return code.equals("NO_SPACE");
+            return AlarmCode.NO_SPACE.is(code);
         }
     }
 

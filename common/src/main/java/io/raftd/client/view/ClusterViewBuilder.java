@@ -6,6 +6,9 @@ import io.raftd.client.view.NodeView.Membership;
 import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.NodeView.Transfer;
 import io.raftd.client.view.Reason.Code;
+import io.raftd.names.AlarmCode;
+import io.raftd.names.MemberState;
+import io.raftd.names.NodeRole;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.PeerStatus;
@@ -201,7 +204,7 @@ final class ClusterViewBuilder {
         return claim != null
                 && status.getNode().equals(claim.leader)
                 && status.getTerm() == claim.term
-                && status.getRole().equals("leader");
+                && NodeRole.LEADER.is(status.getRole());
     }
 
     ClusterView view() {
@@ -458,7 +461,7 @@ final class ClusterViewBuilder {
                     node,
                     node + " still has to apply " + Phrases.count(behind, "entry", "entries"));
         }
-        if (status.getState().equals("rebuilding")) {
+        if (MemberState.REBUILDING.is(status.getState())) {
             add(Code.REBUILDING, node, rebuilding(node));
         }
         reasons.addAll(StateSize.reasons(own));
@@ -470,15 +473,9 @@ final class ClusterViewBuilder {
 
     private void checkAlarms(Status node) {
         for (String alarm : node.getAlarmsList()) {
-            Code code = switch (alarm) {
-                case "DIVERGED",
-                        "CERTIFICATE_EXPIRES",
-                        "CERTIFICATE_UNUSABLE",
-                        "ACCEPTS_PLAIN",
-                        "CERTIFICATE_CONSTRAINT",
-                        "RELOAD_FAILED",
-                        "RULE_MATCHES_NOTHING" -> Code.valueOf(alarm);
-                default -> Code.ALARM;
+            Code code = switch (AlarmCode.of(alarm)) {
+                case NO_SPACE, UNKNOWN -> Code.ALARM;
+                default -> Code.valueOf(AlarmCode.of(alarm).name());
             };
             add(code, node.getNode(), AlarmText.of(alarm, node).message());
         }

@@ -1,8 +1,8 @@
 package io.raftd.client.view;
 
 import io.raftd.client.Contact;
+import io.raftd.names.MemberState;
 import io.raftd.protocol.wire.Status;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,7 +109,7 @@ public record NodeView(
      * caught up.
      */
     public boolean isRebuilding() {
-        return status != null && status.getState().equals("rebuilding");
+        return status != null && MemberState.REBUILDING.is(status.getState());
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.raftctl.dashboard.model;
 
 import io.raftctl.events.timeline.ElectionHistory;
-import io.raftctl.events.timeline.EventTypes;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.lock.LockSurvey;
@@ -110,7 +109,7 @@ public record DashboardState(
                 anyAnswer ? cluster : answered,
                 next,
                 all,
-                poll.events().stream().anyMatch(EventTypes::explainsElections)
+                poll.events().stream().anyMatch(NodeEvent::explainsElections)
                         ? ElectionHistory.withLosses(all)
                         : changes,
                 last(samples, List.of(PerformanceSample.of(poll, samples)), SAMPLES),
@@ -130,7 +129,7 @@ public record DashboardState(
         int elections = 0;
         int others = 0;
         for (int i = all.size() - 1; i >= 0; i--) {
-            int count = EventTypes.explainsElections(all.get(i)) ? ++elections : ++others;
+            int count = all.get(i).explainsElections() ? ++elections : ++others;
             if (count <= EVENTS) {
                 kept.addFirst(all.get(i));
             }

@@ -1,6 +1,7 @@
 package io.raftctl.dashboard.model;
 
 import io.raftctl.events.timeline.NodeEvent;
+import io.raftd.names.EventType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -83,11 +84,11 @@ public record Outages(
                 .sorted(Comparator.comparingLong(NodeEvent::timeMs))
                 .toList()) {
             boolean namesLeader = event.text("leader") != null;
-            if (event.is("leader_changed") && namesLeader) {
+            if (event.is(EventType.LEADER_CHANGED) && namesLeader) {
                 endMs = null;
-            } else if (event.is("stepped_down")) {
+            } else if (event.is(EventType.STEPPED_DOWN)) {
                 endMs = event.timeMs();
-            } else if (event.is("election_timeout") && namesLeader && endMs == null) {
+            } else if (event.is(EventType.ELECTION_TIMEOUT) && namesLeader && endMs == null) {
                 endMs = event.timeMs() - Objects.requireNonNullElse(event.number("silentMs"), 0L);
             }
         }

@@ -1,7 +1,7 @@
 package io.raftctl.dashboard.model;
 
+import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.Status;
-
 import org.jspecify.annotations.Nullable;
 
 /** What a node is doing at some time. The later roles are the more notable ones. */
@@ -15,11 +15,11 @@ public enum Role {
 
     /** Converts the name that a node gives its role. */
     static Role named(@Nullable String role) {
-        return switch (String.valueOf(role)) {
-            case "leader" -> LEADER;
-            case "candidate", "precandidate" -> CANDIDATE;
-            case "follower", "learner" -> FOLLOWER;
-            default -> UNKNOWN;
+        return switch (NodeRole.of(role)) {
+            case LEADER -> LEADER;
+            case CANDIDATE, PRECANDIDATE -> CANDIDATE;
+            case FOLLOWER, LEARNER -> FOLLOWER;
+            case UNKNOWN -> UNKNOWN;
         };
     }
 

@@ -1,9 +1,9 @@
 package io.raftctl.dashboard.model;
 
-import io.raftctl.events.timeline.EventTypes;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.LeaderChange.Cause;
 import io.raftctl.events.timeline.NodeEvent;
+import io.raftd.names.EventType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -67,12 +67,12 @@ public final class RoleHistory {
                 readOwn(e, timeMs, firstMs);
             } else if (e.flag("gone")
                     && e.says("leader", name)
-                    && !e.is(EventTypes.ELECTED)
-                    && !e.is(EventTypes.LEARNED)) {
+                    && !e.is(EventType.LEADER_ELECTED)
+                    && !e.is(EventType.ELECTION_LEARNED)) {
                 long silentMs = Objects.requireNonNullElse(e.number("silentMs"), 0L);
                 signs.add(new Sign(timeMs - silentMs, Role.DOWN, true));
             } else if (listedMs == null
-                    && e.is("config_changed")
+                    && e.is(EventType.CONFIG_CHANGED)
                     && e.texts("voters").contains(name)) {
                 listedMs = timeMs;
             }
@@ -90,15 +90,15 @@ public final class RoleHistory {
     }
 
     private void readOwn(NodeEvent e, long timeMs, long firstMs) {
-        switch (e.type()) {
-            case EventTypes.STARTED -> {
+        switch (e.kind()) {
+            case STARTED -> {
                 if (e.seq() > 1 && e.term() > 0) {
                     add(timeMs - 1, Role.DOWN);
                 }
                 add(timeMs, Role.FOLLOWER);
             }
-            case EventTypes.STOPPING, "removed" -> add(timeMs, Role.DOWN);
-            case EventTypes.ROLE_CHANGED -> {
+            case STOPPING, REMOVED -> add(timeMs, Role.DOWN);
+            case ROLE_CHANGED -> {
                 if (signs.stream().allMatch(Sign::deposes)) {
                     add(firstMs, Role.named(e.text("from")));
                 }

@@ -8,10 +8,10 @@ import io.raftctl.dashboard.canvas.Panel;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.events.timeline.Campaign;
+import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -88,7 +88,7 @@ final class ElectionPanel {
                         CellStyle.BAD,
                         voter.name(),
                         "no answer" + silence(voter.name())));
-            } else if (status.getRole().equals("leader")) {
+            } else if (NodeRole.LEADER.is(status.getRole())) {
                 lines.add(line(
                         Glyph.WARNING,
                         CellStyle.WARNING,
@@ -113,7 +113,7 @@ final class ElectionPanel {
     private String campaign(List<NodeItem> candidates) {
         NodeItem candidate = candidates.get(0);
         Status status = Objects.requireNonNull(candidate.nodeState().status());
-        boolean preVote = status.getRole().equals("precandidate");
+        boolean preVote = NodeRole.PRECANDIDATE.is(status.getRole());
         Campaign campaign = Campaign.of(
                         candidate.name(),
                         status.getTerm() + (preVote ? 1 : 0),

@@ -5,7 +5,6 @@ import io.raftctl.events.timeline.EventText;
 import io.raftctl.events.timeline.FoldedEvent;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.output.Text;
-
 import java.util.List;
 
 /** A row of the dashboard's Events view. */
@@ -15,19 +14,19 @@ record EventLine(FoldedEvent folded) implements ViewItem {
     }
 
     CellStyle style() {
-        return switch (event().type()) {
-            case "diverged", "entries_lost", "storage_fault" -> CellStyle.BAD;
-            case "election_timeout",
-                    "stepped_down",
-                    "quorum_lost",
-                    "transfer_failed",
-                    "log_truncated",
-                    "fault_injected",
-                    "slow_write",
-                    "events_dropped",
-                    "removed" -> CellStyle.WARNING;
-            case "leader_elected" -> CellStyle.LEADER;
-            case "quorum_regained", "storage_recovered" -> CellStyle.GOOD;
+        return switch (event().kind()) {
+            case DIVERGED, ENTRIES_LOST, STORAGE_FAULT -> CellStyle.BAD;
+            case ELECTION_TIMEOUT,
+                    STEPPED_DOWN,
+                    QUORUM_LOST,
+                    TRANSFER_FAILED,
+                    LOG_TRUNCATED,
+                    FAULT_INJECTED,
+                    SLOW_WRITE,
+                    EVENTS_DROPPED,
+                    REMOVED -> CellStyle.WARNING;
+            case LEADER_ELECTED -> CellStyle.LEADER;
+            case QUORUM_REGAINED, STORAGE_RECOVERED -> CellStyle.GOOD;
             default -> CellStyle.PLAIN;
         };
     }

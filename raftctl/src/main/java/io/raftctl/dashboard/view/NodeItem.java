@@ -12,6 +12,7 @@ import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.output.Text;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
+import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import io.raftd.text.WireText;
@@ -134,7 +135,7 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
     }
 
     boolean isCandidate() {
-        return "candidate".equals(NodeStateText.role(cluster(), view()));
+        return NodeRole.CANDIDATE.is(NodeStateText.role(cluster(), view()));
     }
 
     CellStyle roleStyle() {

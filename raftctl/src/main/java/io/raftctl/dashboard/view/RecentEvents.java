@@ -4,12 +4,11 @@ import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftctl.events.timeline.EventText;
-import io.raftctl.events.timeline.EventTypes;
 import io.raftctl.events.timeline.FoldedEvent;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.LeaderChangeText;
 import io.raftctl.events.timeline.NodeEvent;
-
+import io.raftd.names.EventType;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -21,21 +20,21 @@ import java.util.TreeMap;
 /** The latest events in the dashboard's Overview, oldest first. The last election always stays. */
 final class RecentEvents {
     /** The intermediate steps, such as the votes of an election. The Events view shows them. */
-    private static final Set<String> STEPS = Set.of(
-            "election_timeout",
-            "prevote_requested",
-            "prevote",
-            "vote_requested",
-            "vote",
-            "role_changed",
-            "leader_changed",
-            "leader_elected",
-            "election_learned",
-            "transfer_started",
-            "stepped_down",
-            "quorum_regained",
-            "config_changed",
-            "snapshot_sent");
+    private static final Set<EventType> STEPS = Set.of(
+            EventType.ELECTION_TIMEOUT,
+            EventType.PREVOTE_REQUESTED,
+            EventType.PREVOTE,
+            EventType.VOTE_REQUESTED,
+            EventType.VOTE,
+            EventType.ROLE_CHANGED,
+            EventType.LEADER_CHANGED,
+            EventType.LEADER_ELECTED,
+            EventType.ELECTION_LEARNED,
+            EventType.TRANSFER_STARTED,
+            EventType.STEPPED_DOWN,
+            EventType.QUORUM_REGAINED,
+            EventType.CONFIG_CHANGED,
+            EventType.SNAPSHOT_SENT);
 
     private record Row(long timeMs, String node, String text, CellStyle style) {}
 
@@ -91,7 +90,7 @@ final class RecentEvents {
     /** Of the slow writes of one term, only those with the latest cause get a row. */
     private static List<Row> others(DashboardState state) {
         List<NodeEvent> events = state.events().stream()
-                .filter(event -> !STEPS.contains(event.type()))
+                .filter(event -> !STEPS.contains(event.kind()))
                 // The nodes audit the dashboard's own reads of their logs.
                 .filter(event -> !event.says("action", "log read"))
                 .toList();
@@ -99,7 +98,7 @@ final class RecentEvents {
         for (FoldedEvent folded : FoldedEvent.of(events)) {
             NodeEvent last = folded.last();
             rows.put(
-                    last.is(EventTypes.SLOW_WRITE)
+                    last.is(EventType.SLOW_WRITE)
                             ? "slow writes of term " + last.term()
                             : folded.id(),
                     new Row(
@@ -116,7 +115,7 @@ final class RecentEvents {
         Map<Long, NodeEvent> byIndex = new TreeMap<>();
         for (NodeEvent event : state.events()) {
             Long index = event.number("index");
-            if (event.is("config_changed") && !event.flag("joint") && index != null) {
+            if (event.is(EventType.CONFIG_CHANGED) && !event.flag("joint") && index != null) {
                 byIndex.merge(index, event, (a, b) -> a.timeMs() <= b.timeMs() ? a : b);
             }
         }

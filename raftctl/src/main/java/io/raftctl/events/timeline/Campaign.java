@@ -1,5 +1,6 @@
 package io.raftctl.events.timeline;
 
+import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -54,8 +55,8 @@ public record Campaign(
             boolean preVote,
             Collection<String> voters,
             List<NodeEvent> events) {
-        String asked = preVote ? EventTypes.PREVOTE_REQUESTED : EventTypes.VOTE_REQUESTED;
-        String answered = preVote ? EventTypes.PREVOTE : EventTypes.VOTE;
+        EventType asked = preVote ? EventType.PREVOTE_REQUESTED : EventType.VOTE_REQUESTED;
+        EventType answered = preVote ? EventType.PREVOTE : EventType.VOTE;
         Map<String, Ballot> earlier = new HashMap<>();
         Map<String, Ballot> latest = new HashMap<>();
         long attempt = 0;

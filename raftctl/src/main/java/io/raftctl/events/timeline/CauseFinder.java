@@ -1,6 +1,7 @@
 package io.raftctl.events.timeline;
 
 import io.raftctl.events.timeline.LeaderChange.Cause;
+import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
 import java.util.List;
 import java.util.NavigableMap;
@@ -68,7 +69,7 @@ final class CauseFinder {
         this.term = term;
         this.winner = winner;
         this.campaign =
-                term.last(e -> e.is(EventTypes.VOTE_REQUESTED) && e.node().equals(winner));
+                term.last(e -> e.is(EventType.VOTE_REQUESTED) && e.node().equals(winner));
         this.result = term.result();
     }
 
@@ -124,20 +125,20 @@ final class CauseFinder {
     /**
      * Returns the last event of this type that the former leader recorded during its term, or null.
      */
-    private @Nullable NodeEvent former(String type) {
+    private @Nullable NodeEvent former(EventType type) {
         return before == null ? null : before.ofLeader(type);
     }
 
     private @Nullable ElectionCause transfer() {
-        NodeEvent resigned = former(EventTypes.STEPPED_DOWN);
+        NodeEvent resigned = former(EventType.STEPPED_DOWN);
         boolean removed = resigned != null && resigned.says("reason", "removed");
-        NodeEvent handover = former(EventTypes.TRANSFER_STARTED);
+        NodeEvent handover = former(EventType.TRANSFER_STARTED);
         boolean toWinner = handover != null
                 && handover.says("target", winner)
-                && former(EventTypes.TRANSFER_FAILED) == null;
+                && former(EventType.TRANSFER_FAILED) == null;
         boolean asked = campaign != null && campaign.flag("transfer")
                 || result != null && result.flag("transfer")
-                || !term.all(e -> e.is(EventTypes.VOTE)
+                || !term.all(e -> e.is(EventType.VOTE)
                                 && e.says("candidate", winner)
                                 && e.flag("transfer"))
                         .isEmpty();
@@ -154,7 +155,7 @@ final class CauseFinder {
                     who + " left the voters",
                     "after " + who + " left the voters and handed over");
         }
-        if (former(EventTypes.STOPPING) != null) {
+        if (former(EventType.STOPPING) != null) {
             return new ElectionCause(Cause.LEADER_STOPPED, who + " handed over before it stopped");
         }
         String motive = handover != null && toWinner ? motive(handover) : "";
@@ -189,12 +190,12 @@ final class CauseFinder {
     }
 
     private @Nullable ElectionCause formerLeaderStopped() {
-        NodeEvent resigned = former(EventTypes.STEPPED_DOWN);
+        NodeEvent resigned = former(EventType.STEPPED_DOWN);
         if (resigned != null && resigned.says("reason", "quorum_lost") && precedes(resigned)) {
             return quorumLost();
         }
-        boolean earlier = precedes(former(EventTypes.STARTED));
-        if (precedes(former(EventTypes.STOPPING))) {
+        boolean earlier = precedes(former(EventType.STARTED));
+        if (precedes(former(EventType.STOPPING))) {
             return new ElectionCause(
                     Cause.LEADER_STOPPED,
                     former + " was stopped" + (earlier ? " and started again" : ""));
@@ -236,7 +237,7 @@ final class CauseFinder {
         long from = before == null ? 0 : before.number;
         NodeEvent last = null;
         for (TermEvents t : terms.subMap(from, true, term.number, false).values()) {
-            NodeEvent timeout = t.last(e -> e.is(EventTypes.TIMEOUT)
+            NodeEvent timeout = t.last(e -> e.is(EventType.ELECTION_TIMEOUT)
                     && e.node().equals(winner)
                     && (campaign == null || e.seq() < campaign.seq()));
             last = timeout == null ? last : timeout;
@@ -287,12 +288,12 @@ final class CauseFinder {
      * Otherwise returns an empty string.
      */
     private String sinceRestarted(String leader) {
-        boolean again = leader.equals(former) && former(EventTypes.STARTED) != null;
+        boolean again = leader.equals(former) && former(EventType.STARTED) != null;
         return again ? " (it was started again later)" : "";
     }
 
     private @Nullable ElectionCause metNewerTerm() {
-        NodeEvent resigned = former(EventTypes.STEPPED_DOWN);
+        NodeEvent resigned = former(EventType.STEPPED_DOWN);
         if (resigned == null
                 || !resigned.says("reason", "newer_term")
                 || resigned.says("to", winner)
@@ -309,19 +310,19 @@ final class CauseFinder {
      * or after the election, so the explanation says "around the time when".
      */
     private @Nullable ElectionCause fromFormerLeaderAlone() {
-        NodeEvent met = term.last(e -> e.is(EventTypes.LEADER_CHANGED)
+        NodeEvent met = term.last(e -> e.is(EventType.LEADER_CHANGED)
                 && e.node().equals(former)
                 && e.says("leader", winner));
         if (met == null) {
             return null;
         }
         String about = "around the time when ";
-        NodeEvent started = former(EventTypes.STARTED);
+        NodeEvent started = former(EventType.STARTED);
         if (started != null && started.seq() < met.seq()) {
             String restarted = former + " was restarted";
             return new ElectionCause(Cause.RESTART, restarted, about + restarted);
         }
-        NodeEvent resigned = former(EventTypes.STEPPED_DOWN);
+        NodeEvent resigned = former(EventType.STEPPED_DOWN);
         String lost = former + " lost its quorum or was frozen";
         return resigned != null && resigned.says("reason", "quorum_lost")
                 ? new ElectionCause(Cause.UNKNOWN, lost, about + lost)
@@ -360,7 +361,7 @@ final class CauseFinder {
             return null;
         }
         boolean sinceStart = terms.headMap(term.number).values().stream()
-                .anyMatch(t -> t.last(e -> e.is(EventTypes.STARTED)
+                .anyMatch(t -> t.last(e -> e.is(EventType.STARTED)
                                 && e.node().equals(reported.node)
                                 && e.seq() < reported.seq)
                         != null);

@@ -2,6 +2,7 @@ package io.raftctl.events.timeline;
 
 import io.raftctl.events.timeline.LeaderChange.Cause;
 import io.raftctl.events.timeline.LeaderChange.Refusal;
+import io.raftd.names.EventType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -52,7 +53,7 @@ public final class ElectionHistory {
     }
 
     private static @Nullable LeaderChange loss(TermEvents term) {
-        NodeEvent end = term.ofLeader(EventTypes.STEPPED_DOWN);
+        NodeEvent end = term.ofLeader(EventType.STEPPED_DOWN);
         if (end == null || !end.says("reason", "quorum_lost")) {
             return null;
         }
@@ -145,7 +146,7 @@ public final class ElectionHistory {
      */
     private static List<Refusal> refusals(TermEvents term, String leader) {
         Map<String, NodeEvent> last = new LinkedHashMap<>();
-        for (String type : List.of(EventTypes.PREVOTE, EventTypes.VOTE)) {
+        for (EventType type : List.of(EventType.PREVOTE, EventType.VOTE)) {
             for (NodeEvent e : term.all(e -> e.is(type) && e.says("candidate", leader))) {
                 String voter = e.text("voter");
                 if (voter != null) {
@@ -156,7 +157,7 @@ public final class ElectionHistory {
         List<Refusal> refusals = new ArrayList<>();
         last.forEach((voter, e) -> {
             String reason = e.text("reason");
-            boolean late = e.is(EventTypes.PREVOTE) && "stale_term".equals(reason);
+            boolean late = e.is(EventType.PREVOTE) && "stale_term".equals(reason);
             if (!e.flag("granted") && reason != null && !late) {
                 refusals.add(new Refusal(voter, reason));
             }

@@ -1,5 +1,6 @@
 package io.raftctl.events.timeline;
 
+import io.raftd.names.EventType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -49,11 +50,11 @@ public final class ElectionNarrator {
 
     private void remember(NodeEvent e) {
         Long index = e.number("index");
-        if (e.is("config_changed") && index != null && index > configurationIndex) {
+        if (e.is(EventType.CONFIG_CHANGED) && index != null && index > configurationIndex) {
             configurationIndex = index;
             voters = e.texts("voters");
         }
-        if (EventTypes.explainsElections(e)) {
+        if (e.explainsElections()) {
             recent.add(e);
         }
         if (recent.size() > KEPT) {
@@ -62,11 +63,11 @@ public final class ElectionNarrator {
     }
 
     private @Nullable Passage tell(NodeEvent e, Predicate<String> running) {
-        return switch (e.type()) {
-            case EventTypes.PREVOTE_REQUESTED -> attempt(e, running);
-            case EventTypes.ELECTED, EventTypes.LEARNED -> victory(e);
-            case EventTypes.TIMEOUT -> hindrance(e);
-            case "quorum_lost", EventTypes.TRANSFER_STARTED, EventTypes.TRANSFER_FAILED ->
+        return switch (e.kind()) {
+            case PREVOTE_REQUESTED -> attempt(e, running);
+            case LEADER_ELECTED, ELECTION_LEARNED -> victory(e);
+            case ELECTION_TIMEOUT -> hindrance(e);
+            case QUORUM_LOST, TRANSFER_STARTED, TRANSFER_FAILED ->
                 new Passage(e.timeMs(), e.node() + " " + EventText.sentence(e), List.of());
             default -> null;
         };

@@ -1,6 +1,7 @@
 package io.raftctl.events.timeline;
 
 import io.raftctl.events.timeline.LeaderChange.Refusal;
+import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
 import java.util.List;
 import java.util.NavigableMap;
@@ -74,7 +75,7 @@ final class ElectionSentence {
     }
 
     private String chosenBy(String voter) {
-        NodeEvent vote = term.first(e -> e.is(EventTypes.VOTE)
+        NodeEvent vote = term.first(e -> e.is(EventType.VOTE)
                 && e.says("voter", voter)
                 && e.flag("granted")
                 && !e.says("candidate", leader));

@@ -1,5 +1,6 @@
 package io.raftctl.events.timeline;
 
+import io.raftd.names.EventType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,10 +18,10 @@ public record ElectionStep(long timeMs, String node, String text) {
     public static List<ElectionStep> of(LeaderChange change, List<NodeEvent> events) {
         List<NodeEvent> related = EventOrder.ordered(
                 events.stream().filter(e -> belongs(e, change)).toList());
-        boolean witnessed = related.stream().anyMatch(e -> e.is(EventTypes.ELECTED));
+        boolean witnessed = related.stream().anyMatch(e -> e.is(EventType.LEADER_ELECTED));
         Map<String, ElectionStep> steps = new LinkedHashMap<>();
         for (NodeEvent e : related) {
-            ElectionStep step = witnessed && e.is(EventTypes.LEARNED) ? null : step(e);
+            ElectionStep step = witnessed && e.is(EventType.ELECTION_LEARNED) ? null : step(e);
             if (step != null) {
                 String key = step.node + " " + e.type() + " " + e.text("candidate");
                 if (e.term() < change.term()) {
@@ -36,24 +37,21 @@ public record ElectionStep(long timeMs, String node, String text) {
     private static boolean belongs(NodeEvent e, LeaderChange change) {
         if (!change.hasLeader()) {
             return e.term() == change.term()
-                    && (e.is("quorum_lost") || e.is(EventTypes.STEPPED_DOWN));
+                    && (e.is(EventType.QUORUM_LOST) || e.is(EventType.STEPPED_DOWN));
         }
         boolean previous = e.term() == change.term() - 1;
         boolean requested = switch (change.cause()) {
             case TRANSFER, LEADER_STOPPED, LEADER_REMOVED -> true;
             default -> false;
         };
-        return switch (e.type()) {
-            case EventTypes.TRANSFER_STARTED ->
-                previous && requested && e.says("target", change.leader());
-            case EventTypes.TIMEOUT -> previous && !requested && e.node().equals(change.leader());
-            case EventTypes.STEPPED_DOWN ->
+        return switch (e.kind()) {
+            case TRANSFER_STARTED -> previous && requested && e.says("target", change.leader());
+            case ELECTION_TIMEOUT -> previous && !requested && e.node().equals(change.leader());
+            case STEPPED_DOWN ->
                 previous && !e.says("reason", "handed_over") && e.timeMs() <= change.timeMs();
-            case EventTypes.VOTE_REQUESTED,
-                    EventTypes.VOTE,
-                    EventTypes.ELECTED,
-                    EventTypes.LEARNED -> e.term() == change.term();
-            case EventTypes.LEADER_CHANGED ->
+            case VOTE_REQUESTED, VOTE, LEADER_ELECTED, ELECTION_LEARNED ->
+                e.term() == change.term();
+            case LEADER_CHANGED ->
                 e.term() == change.term()
                         && e.says("leader", change.leader())
                         && !e.node().equals(change.leader());
@@ -62,21 +60,21 @@ public record ElectionStep(long timeMs, String node, String text) {
     }
 
     private static ElectionStep step(NodeEvent e) {
-        String node = switch (e.type()) {
-            case EventTypes.VOTE -> EventText.field(e, "voter");
-            case EventTypes.LEARNED -> EventText.field(e, "leader");
+        String node = switch (e.kind()) {
+            case VOTE -> EventText.field(e, "voter");
+            case ELECTION_LEARNED -> EventText.field(e, "leader");
             default -> e.node();
         };
-        String text = switch (e.type()) {
-            case EventTypes.TRANSFER_STARTED -> "hands leadership " + EventText.of(e);
-            case EventTypes.TIMEOUT -> "times out: " + EventText.of(e);
-            case EventTypes.STEPPED_DOWN -> "steps down: it " + EventText.of(e);
-            case EventTypes.VOTE_REQUESTED -> "asks for votes; its " + EventText.of(e);
-            case EventTypes.VOTE ->
+        String text = switch (e.kind()) {
+            case TRANSFER_STARTED -> "hands leadership " + EventText.of(e);
+            case ELECTION_TIMEOUT -> "times out: " + EventText.of(e);
+            case STEPPED_DOWN -> "steps down: it " + EventText.of(e);
+            case VOTE_REQUESTED -> "asks for votes; its " + EventText.of(e);
+            case VOTE ->
                 (e.flag("granted") ? "votes for " : "refuses to vote for ")
                         + EventText.field(e, "candidate");
-            case EventTypes.ELECTED, EventTypes.LEARNED -> "wins" + EventText.withVotes(e);
-            case EventTypes.LEADER_CHANGED -> "follows " + e.text("leader");
+            case LEADER_ELECTED, ELECTION_LEARNED -> "wins" + EventText.withVotes(e);
+            case LEADER_CHANGED -> "follows " + e.text("leader");
             default -> "loses its quorum: " + EventText.of(e);
         };
         return new ElectionStep(

@@ -1,5 +1,6 @@
 package io.raftctl.events.timeline;
 
+import io.raftd.names.EventType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -126,14 +127,14 @@ public final class EventOrder {
      * empty if this kind of event has no effects on other nodes.
      */
     private static List<@Nullable Object> ownKey(NodeEvent e) {
-        return switch (e.type()) {
-            case EventTypes.PREVOTE_REQUESTED, EventTypes.VOTE_REQUESTED -> key(e.type(), e.node());
-            case EventTypes.PREVOTE, EventTypes.VOTE -> {
+        return switch (e.kind()) {
+            case PREVOTE_REQUESTED, VOTE_REQUESTED -> key(e.kind(), e.node());
+            case PREVOTE, VOTE -> {
                 boolean cast = e.node().equals(e.text("voter"));
-                yield cast ? key(e.type(), e.text("candidate"), e.node()) : List.of();
+                yield cast ? key(e.kind(), e.text("candidate"), e.node()) : List.of();
             }
-            case EventTypes.ELECTED -> key(e.type(), e.node());
-            case EventTypes.SNAPSHOT_INSTALLED -> key(e.type(), e.node(), e.number("index"));
+            case LEADER_ELECTED -> key(e.kind(), e.node());
+            case SNAPSHOT_INSTALLED -> key(e.kind(), e.node(), e.number("index"));
             default -> List.of();
         };
     }
@@ -143,17 +144,21 @@ public final class EventOrder {
      * is empty if this kind of event has no such cause.
      */
     private static List<@Nullable Object> causeKey(NodeEvent e) {
-        return switch (e.type()) {
-            case EventTypes.PREVOTE, EventTypes.VOTE -> {
+        return switch (e.kind()) {
+            case PREVOTE, VOTE -> {
                 boolean cast = e.node().equals(e.text("voter"));
                 yield cast
-                        ? key(e.type() + "_requested", e.text("candidate"))
-                        : key(e.type(), e.node(), e.text("voter"));
+                        ? key(
+                                e.is(EventType.VOTE)
+                                        ? EventType.VOTE_REQUESTED
+                                        : EventType.PREVOTE_REQUESTED,
+                                e.text("candidate"))
+                        : key(e.kind(), e.node(), e.text("voter"));
             }
-            case EventTypes.LEADER_CHANGED, EventTypes.LEARNED ->
-                key(EventTypes.ELECTED, e.text("leader"));
-            case EventTypes.SNAPSHOT_SENT ->
-                key(EventTypes.SNAPSHOT_INSTALLED, e.text("to"), e.number("index"));
+            case LEADER_CHANGED, ELECTION_LEARNED ->
+                key(EventType.LEADER_ELECTED, e.text("leader"));
+            case SNAPSHOT_SENT ->
+                key(EventType.SNAPSHOT_INSTALLED, e.text("to"), e.number("index"));
             default -> List.of();
         };
     }

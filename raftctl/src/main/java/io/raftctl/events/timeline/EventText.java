@@ -1,9 +1,12 @@
 package io.raftctl.events.timeline;
 
+import io.raftd.names.EventType;
+import io.raftd.names.MemberState;
 import io.raftd.text.Phrases;
 import io.raftd.text.WireText;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -19,37 +22,37 @@ public final class EventText {
      * shows in another column.
      */
     public static String of(NodeEvent e) {
-        return switch (e.type()) {
-                    case EventTypes.TIMEOUT ->
+        return switch (e.kind()) {
+                    case ELECTION_TIMEOUT ->
                         silence(e) + optional("; no election: ", e, "hindrance");
-                    case EventTypes.PREVOTE_REQUESTED, EventTypes.VOTE_REQUESTED -> logEnd(e);
-                    case EventTypes.PREVOTE, EventTypes.VOTE -> vote(e);
-                    case EventTypes.ROLE_CHANGED -> field(e, "to") + optional(": ", e, "reason");
-                    case EventTypes.ELECTED -> elected(e);
-                    case EventTypes.LEARNED -> field(e, "leader") + " won " + elected(e);
-                    case EventTypes.LEADER_CHANGED ->
+                    case PREVOTE_REQUESTED, VOTE_REQUESTED -> logEnd(e);
+                    case PREVOTE, VOTE -> vote(e);
+                    case ROLE_CHANGED -> field(e, "to") + optional(": ", e, "reason");
+                    case LEADER_ELECTED -> elected(e);
+                    case ELECTION_LEARNED -> field(e, "leader") + " won " + elected(e);
+                    case LEADER_CHANGED ->
                         e.text("leader") == null ? "no leader" : e.text("leader") + " leads";
-                    case EventTypes.STEPPED_DOWN -> stepDownReason(e);
-                    case "quorum_lost" -> silent(e.texts("silent"), "is", "are");
-                    case "quorum_regained" -> duration("after ", e, "lostMs");
-                    case EventTypes.TRANSFER_STARTED ->
+                    case STEPPED_DOWN -> stepDownReason(e);
+                    case QUORUM_LOST -> silent(e.texts("silent"), "is", "are");
+                    case QUORUM_REGAINED -> duration("after ", e, "lostMs");
+                    case TRANSFER_STARTED ->
                         "to " + field(e, "target")
                                 + (e.flag("diskStalled") ? " (disk stalled)" : "")
                                 + (e.flag("diskFull") ? " (disk full)" : "")
                                 + (e.flag("priority") ? " (priority)" : "");
-                    case EventTypes.TRANSFER_FAILED -> field(e, "target") + " did not take over";
-                    case "config_changed" -> configuration(e);
-                    case EventTypes.STARTED ->
+                    case TRANSFER_FAILED -> field(e, "target") + " did not take over";
+                    case CONFIG_CHANGED -> configuration(e);
+                    case STARTED ->
                         startState(e)
                                 + optional("; version ", e, "version")
                                 + e.texts("notes").stream()
                                         .map(note -> "; " + note)
                                         .collect(Collectors.joining());
-                    case EventTypes.STOPPING -> "on request";
-                    case "removed" -> "no longer a member";
-                    case "access" -> access(e);
-                    case EventTypes.SLOW_WRITE -> SlowWriteText.of(e);
-                    case "fault_injected" -> field(e, "faults");
+                    case STOPPING -> "on request";
+                    case REMOVED -> "no longer a member";
+                    case ACCESS -> access(e);
+                    case SLOW_WRITE -> SlowWriteText.of(e);
+                    case FAULT_INJECTED -> field(e, "faults");
                     default -> storage(e);
                 }
                 + times(e);
@@ -57,26 +60,26 @@ public final class EventText {
 
     private static String storage(NodeEvent e) {
         Long bytes = e.number("sizeBytes");
-        return switch (e.type()) {
-            case "snapshot_taken" -> upTo(e) + optional(", term ", e, "snapshotTerm");
-            case EventTypes.SNAPSHOT_SENT ->
+        return switch (e.kind()) {
+            case SNAPSHOT_TAKEN -> upTo(e) + optional(", term ", e, "snapshotTerm");
+            case SNAPSHOT_SENT ->
                 "to " + field(e, "to") + ", " + upTo(e)
                         + (bytes == null ? "" : ", " + Phrases.size(bytes));
-            case EventTypes.SNAPSHOT_INSTALLED, "log_rebuilt" -> upTo(e);
-            case "log_truncated" -> "index " + field(e, "from") + " to " + field(e, "to");
-            case "entries_lost" ->
+            case SNAPSHOT_INSTALLED, LOG_REBUILT -> upTo(e);
+            case LOG_TRUNCATED -> "index " + field(e, "from") + " to " + field(e, "to");
+            case ENTRIES_LOST ->
                 "log ends at index " + field(e, "lastIndex") + ", not " + field(e, "acknowledged");
-            case "diverged" ->
+            case DIVERGED ->
                 "from " + field(e, "other")
                         + (Objects.equals(e.number("index"), 0L)
                                 ? ": two leaders in term " + e.term()
                                 : " at index " + field(e, "index"));
-            case "storage_fault" -> field(e, e.text("message") == null ? "kind" : "message");
-            case "storage_recovered" -> "the disk has space again";
-            case "restored" ->
+            case STORAGE_FAULT -> field(e, e.text("message") == null ? "kind" : "message");
+            case STORAGE_RECOVERED -> "the disk has space again";
+            case RESTORED ->
                 (e.says("scope", "all") ? "all keys" : "a prefix")
                         + optional(" as of index ", e, "backupIndex");
-            case "events_dropped", "access_dropped" -> field(e, "count") + " not recorded";
+            case EVENTS_DROPPED, ACCESS_DROPPED -> field(e, "count") + " not recorded";
             default ->
                 e.fields().keySet().stream()
                         .filter(name -> !field(e, name).equals("-"))
@@ -87,39 +90,38 @@ public final class EventText {
 
     /** Returns what the event's node did, such as "won term 7 with the votes of n1 and n2". */
     public static String sentence(NodeEvent e) {
-        return switch (e.type()) {
-            case EventTypes.ELECTED -> "won term " + e.term() + withVotes(e);
-            case EventTypes.STEPPED_DOWN ->
+        return switch (e.kind()) {
+            case LEADER_ELECTED -> "won term " + e.term() + withVotes(e);
+            case STEPPED_DOWN ->
                 e.says("reason", "handed_over")
                         ? stepDownReason(e)
                         : "stepped down: it " + stepDownReason(e);
-            case EventTypes.TIMEOUT -> "timed out: " + of(e);
-            case EventTypes.PREVOTE_REQUESTED ->
-                "asked for pre-votes for term " + e.term() + times(e);
-            case EventTypes.VOTE_REQUESTED -> "asked for votes for term " + e.term();
-            case EventTypes.PREVOTE, EventTypes.VOTE -> voteSentence(e) + times(e);
-            case EventTypes.ROLE_CHANGED -> "became " + of(e);
-            case EventTypes.LEADER_CHANGED ->
+            case ELECTION_TIMEOUT -> "timed out: " + of(e);
+            case PREVOTE_REQUESTED -> "asked for pre-votes for term " + e.term() + times(e);
+            case VOTE_REQUESTED -> "asked for votes for term " + e.term();
+            case PREVOTE, VOTE -> voteSentence(e) + times(e);
+            case ROLE_CHANGED -> "became " + of(e);
+            case LEADER_CHANGED ->
                 e.text("leader") == null ? "has no leader" : "knows that " + of(e);
-            case EventTypes.LEARNED -> "learned that " + of(e);
-            case "quorum_lost" -> "lost its quorum: " + of(e);
-            case "quorum_regained" -> "has a leader again " + of(e);
-            case EventTypes.TRANSFER_STARTED -> "started to hand leadership " + of(e);
-            case EventTypes.TRANSFER_FAILED -> "still leads: " + of(e);
-            case "config_changed" -> configurationChange(null, e);
-            case EventTypes.STARTED -> "started" + optional(", version ", e, "version");
-            case EventTypes.STOPPING -> "stopped on request";
-            case "removed" -> "was removed from the cluster";
-            case "snapshot_taken" -> "took a snapshot " + upTo(e);
-            case EventTypes.SNAPSHOT_SENT -> "sent a snapshot " + of(e);
-            case EventTypes.SNAPSHOT_INSTALLED -> "received a snapshot " + upTo(e);
-            case "log_rebuilt" -> "rebuilt its log " + upTo(e);
-            case "log_truncated" -> "dropped uncommitted entries, " + of(e);
-            case "entries_lost" -> "lost entries: its " + of(e);
-            case "diverged" -> "diverged " + of(e);
-            case "storage_fault" -> "reported a disk problem: " + of(e);
-            case "storage_recovered" -> "has disk space again";
-            case "restored" -> "restored " + of(e);
+            case ELECTION_LEARNED -> "learned that " + of(e);
+            case QUORUM_LOST -> "lost its quorum: " + of(e);
+            case QUORUM_REGAINED -> "has a leader again " + of(e);
+            case TRANSFER_STARTED -> "started to hand leadership " + of(e);
+            case TRANSFER_FAILED -> "still leads: " + of(e);
+            case CONFIG_CHANGED -> configurationChange(null, e);
+            case STARTED -> "started" + optional(", version ", e, "version");
+            case STOPPING -> "stopped on request";
+            case REMOVED -> "was removed from the cluster";
+            case SNAPSHOT_TAKEN -> "took a snapshot " + upTo(e);
+            case SNAPSHOT_SENT -> "sent a snapshot " + of(e);
+            case SNAPSHOT_INSTALLED -> "received a snapshot " + upTo(e);
+            case LOG_REBUILT -> "rebuilt its log " + upTo(e);
+            case LOG_TRUNCATED -> "dropped uncommitted entries, " + of(e);
+            case ENTRIES_LOST -> "lost entries: its " + of(e);
+            case DIVERGED -> "diverged " + of(e);
+            case STORAGE_FAULT -> "reported a disk problem: " + of(e);
+            case STORAGE_RECOVERED -> "has disk space again";
+            case RESTORED -> "restored " + of(e);
             default -> e.type().replace('_', ' ') + (of(e).isEmpty() ? "" : ": " + of(e));
         };
     }
@@ -198,7 +200,7 @@ public final class EventText {
     }
 
     private static String voteSentence(NodeEvent e) {
-        String vote = e.is(EventTypes.PREVOTE) ? "pre-vote" : "vote";
+        String vote = e.is(EventType.PREVOTE) ? "pre-vote" : "vote";
         String reason = ": " + refusal(field(e, "reason"));
         if (e.says("candidate", e.node())) {
             String whose = "the " + vote + " of " + field(e, "voter");
@@ -224,13 +226,16 @@ public final class EventText {
     }
 
     private static String startState(NodeEvent e) {
-        return switch (field(e, "state")) {
-            case "waiting" -> "waits to be added";
-            case "forming" -> "forms a new cluster";
-            case "rebuilding" -> "rebuilds its log";
-            case "removed" -> "no longer a member";
-            default -> "last index " + field(e, "lastIndex");
-        };
+        return Map.of(
+                        MemberState.WAITING.word(),
+                        "waits to be added",
+                        MemberState.FORMING.word(),
+                        "forms a new cluster",
+                        MemberState.REBUILDING.word(),
+                        "rebuilds its log",
+                        MemberState.REMOVED.word(),
+                        "no longer a member")
+                .getOrDefault(field(e, "state"), "last index " + field(e, "lastIndex"));
     }
 
     private static String configuration(NodeEvent e) {

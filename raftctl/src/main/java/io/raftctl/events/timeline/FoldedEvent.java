@@ -1,7 +1,7 @@
 package io.raftctl.events.timeline;
 
+import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -17,24 +17,24 @@ import java.util.Objects;
  */
 public record FoldedEvent(List<NodeEvent> events) {
     /** The types that repeat, each with the fields in which its repetitions agree. */
-    private static final Map<String, List<String>> REPEATING = Map.of(
-            EventTypes.SLOW_WRITE,
+    private static final Map<EventType, List<String>> REPEATING = Map.of(
+            EventType.SLOW_WRITE,
             List.of("step", "stepNode"),
-            EventTypes.TIMEOUT,
+            EventType.ELECTION_TIMEOUT,
             List.of("leader", "hindrance"),
-            EventTypes.PREVOTE_REQUESTED,
+            EventType.PREVOTE_REQUESTED,
             List.of(),
-            EventTypes.PREVOTE,
+            EventType.PREVOTE,
             List.of("candidate", "voter", "reason"),
-            EventTypes.ROLE_CHANGED,
+            EventType.ROLE_CHANGED,
             List.of("from", "to", "reason"),
-            EventTypes.TRANSFER_FAILED,
+            EventType.TRANSFER_FAILED,
             List.of("target"),
-            "snapshot_taken",
+            EventType.SNAPSHOT_TAKEN,
             List.of(),
-            "storage_fault",
+            EventType.STORAGE_FAULT,
             List.of("kind"),
-            "access",
+            EventType.ACCESS,
             List.of("who", "action", "result"));
 
     public FoldedEvent {
@@ -55,7 +55,7 @@ public record FoldedEvent(List<NodeEvent> events) {
     }
 
     private static Object key(NodeEvent e) {
-        List<String> fields = REPEATING.get(e.type());
+        List<String> fields = REPEATING.get(e.kind());
         return fields == null
                 ? List.of(e.node(), e.seq(), e.timeMs())
                 : List.of(
@@ -85,7 +85,7 @@ public record FoldedEvent(List<NodeEvent> events) {
     }
 
     private String text(String single) {
-        if (last().is(EventTypes.SLOW_WRITE)) {
+        if (last().is(EventType.SLOW_WRITE)) {
             return slowWrites();
         }
         // A node counts timeouts and pre-votes itself, because it records only some of them.

@@ -1,5 +1,6 @@
 package io.raftctl.events.timeline;
 
+import io.raftd.names.EventType;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeSet;
@@ -39,7 +40,7 @@ final class JournalCoverage {
     /** Returns the voters of the latest configuration known at the end of the term. */
     private NavigableSet<String> voters(long number) {
         for (TermEvents t : terms.headMap(number, true).descendingMap().values()) {
-            NodeEvent changed = t.last(e -> e.is("config_changed"));
+            NodeEvent changed = t.last(e -> e.is(EventType.CONFIG_CHANGED));
             if (changed != null) {
                 NavigableSet<String> voters = new TreeSet<>(changed.texts("voters"));
                 voters.addAll(changed.texts("leaving"));

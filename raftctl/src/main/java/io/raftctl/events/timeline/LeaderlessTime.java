@@ -1,5 +1,6 @@
 package io.raftctl.events.timeline;
 
+import io.raftd.names.EventType;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ record LeaderlessTime(@Nullable TermEvents before, TermEvents term, long elected
         if (result == null) {
             return null;
         }
-        Long steppedDown = since(EventTypes.STEPPED_DOWN);
+        Long steppedDown = since(EventType.STEPPED_DOWN);
         Long electionMs = result.number("electionMs");
         if (cause == LeaderChange.Cause.TRANSFER || result.flag("transfer")) {
             // In a leadership transfer, the cluster lacks a leader only during the election. A
@@ -35,7 +36,7 @@ record LeaderlessTime(@Nullable TermEvents before, TermEvents term, long elected
         Long silence = silence(result);
         return switch (cause) {
             case QUORUM_LOST, LEADER_REMOVED, NEWER_TERM -> steppedDown;
-            case LEADER_STOPPED -> silence == null ? since(EventTypes.STOPPING) : silence;
+            case LEADER_STOPPED -> silence == null ? since(EventType.STOPPING) : silence;
             default -> silence;
         };
     }
@@ -44,7 +45,7 @@ record LeaderlessTime(@Nullable TermEvents before, TermEvents term, long elected
      * Returns the time from the former leader's last event of this type to the election, or null if
      * there was no such event.
      */
-    private @Nullable Long since(String type) {
+    private @Nullable Long since(EventType type) {
         NodeEvent end = before == null ? null : before.ofLeader(type);
         return end == null || end.timeMs() > electedMs ? null : (Long) (electedMs - end.timeMs());
     }
@@ -54,12 +55,12 @@ record LeaderlessTime(@Nullable TermEvents before, TermEvents term, long elected
      * the winner and of the nodes that voted for it count.
      */
     private @Nullable Long silence(NodeEvent result) {
-        NodeEvent campaign = term.ofLeader(EventTypes.VOTE_REQUESTED);
+        NodeEvent campaign = term.ofLeader(EventType.VOTE_REQUESTED);
         long votingMs = campaign == null
                 ? Objects.requireNonNullElse(result.number("electionMs"), 0L)
                 : Math.max(0, electedMs - campaign.timeMs());
         Stream<NodeEvent> voters = term
-                .all(e -> (e.is(EventTypes.VOTE) || e.is(EventTypes.VOTE_REQUESTED))
+                .all(e -> (e.is(EventType.VOTE) || e.is(EventType.VOTE_REQUESTED))
                         && e.text("leader") != null
                         && result.texts("votes").contains(e.node()))
                 .stream();
@@ -82,7 +83,8 @@ record LeaderlessTime(@Nullable TermEvents before, TermEvents term, long elected
     private @Nullable Long sinceTimeout(NodeEvent result) {
         NodeEvent timeout = before == null
                 ? null
-                : before.last(e -> e.is(EventTypes.TIMEOUT) && result.says("leader", e.node()));
+                : before.last(
+                        e -> e.is(EventType.ELECTION_TIMEOUT) && result.says("leader", e.node()));
         if (timeout == null || timeout.text("leader") == null) {
             return null;
         }

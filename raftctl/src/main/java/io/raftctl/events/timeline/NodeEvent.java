@@ -1,5 +1,6 @@
 package io.raftctl.events.timeline;
 
+import io.raftd.names.EventType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -27,8 +28,19 @@ public record NodeEvent(
         fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields));
     }
 
-    public boolean is(String other) {
-        return type.equals(other);
+    public EventType kind() {
+        return EventType.of(type);
+    }
+
+    public boolean is(EventType other) {
+        return other.is(type);
+    }
+
+    /** Returns whether the event helps to explain who led and why. */
+    public boolean explainsElections() {
+        return kind().concernsElections()
+                || is(EventType.ELECTION_LEARNED)
+                || is(EventType.CONFIG_CHANGED);
     }
 
     /** Returns a text field, or null if the field is absent or has another type. */

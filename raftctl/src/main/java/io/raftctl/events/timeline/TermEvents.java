@@ -1,5 +1,7 @@
 package io.raftctl.events.timeline;
 
+import io.raftd.names.EventType;
+import io.raftd.names.NodeRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -51,8 +53,8 @@ final class TermEvents {
      */
     @Nullable
     NodeEvent result() {
-        NodeEvent elected = first(e -> e.is(EventTypes.ELECTED));
-        return elected != null ? elected : first(e -> e.is(EventTypes.LEARNED));
+        NodeEvent elected = first(e -> e.is(EventType.LEADER_ELECTED));
+        return elected != null ? elected : first(e -> e.is(EventType.ELECTION_LEARNED));
     }
 
     @Nullable
@@ -66,19 +68,19 @@ final class TermEvents {
     }
 
     private static @Nullable String leader(NodeEvent e) {
-        if (e.is(EventTypes.ELECTED)
-                || e.is(EventTypes.LEARNED)
-                || e.is(EventTypes.LEADER_CHANGED)) {
+        if (e.is(EventType.LEADER_ELECTED)
+                || e.is(EventType.ELECTION_LEARNED)
+                || e.is(EventType.LEADER_CHANGED)) {
             return e.text("leader");
         }
-        boolean led = e.is(EventTypes.STEPPED_DOWN)
-                || e.is(EventTypes.ROLE_CHANGED) && e.says("to", "leader");
+        boolean led = e.is(EventType.STEPPED_DOWN)
+                || e.is(EventType.ROLE_CHANGED) && NodeRole.LEADER.is(e.text("to"));
         return led ? e.node() : null;
     }
 
     /** Returns the last event of this type that the term's leader recorded, or null. */
     @Nullable
-    NodeEvent ofLeader(String type) {
+    NodeEvent ofLeader(EventType type) {
         String leader = leader();
         return last(e -> e.is(type) && e.node().equals(leader));
     }
@@ -88,7 +90,7 @@ final class TermEvents {
      * quorum.
      */
     List<String> silentVoters() {
-        NodeEvent lost = ofLeader("quorum_lost");
+        NodeEvent lost = ofLeader(EventType.QUORUM_LOST);
         return lost == null ? List.of() : lost.texts("silent");
     }
 
@@ -97,7 +99,7 @@ final class TermEvents {
         Set<String> candidates = new TreeSet<>();
         for (NodeEvent e : events) {
             String candidate = e.text("candidate");
-            boolean stood = e.is(EventTypes.VOTE_REQUESTED) || e.is(EventTypes.VOTE);
+            boolean stood = e.is(EventType.VOTE_REQUESTED) || e.is(EventType.VOTE);
             if (stood && candidate != null) {
                 candidates.add(candidate);
             }
@@ -110,6 +112,6 @@ final class TermEvents {
      * candidate.
      */
     List<NodeEvent> votes(String candidate) {
-        return all(e -> e.is(EventTypes.VOTE) && e.says("candidate", candidate));
+        return all(e -> e.is(EventType.VOTE) && e.says("candidate", candidate));
     }
 }

@@ -2,6 +2,7 @@ package io.raftctl.events.timeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.names.EventType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -99,8 +100,8 @@ class EventOrderTest {
     @Test
     void everyEventTypeHasSummary() {
         JournalFixture journals = new JournalFixture();
-        EventTypes.ELECTIONS.forEach(type -> journals.event("n1", type, 1));
-        EventTypes.OTHERS.forEach(type -> journals.event("n1", type, 1, "file", "a", "from", 3));
+        EventType.words().forEach(type -> journals.event("n1", type, 1));
+        EventType.words().forEach(type -> journals.event("n1", type, 1, "file", "a", "from", 3));
         assertThat(journals.all())
                 .allSatisfy(e -> assertThat(EventText.of(e) + EventText.sentence(e))
                         .isNotBlank()

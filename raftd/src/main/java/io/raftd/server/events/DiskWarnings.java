@@ -1,5 +1,6 @@
 package io.raftd.server.events;
 
+import io.raftd.names.EventType;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -15,12 +16,12 @@ import org.slf4j.LoggerFactory;
 public final class DiskWarnings {
     private static final Logger log = LoggerFactory.getLogger(DiskWarnings.class);
 
-    private final BiConsumer<String, Map<String, @Nullable Object>> journal;
+    private final BiConsumer<EventType, Map<String, @Nullable Object>> journal;
     private boolean wasFull;
     private boolean snapshotFailed;
 
     /** Creates the reporter. {@code journal} records an event, given its type and its fields. */
-    public DiskWarnings(BiConsumer<String, Map<String, @Nullable Object>> journal) {
+    public DiskWarnings(BiConsumer<EventType, Map<String, @Nullable Object>> journal) {
         this.journal = journal;
     }
 
@@ -31,7 +32,7 @@ public final class DiskWarnings {
             recordFault("snapshot", snapshotProblem);
         } else if (snapshotFailed && snapshotProblem == null) {
             log.info("snapshots succeed again");
-            journal.accept("storage_recovered", Map.of("kind", "snapshot"));
+            journal.accept(EventType.STORAGE_RECOVERED, Map.of("kind", "snapshot"));
         }
         snapshotFailed = snapshotProblem != null;
         if (full && !wasFull) {
@@ -39,7 +40,7 @@ public final class DiskWarnings {
             recordFault("no_space", "no disk space left for new entries");
         } else if (wasFull && !full) {
             log.info("the disk has room for new entries again");
-            journal.accept("storage_recovered", Map.of("kind", "no_space"));
+            journal.accept(EventType.STORAGE_RECOVERED, Map.of("kind", "no_space"));
         }
         wasFull = full;
     }
@@ -49,6 +50,6 @@ public final class DiskWarnings {
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
         values.put("kind", kind);
         values.put("message", message);
-        journal.accept("storage_fault", values);
+        journal.accept(EventType.STORAGE_FAULT, values);
     }
 }

@@ -1,5 +1,6 @@
 package io.raftd.server.events;
 
+import io.raftd.names.EventType;
 import io.raftd.protocol.wire.JournalEvent;
 import io.raftd.protocol.wire.JournalEvent.Field;
 import io.raftd.protocol.wire.JournalEvent.Texts;
@@ -23,15 +24,15 @@ import org.jspecify.annotations.Nullable;
 final class EventFields {
     private final JournalEvent.Builder event = JournalEvent.newBuilder();
 
-    private EventFields(String type, long term) {
-        event.setType(type).setTerm(term);
+    private EventFields(EventType type, long term) {
+        event.setType(type.word()).setTerm(term);
     }
 
     /**
      * Converts an event from outside the Raft core. Values may be strings, integers, booleans,
      * lists of strings, or null.
      */
-    static JournalEvent.Builder of(String type, long term, Map<String, ?> values) {
+    static JournalEvent.Builder of(EventType type, long term, Map<String, ?> values) {
         EventFields fields = new EventFields(type, term);
         values.forEach(fields::put);
         return fields.event;
@@ -47,12 +48,14 @@ final class EventFields {
     static JournalEvent.Builder of(Event source, ReplicaId self, long times) {
         EventFields fields;
         if (source instanceof Event.ElectionTimeout e) {
-            fields = new EventFields("election_timeout", e.term())
+            fields = new EventFields(EventType.ELECTION_TIMEOUT, e.term())
                     .hearing(e.hearing())
                     .put("hindrance", e.hindrance())
                     .put("times", times);
         } else if (source instanceof Event.VotesRequested e) {
-            fields = new EventFields(e.preVote() ? "prevote_requested" : "vote_requested", e.term())
+            fields = new EventFields(
+                            e.preVote() ? EventType.PREVOTE_REQUESTED : EventType.VOTE_REQUESTED,
+                            e.term())
                     .put("candidate", self)
                     .put("lastIndex", e.lastIndex())
                     .put("lastTerm", e.lastTerm())
@@ -78,7 +81,7 @@ final class EventFields {
 
     private static EventFields vote(
             boolean preVote, long term, ReplicaId candidate, ReplicaId voter, VoteReason reason) {
-        return new EventFields(preVote ? "prevote" : "vote", term)
+        return new EventFields(preVote ? EventType.PREVOTE : EventType.VOTE, term)
                 .put("candidate", candidate)
                 .put("voter", voter)
                 .put("granted", reason.granted())
@@ -87,69 +90,70 @@ final class EventFields {
 
     private static EventFields leadership(Event source) {
         if (source instanceof Event.RoleChanged e) {
-            return new EventFields("role_changed", e.term())
+            return new EventFields(EventType.ROLE_CHANGED, e.term())
                     .put("from", lower(e.from()))
                     .put("to", lower(e.to()))
                     .put("reason", e.reason());
         } else if (source instanceof Event.LeaderElected e) {
-            return new EventFields("leader_elected", e.term()).result(e.result());
+            return new EventFields(EventType.LEADER_ELECTED, e.term()).result(e.result());
         } else if (source instanceof Event.ElectionLearned e) {
-            return new EventFields("election_learned", e.term())
+            return new EventFields(EventType.ELECTION_LEARNED, e.term())
                     .result(e.result())
                     .put("electedMs", e.wallTimeMs());
         } else if (source instanceof Event.LeaderChanged e) {
-            return new EventFields("leader_changed", e.term()).put("leader", e.leader());
+            return new EventFields(EventType.LEADER_CHANGED, e.term()).put("leader", e.leader());
         } else if (source instanceof Event.SteppedDown e) {
-            return new EventFields("stepped_down", e.term())
+            return new EventFields(EventType.STEPPED_DOWN, e.term())
                     .put("reason", lower(e.reason()))
                     .put("to", e.to());
         } else if (source instanceof Event.QuorumLost e) {
-            return new EventFields("quorum_lost", e.term()).put("silent", names(e.silent()));
+            return new EventFields(EventType.QUORUM_LOST, e.term())
+                    .put("silent", names(e.silent()));
         } else if (source instanceof Event.QuorumRegained e) {
-            return new EventFields("quorum_regained", e.term()).put("lostMs", e.lostMs());
+            return new EventFields(EventType.QUORUM_REGAINED, e.term()).put("lostMs", e.lostMs());
         } else if (source instanceof Event.HandoverBegun e) {
-            return new EventFields("transfer_started", e.term())
+            return new EventFields(EventType.TRANSFER_STARTED, e.term())
                     .put("target", e.target())
                     .put("diskStalled", e.diskStalled())
                     .put("diskFull", e.diskFull())
                     .put("priority", e.cause() == HandoverCause.PRIORITY);
         } else if (source instanceof Event.HandoverFailed e) {
-            return new EventFields("transfer_failed", e.term()).put("target", e.target());
+            return new EventFields(EventType.TRANSFER_FAILED, e.term()).put("target", e.target());
         }
         return storage(source);
     }
 
     private static EventFields storage(Event source) {
         if (source instanceof Event.LogTruncated e) {
-            return new EventFields("log_truncated", e.term())
+            return new EventFields(EventType.LOG_TRUNCATED, e.term())
                     .put("from", e.from())
                     .put("to", e.to());
         } else if (source instanceof Event.SnapshotTaken e) {
-            return new EventFields("snapshot_taken", e.term())
+            return new EventFields(EventType.SNAPSHOT_TAKEN, e.term())
                     .put("index", e.index())
                     .put("snapshotTerm", e.snapshotTerm());
         } else if (source instanceof Event.SnapshotSent e) {
-            return new EventFields("snapshot_sent", e.term())
+            return new EventFields(EventType.SNAPSHOT_SENT, e.term())
                     .put("to", e.peer())
                     .put("index", e.index())
                     .put("snapshotTerm", e.snapshotTerm())
                     .put("sizeBytes", e.bytes());
         } else if (source instanceof Event.SnapshotInstalled e) {
-            return new EventFields("snapshot_installed", e.term())
+            return new EventFields(EventType.SNAPSHOT_INSTALLED, e.term())
                     .put("index", e.index())
                     .put("snapshotTerm", e.snapshotTerm());
         } else if (source instanceof Event.EntriesLost e) {
-            return new EventFields("entries_lost", e.term())
+            return new EventFields(EventType.ENTRIES_LOST, e.term())
                     .put("acknowledged", e.acknowledged())
                     .put("lastIndex", e.lastIndex());
         } else if (source instanceof Event.Diverged e) {
-            return new EventFields("diverged", e.term())
+            return new EventFields(EventType.DIVERGED, e.term())
                     .put("other", e.other())
                     .put("index", e.index());
         } else if (source instanceof Event.Rebuilt e) {
-            return new EventFields("log_rebuilt", e.term()).put("index", e.index());
+            return new EventFields(EventType.LOG_REBUILT, e.term()).put("index", e.index());
         } else if (source instanceof Event.ConfigurationChanged e) {
-            return new EventFields("config_changed", e.term()).configuration(e);
+            return new EventFields(EventType.CONFIG_CHANGED, e.term()).configuration(e);
         }
         throw new IllegalArgumentException("no name for " + source);
     }

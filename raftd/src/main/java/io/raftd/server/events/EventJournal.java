@@ -1,6 +1,7 @@
 package io.raftd.server.events;
 
 import io.raftd.files.FileProblem;
+import io.raftd.names.EventType;
 import io.raftd.node.port.Journal;
 import io.raftd.node.port.JournalPage;
 import io.raftd.node.port.Refusal;
@@ -76,7 +77,7 @@ public final class EventJournal implements Consumer<Event> {
      * @param values the event's fields by key. A value is a string, an integer, a boolean, a list
      *     of strings, or null.
      */
-    public void record(String type, long term, Map<String, ?> values) {
+    public void record(EventType type, long term, Map<String, ?> values) {
         add(EventFields.of(type, term, values));
     }
 
@@ -112,7 +113,7 @@ public final class EventJournal implements Consumer<Event> {
         try {
             if (gap > 0) {
                 Map<String, Long> count = Map.of("count", gap);
-                journal.append(encode(EventFields.of("events_dropped", term, count)));
+                journal.append(encode(EventFields.of(EventType.EVENTS_DROPPED, term, count)));
                 gap = 0;
             }
             journal.append(event);

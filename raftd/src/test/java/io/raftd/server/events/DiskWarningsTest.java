@@ -11,7 +11,8 @@ class DiskWarningsTest {
     @Test
     void recordsStartAndEndOfEachProblemOnce() {
         List<String> events = new ArrayList<>();
-        DiskWarnings warnings = new DiskWarnings((type, values) -> events.add(type + " " + values));
+        DiskWarnings warnings =
+                new DiskWarnings((type, values) -> events.add(type.word() + " " + values));
         warnings.observe(false, null);
         warnings.observe(false, "I/O error");
         warnings.observe(true, "I/O error");
