@@ -171,12 +171,13 @@ final class StateLimit {
     }
 
     /**
-     * Estimates the size of the uncommitted entries that earlier leaders left behind. These entries
-     * are among the newest entries of the log, which are kept in memory. The total size of those
-     * newest entries serves as the estimate.
+     * Estimates the size of the uncommitted entries that earlier leaders left behind. They are
+     * among the entries in memory, unless there are too many.
      */
     private long inherited() {
-        return isNewLeader() ? raft.backlog().tailBytes() : 0;
+        return isNewLeader()
+                ? Math.max(raft.backlog().tailBytes(), raft.bytesFrom(machine.applied() + 1))
+                : 0;
     }
 
     private static String message(long state, long max) {

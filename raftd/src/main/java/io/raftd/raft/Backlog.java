@@ -7,8 +7,9 @@ package io.raftd.raft;
  * @param undurableBytes the size of the entries that are not yet durable. A follower stops
  *     accepting entries when this size reaches {@link Settings#windowBytes}. On a leader, the core
  *     does not limit this size, so the caller of {@link Raft#propose} must enforce a limit.
- * @param tailBytes the size of the entries in memory. An entry can be evicted once it is durable
- *     and applied. The size exceeds {@link Settings#tailBytes} only while no entry can be evicted.
+ * @param tailBytes the size of the entries in memory. It exceeds {@link Settings#tailBytes} only
+ *     while no entry is both durable and applied, and {@link Settings#maxTailBytes} only while none
+ *     is durable.
  * @param held the number of messages that are held back until the term and vote are durable. At
  *     most one message of each type is held for each peer.
  * @param fetches the number of pending reads from the log, at most one per replica

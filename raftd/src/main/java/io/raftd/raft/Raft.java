@@ -349,7 +349,7 @@ public final class Raft {
             replication.flush(f);
         }
         List<Entry> committed = apply ? applyQueue.next(outbox) : List.of();
-        log.trim(applyQueue.handedOut());
+        log.trim(applyQueue.handedOut(), settings.maxTailBytes());
         return outbox.take(log, committed, now);
     }
 
@@ -444,6 +444,11 @@ public final class Raft {
      */
     public long undurableBytes() {
         return log.undurableBytes();
+    }
+
+    /** Estimates the size of the entries from this index on that this process has appended. */
+    public long bytesFrom(long index) {
+        return log.bytesFrom(index);
     }
 
     /** Returns the term at {@code index}, which must be in [firstIndex - 1, lastIndex]. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * the newest entries, called the tail. Older entries must be fetched from disk.
  *
  * <p>An entry is first appended, then submitted to the disk, and finally reported durable. It stays
- * in the tail at least until it is both durable and applied. The invariants are:
+ * in the tail at least until it is durable. The invariants are:
  *
  * <pre>
  *   firstIndex - 1 <= durable <= submitted <= lastIndex
@@ -350,22 +350,24 @@ final class RaftLog {
     }
 
     /**
-     * If the tail exceeds {@link #tailCap}, shrinks the tail to half that limit. Only durable,
-     * applied entries are evicted.
+     * If the tail exceeds {@link #tailCap}, shrinks the tail to half that limit. Only durable
+     * entries are evicted, and those that wait to be applied only above {@code maxBytes}.
      *
      * @param released the index of the last entry handed out to be applied
      */
-    void trim(long released) {
-        long limit = Math.min(durable, released);
-        if (tailBytes <= tailCap || tailFirst > limit) {
+    void trim(long released, long maxBytes) {
+        if (tailBytes <= tailCap) {
             return;
         }
         int drop = 0;
-        while (tailBytes > tailCap / 2 && tailFirst + drop <= limit) {
+        while (tailFirst + drop <= durable
+                && tailBytes > (tailFirst + drop <= released ? tailCap / 2 : maxBytes)) {
             tailBytes -= tail.get(drop).length();
             drop++;
         }
-        tail.subList(0, drop).clear();
-        tailFirst += drop;
+        if (drop > 0) {
+            tail.subList(0, drop).clear();
+            tailFirst += drop;
+        }
     }
 }

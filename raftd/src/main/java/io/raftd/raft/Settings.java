@@ -14,8 +14,8 @@ package io.raftd.raft;
  * @param applyBytes the size limit for the committed entries in one
  *     {@link io.raftd.raft.model.Ready}
  * @param chunkBytes the size of a snapshot chunk in one InstallSnapshot
- * @param keptEntries how many entries stay in the log even though a snapshot covers them. With
- *     these entries, a slightly lagging follower can catch up without the snapshot.
+ * @param keptEntries how many entries at most stay in the log even though a snapshot covers them.
+ *     With these entries, a slightly lagging follower can catch up without the snapshot.
  */
 public record Settings(
         long electionTimeout,
@@ -51,6 +51,14 @@ public record Settings(
                 applyBytes,
                 256 << 10,
                 10_000);
+    }
+
+    /**
+     * Returns the limit on all entries in memory. Only those that are not durable yet can exceed
+     * it. An entry that is evicted before it is applied is read from the disk again.
+     */
+    public long maxTailBytes() {
+        return (long) tailBytes + windowBytes;
     }
 
     /** Returns settings with the given times and the default size limits. */

@@ -210,14 +210,14 @@ class RaftLogTest {
         TermLog written = terms(1, 1, 1, 1, 1, 1);
         RaftLog log = new RaftLog(terms().summary(), 0);
         written.from(2).forEach(log::append);
-        log.trim(7);
+        log.trim(7, 9999);
         assertThat(log.inMemory(2, 7, 9999)).isEqualTo(written.from(2));
         log.submit(1);
         log.persisted(1);
-        log.trim(3);
+        log.trim(3, 9999);
         assertThat(log.inMemory(3, 7, 9999)).isEmpty();
         assertThat(log.inMemory(4, 7, 9999)).isEqualTo(written.from(4));
-        log.trim(7);
+        log.trim(7, 9999);
         assertThat(log.inMemory(7, 7, 9999)).isEmpty();
         Entry next = written.and(1).entries().get(7);
         log.append(next);
@@ -233,9 +233,24 @@ class RaftLogTest {
             log.append(written.entries().get(i + 1));
             log.submit(i + 1);
             log.persisted(i + 1);
-            log.trim(log.lastIndex());
+            log.trim(log.lastIndex(), 9999);
         }
         assertThat(log.inMemory(18, 21, 9999)).isEqualTo(written.from(18));
         assertThat(log.inMemory(17, 21, 9999)).isEmpty();
+    }
+
+    @Test
+    void evictsDurableEntriesThatWaitToBeAppliedAboveTheLimit() {
+        TermLog written = terms(1, 1, 1, 1, 1, 1);
+        RaftLog log = new RaftLog(terms().summary(), 0);
+        written.from(2).forEach(log::append);
+        long half = log.tailBytes() / 2;
+        log.trim(1, half);
+        assertThat(log.inMemory(2, 7, 9999)).isEqualTo(written.from(2));
+        log.submit(1);
+        log.persisted(1);
+        log.trim(1, half);
+        assertThat(log.inMemory(4, 7, 9999)).isEmpty();
+        assertThat(log.inMemory(5, 7, 9999)).isEqualTo(written.from(5));
     }
 }

@@ -51,6 +51,11 @@ record MemoryBounds(Settings settings, long inboxBytes, Supplier<StateBudget> st
         }
         if (log.tailBytes() > settings.tailBytes()) {
             atMost(s, "bytes of the tail", log.tailBytes(), unreleased.getAsLong());
+            atMost(
+                    s,
+                    "bytes of entries",
+                    log.tailBytes(),
+                    Math.max(settings.maxTailBytes(), log.undurableBytes()));
         }
         long maxState = state.get().maxBytes();
         atMost(s, "bytes of state", s.machine().size().bytes(), maxState + maxState / 16);
