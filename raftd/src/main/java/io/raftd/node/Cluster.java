@@ -41,7 +41,8 @@ final class Cluster {
         limit = new StateLimit(raft, machine, options.state(), capabilities::maxStateBytes);
         levelRaiser = new FeatureLevelRaiser(raft, capabilities, ClusterIds.automaticLevel(id));
         upkeep = new Upkeep(raft, machine, limit, levelRaiser);
-        requests = new PendingRequests(raft, machine, options.inboxBytes(), limit, levelRaiser);
+        requests = new PendingRequests(
+                raft, machine, ports.storage(), options.inboxBytes(), limit, levelRaiser);
         snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
     }
 }

@@ -229,6 +229,7 @@ public final class Node {
         }
         c.upkeep.addTo(c.requests);
         c.requests.submit();
+        ports.storage().reserve(c.raft.undurableBytes(), 0);
         Ready ready = c.raft.ready(!c.machine.hasBacklog());
         long leaderTerm = c.raft.roleName() == RoleName.LEADER ? c.raft.term() : 0;
         observer.beforeReady(ready, leaderTerm, c.raft.configuration());
@@ -408,12 +409,11 @@ public final class Node {
      * the entries appear lost, so it resends them until there is space.
      */
     private Message fitToDisk(Raft raft, Message message) {
-        long room = ports.storage().room();
-        if (room == Long.MAX_VALUE || !(message instanceof AppendEntries a)) {
+        if (!(message instanceof AppendEntries a)) {
             return message;
         }
         long bytes = a.entries().stream().mapToLong(Entry::length).sum();
-        return raft.undurableBytes() + bytes <= room ? message : a.withoutEntries();
+        return ports.storage().reserve(raft.undurableBytes(), bytes) ? message : a.withoutEntries();
     }
 
     private void refuseWithoutCluster(Input input) {

@@ -6,6 +6,7 @@ import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.Reply;
 import io.raftd.node.port.SnapshotSendResult;
 import io.raftd.node.port.StateMachine.Result;
+import io.raftd.node.port.Storage;
 import io.raftd.raft.Raft;
 import io.raftd.raft.TransferOutcome;
 import io.raftd.raft.model.Entry;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class PendingRequests {
     private final Raft raft;
     private final AppliedState machine;
+    private final Storage storage;
     private final long maxUndurableBytes;
     private final StateLimit limit;
     private final List<Input.Propose> commands = new ArrayList<>();
@@ -49,6 +51,10 @@ final class PendingRequests {
     private @Nullable Transferring transferring;
     private long nextRead = 1;
     private long bytes;
+
+    /** The size of {@link #commands}, which the log does not know yet. */
+    private long collectedBytes;
+
     private int unanswered;
 
     private record Proposed(long index, long term, Input.Propose request) {}
@@ -68,11 +74,13 @@ final class PendingRequests {
     PendingRequests(
             Raft raft,
             AppliedState machine,
+            Storage storage,
             long maxUndurableBytes,
             StateLimit limit,
             FeatureLevelRaiser levelRaiser) {
         this.raft = raft;
         this.machine = machine;
+        this.storage = storage;
         this.maxUndurableBytes = maxUndurableBytes;
         this.limit = limit;
         this.levelRaiser = levelRaiser;
@@ -113,9 +121,14 @@ final class PendingRequests {
     }
 
     private void accept(Input.Propose request) {
+        if (!storage.reserve(raft.undurableBytes() + collectedBytes, request.bytes())) {
+            refuse(request, Reason.NO_SPACE, noSpace(List.of(raft.self())));
+            return;
+        }
         Refusal full = limit.refusal(request, bytes, proposed.size() + commands.size());
         if (full == null) {
             commands.add(request);
+            collectedBytes += request.bytes();
             bytes += request.bytes();
         } else {
             request.reply().refused(full);
@@ -270,6 +283,7 @@ final class PendingRequests {
                 }
             }
             commands.clear();
+            collectedBytes = 0;
         }
         if (!reads.isEmpty()) {
             asked.put(nextRead, reads);

@@ -288,7 +288,9 @@ final class SnapshotCoordinator {
                 taken -> {
                     taking = false;
                     problem = null;
-                    raft.snapshotTaken(taken);
+                    long keptBytes = policy.keptBytes(taken.bytes());
+                    raft.snapshotTaken(
+                            taken, ports.storage().indexBefore(taken.index(), keptBytes));
                     view.waiting.forEach(request -> request.reply().done(taken));
                 },
                 failure -> {

@@ -14,6 +14,7 @@ public record SnapshotPolicy(long logBytes, long entries) {
     public static final SnapshotPolicy DEFAULT = new SnapshotPolicy(256L << 20, 1_000_000);
 
     private static final long LARGE_SNAPSHOT_BYTES = 256L << 20;
+    private static final long MIN_KEPT_BYTES = 8L << 20;
 
     public SnapshotPolicy {
         if (logBytes < 1 || entries < 1) {
@@ -25,7 +26,16 @@ public record SnapshotPolicy(long logBytes, long entries) {
 
     /** Returns whether a snapshot is due after the given entries since the newest snapshot. */
     public boolean isDue(long appliedEntries, long appliedBytes, long snapshotBytes) {
-        double stretch = Math.max(1, (double) snapshotBytes / LARGE_SNAPSHOT_BYTES);
+        double stretch = stretch(snapshotBytes);
         return appliedEntries >= entries * stretch || appliedBytes >= logBytes * stretch;
+    }
+
+    /** Returns how much of the log before a snapshot is worth keeping for lagging followers. */
+    long keptBytes(long snapshotBytes) {
+        return Math.max(MIN_KEPT_BYTES, (long) (logBytes * stretch(snapshotBytes) / 8));
+    }
+
+    private static double stretch(long snapshotBytes) {
+        return Math.max(1, (double) snapshotBytes / LARGE_SNAPSHOT_BYTES);
     }
 }

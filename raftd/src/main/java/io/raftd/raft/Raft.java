@@ -251,21 +251,25 @@ public final class Raft {
         }
     }
 
-    /** Reports that a local snapshot is durable, which allows the log to be compacted. */
-    public void snapshotTaken(Snapshot taken) {
+    /**
+     * Reports that a local snapshot is durable, which allows the log to be compacted.
+     *
+     * @param recentFrom the entries before this index do not count as recent, however few they are
+     */
+    public void snapshotTaken(Snapshot taken, long recentFrom) {
         long before = snapshot == null ? 0 : snapshot.index();
         if (taken.index() > before && taken.index() <= applyQueue.handedOut()) {
             snapshot = taken;
             configurations.compact(taken.index());
-            compact();
+            compact(recentFrom);
             outbox.event(new Event.SnapshotTaken(term, taken.index(), taken.term()));
         }
     }
 
     /** Drops the entries that the snapshot covers, unless they are recent or a peer needs them. */
-    private void compact() {
+    private void compact(long recentFrom) {
         long index = snapshot == null ? 0 : snapshot.index();
-        long first = index + 1 - settings.keptEntries();
+        long first = Math.max(recentFrom, index + 1 - settings.keptEntries());
         if (role instanceof Leader l) {
             first = Math.min(first, l.transfers().oldestNeeded());
         }

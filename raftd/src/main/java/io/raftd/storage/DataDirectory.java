@@ -21,6 +21,7 @@ import io.raftd.storage.archive.Retention;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.DirectoryLayout;
+import io.raftd.storage.file.DiskRoom;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.log.CommitHint;
 import io.raftd.storage.log.FsyncMark;
@@ -55,6 +56,7 @@ public final class DataDirectory implements Storage {
     private final CommitHint hint;
     private final IdentityFile identity;
     private final Archive archive;
+    private final DiskRoom room;
 
     /** Both this field and {@link #log} are null while the node belongs to no cluster. */
     private @Nullable HardStateFile hardState;
@@ -115,12 +117,12 @@ public final class DataDirectory implements Storage {
     private DataDirectory(
             DataFiles files,
             FailStopFiles disk,
-            SnapshotDirectory snapshots,
             Options options,
             Supplier<UUID> uuids,
             IdentityFile identity) {
         this.disk = disk;
-        this.snapshots = snapshots;
+        this.room = new DiskRoom(SegmentedLog.aheadBytes(options.segmentSize));
+        this.snapshots = new SnapshotDirectory(files.forAnotherThread(), identity, room);
         this.options = options;
         this.uuids = uuids;
         this.hint = CommitHint.open(disk);
@@ -156,9 +158,8 @@ public final class DataDirectory implements Storage {
         List<String> notes = new ArrayList<>();
         Identity identity = identify(disk, node, uuids);
         IdentityFile identityFile = new IdentityFile(identity);
-        SnapshotDirectory snapshots = new SnapshotDirectory(files.forAnotherThread(), identityFile);
-        DataDirectory directory =
-                new DataDirectory(files, disk, snapshots, options, uuids, identityFile);
+
+        DataDirectory directory = new DataDirectory(files, disk, options, uuids, identityFile);
         UUID cluster = identity.cluster();
         directory.removeUnfinishedSnapshots(notes);
         Snapshot snapshot;
@@ -314,7 +315,7 @@ public final class DataDirectory implements Storage {
         recovered.idle();
         hardState = file;
         log = recovered;
-        stats = recovered.stats();
+        measured(recovered.stats());
         return summary;
     }
 
@@ -400,7 +401,7 @@ public final class DataDirectory implements Storage {
         snapshots.setCluster(cluster, null);
         hardState = newHardState;
         log = newLog;
-        stats = newLog.stats();
+        measured(newLog.stats());
     }
 
     @Override
@@ -442,7 +443,7 @@ public final class DataDirectory implements Storage {
             identity.admit(disk, featureLevel(entries));
             into.append(entries);
         }
-        stats = into.stats();
+        measured(into.stats());
         if (Boolean.FALSE.equals(rebuilding)) {
             identity.change(disk, Identity::rebuilt);
         }
@@ -519,7 +520,7 @@ public final class DataDirectory implements Storage {
         if (log != null) {
             hint.write();
             log.idle();
-            stats = log.stats();
+            measured(log.stats());
         }
     }
 
@@ -529,7 +530,7 @@ public final class DataDirectory implements Storage {
         checkStored(firstIndex - 1, "index " + (firstIndex - 1));
         SegmentedLog log = formed();
         log.compact(firstIndex, options.retention.isOn());
-        stats = log.stats();
+        measured(log.stats());
     }
 
     @Override
@@ -564,14 +565,23 @@ public final class DataDirectory implements Storage {
     @Override
     public boolean isFull() {
         LogUsage last = stats;
-        return last != null && last.full();
+        return last != null && last.full() || room.isExhausted();
     }
 
-    /** May be called from any thread. The result excludes space kept for {@link FsyncMark}s. */
     @Override
-    public long room() {
-        LogUsage last = stats;
-        return last == null || !last.full() ? Long.MAX_VALUE : last.reserved() - MARKS;
+    public boolean reserve(long pending, long more) {
+        return room.reserve(pending, more);
+    }
+
+    @Override
+    public long indexBefore(long index, long bytes) {
+        return Objects.requireNonNull(stats).indexBefore(index, bytes);
+    }
+
+    /** Publishes the log's usage. Some of its space is kept for {@link FsyncMark}s. */
+    private void measured(LogUsage usage) {
+        stats = usage;
+        room.measured(usage.reserved() - MARKS, usage.full() ? 0 : usage.freeBytes());
     }
 
     /**

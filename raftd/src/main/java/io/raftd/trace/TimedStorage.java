@@ -64,8 +64,13 @@ record TimedStorage(Storage storage, LongSupplier clock, LocalTimes times) imple
     }
 
     @Override
-    public long room() {
-        return storage.room();
+    public boolean reserve(long pending, long more) {
+        return storage.reserve(pending, more);
+    }
+
+    @Override
+    public long indexBefore(long index, long bytes) {
+        return storage.indexBefore(index, bytes);
     }
 
     @Override

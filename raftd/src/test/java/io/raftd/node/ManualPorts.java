@@ -103,8 +103,13 @@ final class ManualPorts {
         }
 
         @Override
-        public long room() {
-            return Long.MAX_VALUE;
+        public boolean reserve(long pending, long more) {
+            return true;
+        }
+
+        @Override
+        public long indexBefore(long index, long bytes) {
+            return 0;
         }
 
         @Override

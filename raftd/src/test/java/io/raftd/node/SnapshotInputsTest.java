@@ -138,11 +138,14 @@ class SnapshotInputsTest {
         }
     }
 
-    private void write(int bytes) {
+    private byte[] put(int bytes) {
         SessionStamp stamp = new SessionStamp(new UUID(1, 1), ++sequence, 1, 0);
         Command put = new Command.Put(new byte[] {'k'}, new byte[bytes]);
-        node.offer(new Input.Propose(
-                CommandCodec.encode(new Proposal(stamp, put)), new Answers<StateMachine.Result>()));
+        return CommandCodec.encode(new Proposal(stamp, put));
+    }
+
+    private void write(int bytes) {
+        node.offer(new Input.Propose(put(bytes), new Answers<>()));
         settleForeground();
     }
 
@@ -346,5 +349,46 @@ class SnapshotInputsTest {
         assertThat(take.refusal().message()).startsWith("n2 has no cluster: ");
         assertThat(read.refusal().reason()).isEqualTo(Reason.NO_LEADER);
         assertThat(send.refusal().reason()).isEqualTo(Reason.NO_LEADER);
+    }
+
+    @Test
+    void snapshotShortensALogOfFewLargeEntries() {
+        for (int i = 0; i < 48; i++) {
+            write(1 << 20);
+        }
+        long index = taken().index();
+        assertThat(node.status().log().firstIndex()).isEqualTo(index - 32);
+        assertThat(files.used()).isLessThan(36L << 20);
+    }
+
+    @Test
+    void burstIsAcceptedOnlyAsFarAsTheDiskHasRoom() {
+        files.limit(files.used() + 400_000);
+        Answers<StateMachine.Result> answers = new Answers<>();
+        for (int i = 0; i < 8; i++) {
+            node.offer(new Input.Propose(put(100_000), answers));
+        }
+        settle();
+        assertThat(answers.values).hasSize(3);
+        assertThat(answers.refusals).hasSize(5).allMatch(r -> r.reason() == Reason.NO_SPACE);
+        assertThat(node.status().alarms().full()).isTrue();
+        files.limit(1 << 30);
+        now += SECOND / 5;
+        settle();
+        assertThat(node.status().alarms().full()).isFalse();
+    }
+
+    @Test
+    void snapshotLeavesTheRoomOfAcceptedWrites() {
+        write(500_000);
+        files.limit(files.used() + 800_000);
+        Answers<Snapshot> snapshot = take(Long.MAX_VALUE);
+        Answers<StateMachine.Result> accepted = new Answers<>();
+        node.offer(new Input.Propose(put(500_000), accepted));
+        turn();
+        background.remove().run();
+        settle();
+        assertThat(accepted.values).hasSize(1);
+        assertThat(snapshot.refusal().message()).contains("no space");
     }
 }

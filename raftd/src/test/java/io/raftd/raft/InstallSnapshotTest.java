@@ -430,7 +430,7 @@ class InstallSnapshotTest {
         n3.step(append("n1", "n3", 2, 5, log, 3));
         n3.ready();
         assertThat(n3.install(log.snapshot(4))).isTrue();
-        n3.snapshotTaken(log.snapshot(3));
+        n3.snapshotTaken(log.snapshot(3), 0);
         assertThat(n3.snapshot()).isEqualTo(log.snapshot(4));
     }
 

@@ -119,7 +119,7 @@ class KeptLogTest {
     private long firstAfterASmallSnapshot() {
         Snapshot taken = cluster.at("n1").takeSnapshot();
         Snapshot small = new Snapshot(taken.point(), 100, taken.digest());
-        cluster.turn("n1", raft -> raft.snapshotTaken(small));
+        cluster.turn("n1", raft -> raft.snapshotTaken(small, 0));
         return cluster.raft("n1").firstIndex();
     }
 }

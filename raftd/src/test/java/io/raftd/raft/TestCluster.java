@@ -138,7 +138,7 @@ final class TestCluster {
     /** Takes a snapshot of the node's applied state and reports it to the core. */
     Snapshot takeSnapshot(String node) {
         Snapshot taken = at(node).takeSnapshot();
-        turn(node, raft -> raft.snapshotTaken(taken));
+        turn(node, raft -> raft.snapshotTaken(taken, 0));
         return taken;
     }
 

@@ -124,8 +124,13 @@ class InvariantsTest {
         }
 
         @Override
-        public long room() {
-            return Long.MAX_VALUE;
+        public boolean reserve(long pending, long more) {
+            return true;
+        }
+
+        @Override
+        public long indexBefore(long index, long bytes) {
+            return 0;
         }
 
         @Override

@@ -79,8 +79,13 @@ record WatchedStorage(Storage storage, DurableState durableState, EventTrace tim
     }
 
     @Override
-    public long room() {
-        return storage.room();
+    public boolean reserve(long pending, long more) {
+        return storage.reserve(pending, more);
+    }
+
+    @Override
+    public long indexBefore(long index, long bytes) {
+        return storage.indexBefore(index, bytes);
     }
 
     @Override

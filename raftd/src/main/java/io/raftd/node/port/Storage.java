@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores the log and the hard state (term and vote) of one node.
  *
- * <p>All methods except {@link #isFull}, {@link #room} and {@link #close} run on the disk thread,
- * one call at a time, and may block. A failed write or fsync throws {@link StorageFailure}. The
- * storage must not be used after such a failure.
+ * <p>All methods except {@link #isFull}, {@link #reserve}, {@link #indexBefore} and {@link #close}
+ * run on the disk thread, one call at a time, and may block. A failed write or fsync throws
+ * {@link StorageFailure}. The storage must not be used after such a failure.
  */
 public interface Storage extends AutoCloseable {
     /**
@@ -73,11 +73,17 @@ public interface Storage extends AutoCloseable {
     boolean isFull();
 
     /**
-     * Returns how many more bytes of entries are certain to fit on a disk that {@link #isFull}
-     * reports as full. Returns Long.MAX_VALUE if the disk is not full. This method is thread-safe
-     * and never blocks.
+     * Sets disk space aside for the entries that are not durable yet, in place of the last call's.
+     * Returns whether {@code more} bytes fit beside the {@code pending} ones, which were accepted
+     * earlier. If not, the disk counts as full until they would. This method never blocks.
      */
-    long room();
+    boolean reserve(long pending, long more);
+
+    /**
+     * Returns the first index of the newest segment from which whole segments hold {@code bytes} up
+     * to {@code index}, or 0 if the log is too short. This method never blocks.
+     */
+    long indexBefore(long index, long bytes);
 
     /** Records in the log that the last batch of writes was fsynced, and releases the directory. */
     @Override

@@ -26,4 +26,19 @@ public record LogUsage(
     public long bytes() {
         return sealed.stream().mapToLong(Segment::bytes).sum() + active.bytes;
     }
+
+    /** See {@link io.raftd.node.port.Storage#indexBefore}. */
+    public long indexBefore(long index, long bytes) {
+        long found = 0;
+        for (int i = sealed.size() - 1; i >= 0; i--) {
+            Segment segment = sealed.get(i);
+            if (segment.lastIndex <= index) {
+                found += segment.bytes;
+                if (found >= bytes) {
+                    return segment.firstIndex;
+                }
+            }
+        }
+        return 0;
+    }
 }

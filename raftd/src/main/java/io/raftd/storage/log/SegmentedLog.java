@@ -73,10 +73,15 @@ public final class SegmentedLog {
         this.segmentSize = segmentSize;
         this.uuids = uuids;
         this.segments = segments;
-        this.ahead = Math.min(MAX_AHEAD, segmentSize / 2);
+        this.ahead = aheadBytes(segmentSize);
         this.step = ahead / 4;
         this.freeBytes = disk.freeBytes();
         segmentsChanged();
+    }
+
+    /** Returns how much space a log with segments of this size wants for its next entries. */
+    public static long aheadBytes(long segmentSize) {
+        return Math.min(MAX_AHEAD, segmentSize / 2);
     }
 
     /**
@@ -168,6 +173,7 @@ public final class SegmentedLog {
         endsWithMark = false;
         if (bytes < step / 16) {
             keepAhead(ahead / 2);
+            freeBytes = disk.freeBytes();
         } else {
             checkFreeSpace();
         }
@@ -300,6 +306,7 @@ public final class SegmentedLog {
             disk.fsyncDirectory(DirectoryLayout.LOG);
             segments.remove(0);
         }
+        freeBytes = disk.freeBytes();
         segmentsChanged();
     }
 

@@ -16,10 +16,10 @@ import io.raftd.storage.IdentityFile;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskFiles;
+import io.raftd.storage.file.DiskRoom;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.log.SegmentedLog;
 import io.raftd.storage.snapshot.SnapshotDirectory;
-
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
@@ -85,7 +85,8 @@ public record RestoredCluster(
                 false,
                 false,
                 origin);
-        SnapshotDirectory snapshots = new SnapshotDirectory(files, new IdentityFile(identity));
+        SnapshotDirectory snapshots =
+                new SnapshotDirectory(files, new IdentityFile(identity), new DiskRoom(0));
         snapshots.setCluster(cluster, null);
         Snapshot written = snapshots.write(point, state);
         SegmentedLog.createAfter(

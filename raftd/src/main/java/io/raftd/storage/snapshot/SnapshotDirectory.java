@@ -9,6 +9,7 @@ import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DataFiles.NoSpaceException;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.DirectoryLayout;
+import io.raftd.storage.file.DiskRoom;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.file.FileInput;
 import io.raftd.text.Phrases;
@@ -56,6 +57,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
 
     private final DataFiles files;
     private final FormatGuard format;
+    private final DiskRoom room;
     private volatile @Nullable UUID cluster;
     private volatile @Nullable Snapshot newest;
     private volatile boolean closed;
@@ -63,9 +65,10 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private final AtomicBoolean lackedRoom = new AtomicBoolean();
 
     /** Takes ownership of {@code files}, which {@link #close} closes. */
-    public SnapshotDirectory(DataFiles files, FormatGuard format) {
+    public SnapshotDirectory(DataFiles files, FormatGuard format, DiskRoom room) {
         this.files = files;
         this.format = format;
+        this.room = room;
     }
 
     /**
@@ -137,7 +140,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         @Override
         public void write(byte[] b, int offset, int length) throws IOException {
             checkOpen();
-            files.write(file, position, ByteBuffer.wrap(b, offset, length));
+            room.append(files, file, position, ByteBuffer.wrap(b, offset, length));
             position += length;
             if (position - fsynced >= STEP) {
                 files.fsync(file);
@@ -225,7 +228,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             if (here == 0) {
                 begin(part, snapshot.bytes());
             }
-            files.write(part, offset, ByteBuffer.wrap(bytes));
+            room.append(files, part, offset, ByteBuffer.wrap(bytes));
         } catch (NoSpaceException full) {
             discard(part, full);
             throw full;

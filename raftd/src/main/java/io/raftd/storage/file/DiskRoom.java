@@ -1,0 +1,81 @@
+package io.raftd.storage.file;
+
+import io.raftd.storage.file.DataFiles.NoSpaceException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/**
+ * Divides the free space of a disk between the log and the node's other large files. A failed write
+ * to the log ends the node, so an entry is accepted only if it will fit, and no other file may take
+ * its space. This class is thread-safe, and holds its lock for no I/O.
+ */
+public final class DiskRoom {
+    /** Left for small files, and for the file system's own blocks. */
+    private static final long SLACK_BYTES = 64 << 10;
+
+    private final long marginBytes;
+    private long freeBytes;
+    private long preallocatedBytes;
+    private long reservedBytes;
+
+    /** The size of the entries that were refused last, or 0 if they would fit by now. */
+    private long refusedBytes;
+
+    /** {@code marginBytes} is what large files leave for entries that have yet to arrive. */
+    public DiskRoom(long marginBytes) {
+        this.marginBytes = marginBytes;
+    }
+
+    /** Notes the space that the log has found: in its own file, and free on the disk. */
+    public synchronized void measured(long preallocated, long free) {
+        preallocatedBytes = preallocated;
+        freeBytes = free;
+        if (fits(refusedBytes)) {
+            refusedBytes = 0;
+        }
+    }
+
+    /** See {@link io.raftd.node.port.Storage#reserve}. */
+    public synchronized boolean reserve(long pending, long more) {
+        reservedBytes = pending;
+        if (more > 0 && !fits(more)) {
+            refusedBytes = more;
+            return false;
+        }
+        reservedBytes += more;
+        return true;
+    }
+
+    private boolean fits(long more) {
+        return reservedBytes + more <= preallocatedBytes + Math.max(0, freeBytes - SLACK_BYTES);
+    }
+
+    /** Returns whether entries were refused, and still do not fit. */
+    public synchronized boolean isExhausted() {
+        return refusedBytes > 0;
+    }
+
+    /**
+     * Appends to a file that the node can do without. A small file leaves a margin of only its own
+     * size, so that a small snapshot can still free a disk that the log has filled.
+     *
+     * @throws NoSpaceException if the log needs the space
+     */
+    public void append(DataFiles files, String file, long position, ByteBuffer bytes)
+            throws IOException {
+        if (!leave(
+                files.freeBytes() - bytes.remaining(),
+                Math.min(marginBytes, position + bytes.remaining()))) {
+            throw new NoSpaceException(file, new IOException("the log needs the remaining space"));
+        }
+        files.write(file, position, bytes);
+    }
+
+    private synchronized boolean leave(long left, long margin) {
+        if (left < reservedBytes + margin) {
+            return false;
+        }
+        freeBytes = Math.min(freeBytes, left);
+        return true;
+    }
+}
