@@ -58,7 +58,7 @@ record Storm(List<Endpoint> nodes, Random random, Map<String, Integer> outcomes)
             "too many (requests|watches): .+ of .+ are in use|too many (forwarded )?writes"
                     + "|too many answers|waited too long for its turn|state is full"
                     + "|disk of the leader|still applying its log|being handed over"
-                    + "|memory for open reads");
+                    + "|memory for open reads|transactions over many keys");
 
     /** The other errors that name a limit, or that a paused node explains. */
     private static final List<String> EXPECTED = List.of(

@@ -40,6 +40,7 @@ final class PendingRequests {
     private final Storage storage;
     private final long maxUndurableBytes;
     private final StateLimit limit;
+    private final WorkLimit work = new WorkLimit();
     private final List<Input.Propose> commands = new ArrayList<>();
     private final ArrayDeque<Proposed> proposed = new ArrayDeque<>();
     private final Map<Long, List<Waiting>> asked = new HashMap<>();
@@ -121,6 +122,13 @@ final class PendingRequests {
     }
 
     private void accept(Input.Propose request) {
+        if (!work.admits(request.visits())) {
+            refuse(
+                    request,
+                    Reason.BUSY,
+                    "earlier transactions over many keys are still being applied");
+            return;
+        }
         if (!storage.reserve(raft.undurableBytes() + collectedBytes, request.bytes())) {
             refuse(request, Reason.NO_SPACE, noSpace(List.of(raft.self())));
             return;
@@ -128,6 +136,7 @@ final class PendingRequests {
         Refusal full = limit.refusal(request, bytes, proposed.size() + commands.size());
         if (full == null) {
             commands.add(request);
+            work.add(request.visits());
             collectedBytes += request.bytes();
             bytes += request.bytes();
         } else {
@@ -278,7 +287,7 @@ final class PendingRequests {
                 }
             } else {
                 for (Input.Propose request : commands) {
-                    bytes -= request.bytes();
+                    release(request);
                     request.reply().refused(notLeader());
                 }
             }
@@ -307,8 +316,13 @@ final class PendingRequests {
 
     private Proposed finish() {
         Proposed first = proposed.remove();
-        bytes -= first.request.bytes();
+        release(first.request);
         return first;
+    }
+
+    private void release(Input.Propose request) {
+        bytes -= request.bytes();
+        work.add(-request.visits());
     }
 
     private static Refusal unknown() {

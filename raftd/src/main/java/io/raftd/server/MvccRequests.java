@@ -68,7 +68,14 @@ record MvccRequests(
             Txn wire = request.getTxn();
             dispatcher.readPage(
                     arrival, wire.getStale(), context -> TxnPage.of(context, wire, transaction));
-        } else if (isExcessive(transaction)) {
+        } else {
+            write(arrival, request, transaction);
+        }
+    }
+
+    private void write(Arrival arrival, Request request, Transaction transaction) {
+        var cost = (QueryResult.Cost) services.store().query(new Query.Cost(transaction));
+        if (cost.excessive()) {
             reject(
                     arrival,
                     Rejection.Cause.TOO_MANY_OPERATIONS,
@@ -83,6 +90,7 @@ record MvccRequests(
                     arrival,
                     request,
                     new Confined(prefix, leases, transaction),
+                    cost.visits(),
                     ClientResponse::written);
         }
     }
@@ -105,19 +113,16 @@ record MvccRequests(
             Arrival arrival,
             Request request,
             Confined write,
+            long visits,
             Function<StateMachine.Result, ClientResponse> answer) {
         if (write.prefix().length == 0 || write.leases().isEmpty()) {
-            dispatcher.propose(arrival, request, write.command(), answer);
+            dispatcher.propose(arrival, request, write.command(), visits, answer);
         } else if (node.get().membership().usableLevel() >= write.featureLevel()) {
-            dispatcher.propose(arrival, request, write, answer);
+            dispatcher.propose(arrival, request, write, visits, answer);
         } else if (permits(
                 arrival, write.prefix(), may -> write.leases().stream().allMatch(may::mayChange))) {
-            dispatcher.propose(arrival, request, write.command(), answer);
+            dispatcher.propose(arrival, request, write.command(), visits, answer);
         }
-    }
-
-    private boolean isExcessive(Transaction transaction) {
-        return ((QueryResult.Cost) services.store().query(new Query.Cost(transaction))).excessive();
     }
 
     /** Returns the caller's key prefix, or else the one that a forwarding node has passed on. */
@@ -178,6 +183,7 @@ record MvccRequests(
                 arrival,
                 request,
                 new Confined(prefix, List.of(id), revoke),
+                0,
                 result -> ifEmpty && isDeclined(result, Declined.Cause.OUTSIDE_PREFIX)
                         ? ClientResponse.failed(ErrorCode.COMPARE_FAILED, "the lease has keys")
                         : ClientResponse.written(result));
@@ -231,7 +237,7 @@ record MvccRequests(
 
     /** A compaction fails only if a client, and not the store itself, has dropped the revision. */
     private void compact(Arrival arrival, Request request, long revision) {
-        dispatcher.propose(arrival, request, new MvccCommand.Compact(revision), result -> {
+        dispatcher.propose(arrival, request, new MvccCommand.Compact(revision), 0, result -> {
             QueryResult.Totals totals = services.store().totals();
             return ClientResponse.written(
                     isDeclined(result, Declined.Cause.COMPACTED) && revision > totals.compacted()

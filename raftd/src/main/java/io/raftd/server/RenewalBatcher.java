@@ -22,15 +22,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * Combines the lease renewals of many clients into few log entries. A renewal is proposed at once,
  * unless an earlier batch is still on its way through the log. The renewals that arrive meanwhile
- * form the next batch. Use this class only on the event loop.
+ * form the next batch, which waits only briefly. Use this class only on the event loop.
  */
 public final class RenewalBatcher {
     /** The maximum number of lease ids in one request. A batch of this size does not wait. */
     public static final int MAX_IDS = 8192;
 
+    /** A renewal counts only from its entry on, so a lease can expire while its batch waits. */
+    private static final long MAX_WAIT_NS = 20_000_000;
+
     private final Inbox inbox;
     private @Nullable Batch open;
     private int inFlight;
+
+    /** The time of the last turn after which no batch was waiting. */
+    private long clearAt;
 
     public RenewalBatcher(Inbox inbox) {
         this.inbox = inbox;
@@ -45,11 +51,23 @@ public final class RenewalBatcher {
         proposeIfDue();
     }
 
-    private void proposeIfDue() {
-        Batch batch = open;
-        if (batch == null || inFlight > 0 && batch.ids.size() < MAX_IDS) {
-            return;
+    /** Proposes a batch that has waited too long. Call this after each turn of the node. */
+    public void turn(long now) {
+        if (open != null && now - clearAt >= MAX_WAIT_NS) {
+            propose(open);
         }
+        if (open == null) {
+            clearAt = now;
+        }
+    }
+
+    private void proposeIfDue() {
+        if (open != null && (inFlight == 0 || open.ids.size() >= MAX_IDS)) {
+            propose(open);
+        }
+    }
+
+    private void propose(Batch batch) {
         open = null;
         inFlight++;
         byte[] command = CommandCodec.encode(

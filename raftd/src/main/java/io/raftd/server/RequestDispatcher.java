@@ -259,14 +259,18 @@ public final class RequestDispatcher {
     }
 
     void propose(Arrival arrival, Request request, Command write) {
-        propose(arrival, request, write, ClientResponse::written);
+        propose(arrival, request, write, 0, ClientResponse::written);
     }
 
-    /** Proposes a write, and answers with what {@code answer} makes of its result. */
+    /**
+     * Proposes a write that visits this many keys, and answers with what {@code answer} makes of
+     * its result.
+     */
     void propose(
             Arrival arrival,
             Request request,
             Command write,
+            long visits,
             Function<StateMachine.Result, ClientResponse> answer) {
         Command command = request.hasFence()
                 ? new MvccCommand.Fenced(
@@ -292,7 +296,7 @@ public final class RequestDispatcher {
                     onRestored.accept(written);
                     return traced ? TraceRequests.locate(written, report.node()) : written;
                 });
-        submit(pending, new Input.Propose(encoded, command.featureLevel(), pending));
+        submit(pending, new Input.Propose(encoded, command.featureLevel(), visits, pending));
     }
 
     private static Command command(Request request, byte[] body) {

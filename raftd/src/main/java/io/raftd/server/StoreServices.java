@@ -68,6 +68,7 @@ public final class StoreServices {
     public boolean runTurn(long now) {
         boolean changesLeft = watches.scan();
         scheduler.runTurn();
+        renewals.turn(now);
         StoreReader reader = store.reader();
         long overflow = reader.overflowBytes();
         // A node that catches up applies too much in the time between two reviews.

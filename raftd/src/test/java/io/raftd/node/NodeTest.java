@@ -125,11 +125,18 @@ class NodeTest {
 
     /** Proposes a put whose value has the given size. If the size is 0, proposes an increment. */
     private boolean propose(int bytes) {
+        return propose(bytes, 0);
+    }
+
+    private boolean propose(int bytes, long visits) {
         SessionStamp stamp = new SessionStamp(new UUID(1, 1), ++sequence, 1, 0);
         Command command =
                 bytes == 0 ? new Command.Increment(KEY, 1) : new Command.Put(KEY, new byte[bytes]);
         return node.offer(new Input.Propose(
-                CommandCodec.encode(new Proposal(stamp, command)), new RecordingReply<>()));
+                CommandCodec.encode(new Proposal(stamp, command)),
+                1,
+                visits,
+                new RecordingReply<>()));
     }
 
     private void increment() {
@@ -268,5 +275,23 @@ class NodeTest {
         turn();
         assertThat(answers).hasSize(1);
         assertThat(propose(1)).isTrue();
+    }
+
+    @Test
+    void costlyCommandsDoNotQueueUpBeforeCheapOnes() {
+        for (int round = 0; round < 2; round++) {
+            answers.clear();
+            propose(1, 2 * WorkLimit.MAX_VISITS);
+            propose(1, WorkLimit.MAX_VISITS / 2);
+            propose(1, 10);
+            propose(1, 0);
+            turn();
+            assertThat(answers).containsExactly(Reason.BUSY);
+            runDiskJobs();
+            for (int i = 0; i < 3; i++) {
+                turn();
+            }
+            assertThat(answers).hasSize(4).containsOnlyOnce(Reason.BUSY);
+        }
     }
 }

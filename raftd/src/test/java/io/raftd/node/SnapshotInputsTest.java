@@ -364,6 +364,7 @@ class SnapshotInputsTest {
     @Test
     void burstIsAcceptedOnlyAsFarAsTheDiskHasRoom() {
         files.limit(files.used() + 400_000);
+        write(1);
         Answers<StateMachine.Result> answers = new Answers<>();
         for (int i = 0; i < 8; i++) {
             node.offer(new Input.Propose(put(100_000), answers));

@@ -100,6 +100,8 @@ class CoordinationRequestsTest {
         turn();
         assertThat(ServerFixture.expect(client, 1, ErrorCode.INVALID).getMessage())
                 .contains("narrower ranges");
+        send(2, "txn {" + comparisons + " then {put {key: 'a'}}}");
+        assertThat(((Input.Propose) server.inputs.remove()).visits()).isBetween(60_000L, 61_000L);
     }
 
     @Test

@@ -13,8 +13,7 @@ public record Queries(KeySpace keys, HistoryPolicy policy) {
             return new QueryResult.Got(keys.get(get.key()), keys.revision());
         }
         if (query instanceof Query.Cost cost) {
-            return new QueryResult.Cost(
-                    TransactionCost.isExcessive(cost.transaction(), keys), keys.revision());
+            return TransactionCost.estimate(cost.transaction(), keys);
         }
         if (query instanceof Query.Totals) {
             return totals();

@@ -2,6 +2,7 @@ package io.raftd.kv.apply;
 
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Comparison;
+import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.mvcc.KeySpace;
@@ -29,12 +30,15 @@ final class TransactionCost {
     }
 
     /**
-     * Returns whether a transaction must not be proposed. Every replica would pay for it, again at
-     * each restart, and all later writes would wait. An entry that is in the log is always applied.
+     * Estimates a transaction. An excessive one must not be proposed: every replica would pay for
+     * it, again at each restart, and all later writes would wait. An entry that is in the log is
+     * always applied.
      */
-    static boolean isExcessive(Transaction transaction, KeySpace keys) {
+    static QueryResult.Cost estimate(Transaction transaction, KeySpace keys) {
         long stored = keys.table().size() + keys.history().tombstones().size();
-        return exceeds(transaction, keys, ALLOWANCE + PASSES * stored);
+        long limit = ALLOWANCE + PASSES * stored;
+        long visits = new TransactionCost(keys, limit).add(0, transaction);
+        return new QueryResult.Cost(visits, visits > limit, keys.revision());
     }
 
     /** Returns whether the estimate is above a limit. It stops adding as soon as it is. */

@@ -30,9 +30,10 @@ public sealed interface QueryResult extends StateMachine.Answer {
     /**
      * The result of a {@link Query.Cost}.
      *
+     * @param visits how many keys the transaction visits
      * @param excessive whether the transaction would hold up other writes for too long
      */
-    record Cost(boolean excessive, long revision) implements QueryResult {}
+    record Cost(long visits, boolean excessive, long revision) implements QueryResult {}
 
     /**
      * The result of a {@link Query.Totals}: the store's counters.

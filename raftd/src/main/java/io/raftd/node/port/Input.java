@@ -52,8 +52,14 @@ public sealed interface Input {
      *
      * @param featureLevel the feature level (the version of the log format) that all members must
      *     support to apply the command
+     * @param visits how many keys the command visits, or 0 if its size bounds its work
      */
-    record Propose(byte[] command, int featureLevel, Reply<Result> reply) implements Request {
+    record Propose(byte[] command, int featureLevel, long visits, Reply<Result> reply)
+            implements Request {
+        public Propose(byte[] command, int featureLevel, Reply<Result> reply) {
+            this(command, featureLevel, 0, reply);
+        }
+
         /** Creates a proposal for a command that every version of raftd supports. */
         public Propose(byte[] command, Reply<Result> reply) {
             this(command, Configuration.FIRST_LEVEL, reply);

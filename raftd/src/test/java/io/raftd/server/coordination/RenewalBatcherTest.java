@@ -75,4 +75,15 @@ class RenewalBatcherTest {
         renew(LongStream.range(0, RenewalBatcher.MAX_IDS).boxed().toList());
         assertThat(proposed).hasSize(2);
     }
+
+    @Test
+    void aRenewalDoesNotWaitForABatchThatIsHeldUp() {
+        renew(List.of(1L));
+        batcher.turn(0);
+        renew(List.of(2L));
+        batcher.turn(1_000_000);
+        assertThat(proposed).hasSize(1);
+        batcher.turn(100_000_000);
+        assertThat(proposed).hasSize(2);
+    }
 }
