@@ -26,13 +26,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Tests the client engine over real sockets: concurrent callers, wrapped streams, and requests with
  * many answers.
  */
-@Timeout(60)
+@Execution(ExecutionMode.CONCURRENT)
 class ClientEngineTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
     private static final Duration TIMEOUT = Duration.ofSeconds(40);

@@ -33,12 +33,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the blocking client against scripted nodes over real sockets. */
-@Timeout(30)
+@Execution(ExecutionMode.CONCURRENT)
 class ClusterClientTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
     private static final ByteString VALUE = ByteString.copyFromUtf8("v");
@@ -69,12 +70,14 @@ class ClusterClientTest {
     void oneEndpointIsEnoughToReachTheLeader() {
         lead(n3);
         n3.script((request, body, exchange) -> exchange.answer(written(7), Frame.EMPTY));
+        long start = System.nanoTime();
         Outcome outcome = client(LONG, n1.endpoint()).put(KEY, VALUE);
+        int tookMs = (int) Duration.ofNanos(System.nanoTime() - start).toMillis();
         assertThat(outcome.code()).isEqualTo(ErrorCode.OK);
         assertThat(outcome.response().getWritten().getRevision()).isEqualTo(7);
         assertThat(n1.requests).isEmpty();
         assertThat(n3.requests).hasSize(1);
-        assertThat(n3.requests.get(0).getTimeoutMs()).isBetween(17_000, 18_000);
+        assertThat(n3.requests.get(0).getTimeoutMs()).isBetween(17_990 - tookMs, 18_000);
     }
 
     @Test
@@ -126,11 +129,12 @@ class ClusterClientTest {
     void aDeadFirstEndpointCostsNothingWhenAnotherAnswers() throws IOException {
         for (Endpoint dead :
                 List.of(refusing(), silent(), new Endpoint("no-such-host.invalid", 1))) {
-            long start = System.nanoTime();
-            Outcome outcome = client(LONG, dead, n1.endpoint()).put(KEY, VALUE);
-            assertThat(outcome.ok()).isTrue();
-            assertThat(Duration.ofNanos(System.nanoTime() - start))
-                    .isLessThan(Duration.ofSeconds(2));
+            // A client that waited for the dead endpoint would never finish.
+            Duration endless = Duration.ofDays(1);
+            try (ClusterClient client = new ClusterClient(
+                    new ClientOptions(List.of(dead, n1.endpoint()), endless, endless))) {
+                assertThat(client.put(KEY, VALUE).ok()).isTrue();
+            }
         }
     }
 

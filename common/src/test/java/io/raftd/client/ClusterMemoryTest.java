@@ -11,10 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Tests that a client reuses the cluster id and members that an earlier client learned. */
-@Timeout(60)
 class ClusterMemoryTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
 

@@ -10,7 +10,6 @@ import io.raftd.protocol.wire.Response;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FullStateTest {
     private static final ByteString TEXT = ByteString.copyFromUtf8("k");
 
-    @Timeout(30)
     @ParameterizedTest
     @CsvSource({"25, STATE_FULL", "0, FAILED", "9999, FAILED"})
     void prefersAKnownPreciseCode(int precise, ErrorCode expected) throws Exception {

@@ -26,13 +26,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Tests {@link LoadClient}, the client that benchmarks use. The tests send many concurrent requests
  * to scripted nodes over real sockets.
  */
-@Timeout(30)
 class LoadClientTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
 

@@ -20,10 +20,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests a client that reaches the follower n2, and has a firewall between it and the leader. */
+@Execution(ExecutionMode.CONCURRENT)
 class RoutedStreamTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 

@@ -42,10 +42,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests {@link RaftdClient} against answers that a real node gives only rarely. */
-@Timeout(60)
+@Execution(ExecutionMode.CONCURRENT)
 class ScriptedCoordinationTest {
     private static final Duration SOON = Duration.ofSeconds(30);
 

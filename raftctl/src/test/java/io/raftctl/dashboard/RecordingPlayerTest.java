@@ -1,6 +1,7 @@
 package io.raftctl.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,11 +75,16 @@ class RecordingPlayerTest {
         try (RecordingReader recording = recording(0, 50_000)) {
             RecordingPlayer player = new RecordingPlayer(recording);
             UiEventQueue queue = new UiEventQueue();
+            Set<Thread> before = Thread.getAllStackTraces().keySet();
+            player.togglePause();
             player.start(queue);
-            assertThat(queue.next(10_000)).hasSize(1);
-            long begin = System.nanoTime();
+            Thread playing = Thread.getAllStackTraces().keySet().stream()
+                    .filter(thread ->
+                            !before.contains(thread) && thread.getName().equals("poller"))
+                    .findAny()
+                    .orElseThrow();
             player.close();
-            assertThat(System.nanoTime() - begin).isLessThan(TimeUnit.SECONDS.toNanos(10));
+            await().until(() -> !playing.isAlive());
         }
     }
 

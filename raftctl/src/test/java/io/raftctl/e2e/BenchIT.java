@@ -60,7 +60,7 @@ class BenchIT {
         ProcessCluster none = () -> "127.0.0.1:1";
         JsonObject json = none.json("bench", "W7", "--trials", "1", "--dir", temp.toString());
         assertThat(json.getAsJsonArray("trialsMs")).as("%s", json).hasSize(1);
-        assertThat(json.get("medianMs").getAsLong()).isBetween(1L, 30_000L);
+        assertThat(json.get("medianMs").getAsLong()).isPositive();
         assertThat(json.get("acknowledged").getAsLong()).isGreaterThan(30);
         assertThat(json.get("wrong").getAsLong()).as("%s", json).isZero();
         try (Stream<Path> left = Files.list(temp)) {

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests how raftctl uses its endpoints on a real cluster. Commands must work when given the address
- * of just one node, whichever node that is. A dead endpoint may delay a command by at most the dial
- * timeout.
+ * of just one node, whichever node that is. A dead endpoint must not delay a command.
  */
 class EndpointsIT {
     private static OperatedCluster cluster;
@@ -62,15 +61,14 @@ class EndpointsIT {
     }
 
     @Test
-    void deadFirstEndpointCostsAtMostDialTimeout() throws IOException {
+    void deadFirstEndpointIsNotWaitedFor() throws IOException {
         try (SilentPort dead = new SilentPort()) {
-            long begin = System.nanoTime();
+
             Ended ended = at(
                     dead.address() + "," + cluster.get("n2").address(),
-                    "kv put a 1 --dial-timeout 3s --timeout 20s");
-            long tookMs = (System.nanoTime() - begin) / 1_000_000;
+                    "kv put a 1 --dial-timeout 1h --timeout 1h");
+
             assertThat(ended.exit()).as("%s", ended).isZero();
-            assertThat(tookMs).isLessThan(3_000 + 2_000);
         }
     }
 

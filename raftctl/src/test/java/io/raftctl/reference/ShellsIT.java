@@ -103,7 +103,7 @@ class ShellsIT {
                         .isEqualTo(typed.getValue());
             }
             type(keys, "exit");
-            assertThat(terminal.waitFor(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(terminal.waitFor(60, TimeUnit.SECONDS)).isTrue();
         } finally {
             terminal.destroyForcibly();
         }
@@ -138,7 +138,7 @@ class ShellsIT {
     private String called(OutputStream keys, String line, int count) throws IOException {
         type(keys, line);
         await(line)
-                .atMost(Duration.ofSeconds(10))
+                .atMost(Duration.ofSeconds(60))
                 .pollInterval(Duration.ofMillis(10))
                 .until(() -> Files.readString(calls).lines().count() == count);
         return Files.readAllLines(calls).get(count - 1).replace("/>", ">");

@@ -73,12 +73,14 @@ class DiskThreadTest {
     @Test
     void pauseEndsAfterItsDuration()
             throws InterruptedException, ExecutionException, TimeoutException {
-        CompletableFuture<Void> done = new CompletableFuture<>();
+        long duration = TimeUnit.MILLISECONDS.toNanos(50);
+        CompletableFuture<Long> paused = new CompletableFuture<>();
         disk.execute(() -> {
-            disk.pause(1);
-            done.complete(null);
+            long begin = System.nanoTime();
+            disk.pause(duration);
+            paused.complete(System.nanoTime() - begin);
         });
-        done.get(20, TimeUnit.SECONDS);
+        assertThat(paused.get(20, TimeUnit.SECONDS)).isGreaterThanOrEqualTo(duration);
     }
 
     @Test

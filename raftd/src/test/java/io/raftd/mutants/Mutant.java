@@ -82,6 +82,12 @@ record Mutant(String name, String fault, List<String> killers, List<Diff> diffs)
 
     /** Compiles the mutated sources against the current class path. */
     void compileTo(Path classes) {
+        synchronized (FILES) {
+            compile(classes);
+        }
+    }
+
+    private void compile(Path classes) {
         try {
             List<JavaFileObject> sources = new ArrayList<>();
             for (Diff diff : diffs) {

@@ -36,12 +36,11 @@ import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
  * Runs tests against a mutant, which is production code with a deliberate bug. The tests run in a
- * separate JVM on one CPU core, with the mutant's classes first on the class path. The run stops at
- * the first failure.
+ * separate JVM sized for one core, with the mutant's classes first on the class path. The run stops
+ * at the first failure.
  */
 final class TestProcess {
     private static final String ROOT = "io.raftd";
-    private static final Path TASKSET = Path.of("/usr/bin/taskset");
 
     private TestProcess() {}
 
@@ -79,13 +78,13 @@ final class TestProcess {
             Path output = directory.resolve("output.txt");
             Path verdict = directory.resolve("verdict.txt");
             Files.deleteIfExists(verdict);
-            List<String> command = new ArrayList<>(onOneCore());
-            command.addAll(List.of(
+            List<String> command = new ArrayList<>(List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                     "-ea",
                     "-XX:+UseSerialGC",
                     "-XX:ActiveProcessorCount=1",
                     "-Xmx1g",
+                    "-Djunit.jupiter.execution.parallel.enabled=false",
                     "-Djava.io.tmpdir=" + temporary,
                     "--enable-native-access=ALL-UNNAMED"));
             command.addAll(properties);
@@ -123,21 +122,6 @@ final class TestProcess {
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly().waitFor();
-        }
-    }
-
-    /** Returns a command prefix that pins a process to the first allowed core, if possible. */
-    private static List<String> onOneCore() throws IOException {
-        Path status = Path.of("/proc/self/status");
-        if (!Files.isExecutable(TASKSET) || !Files.exists(status)) {
-            return List.of();
-        }
-        try (Stream<String> lines = Files.lines(status)) {
-            return lines.filter(line -> line.startsWith("Cpus_allowed_list:"))
-                    .map(line -> line.replaceAll("\\D*(\\d+).*", "$1"))
-                    .map(core -> List.of(TASKSET.toString(), "-c", core))
-                    .findFirst()
-                    .orElse(List.of());
         }
     }
 
