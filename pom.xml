@@ -30,6 +30,7 @@
     <errorprone.version>2.42.0</errorprone.version>
     <gson.version>2.13.2</gson.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <jline.version>3.30.16</jline.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
@@ -46,15 +47,23 @@
 
     <!-- Several test JVMs run at once and leave no core for a concurrent collector. -->
     <test.jvm.flags>-ea -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid --enable-native-access=ALL-UNNAMED</test.jvm.flags>
-    <test.forks>2</test.forks>
-    <!-- Flags that restrict the JIT compilers in tests. By default, all compilers run. -->
-    <test.jvm.compilers/>
+    <module.forks>2</module.forks>
+    <test.forks>${module.forks}</test.forks>
+    <!-- In a short run, the optimizing compiler costs more than it saves. -->
+    <test.jvm.compilers>-XX:TieredStopAtLevel=1</test.jvm.compilers>
     <!-- A test that hangs fails with a stack trace. -->
-    <test.parameters>junit.jupiter.execution.timeout.default=5m</test.parameters>
-    <!-- The tags of the proofs that have profiles of their own. -->
-    <long.proofs>etcd | gate | monitoring | packages | soak | storm | upgrade</long.proofs>
+    <test.timeout>5m</test.timeout>
+    <!-- Whether the tests with the tag "sampled" try only some of their cases. -->
+    <test.sampled>true</test.sampled>
+    <!-- With -DskipChecks, the build makes only the programs. -->
+    <skipChecks>false</skipChecks>
+    <maven.test.skip>${skipChecks}</maven.test.skip>
+    <!-- Where the suite "upgrade" keeps the builds of the earlier releases. -->
+    <released>${maven.multiModuleProjectDirectory}/target/released</released>
+    <!-- The tags of the proofs that are suites of their own. -->
+    <long.proofs>etcd|gate|monitoring|packages|soak|storm|upgrade</long.proofs>
     <!-- mvn verify runs the unit tests (*Test) without the tag "slow", and the tests with real processes (*IT) that
-         have the tag "smoke". The profile "slow" runs the others. -->
+         have the tag "smoke". The suite "slow" runs the others. -->
     <unit.tags>!(slow | ${long.proofs})</unit.tags>
     <process.tags>smoke &amp; !(${long.proofs})</process.tags>
     <!-- The profile "coverage" puts its agent here. -->
@@ -204,6 +213,10 @@
           <version>3.5.0</version>
         </plugin>
         <plugin>
+          <artifactId>maven-enforcer-plugin</artifactId>
+          <version>3.7.0</version>
+        </plugin>
+        <plugin>
           <artifactId>maven-install-plugin</artifactId>
           <version>3.2.0</version>
         </plugin>
@@ -261,9 +274,12 @@
           <configuration>
             <forkCount>${test.forks}</forkCount>
             <groups>${unit.tags}</groups>
+            <systemPropertyVariables>
+              <test.sampled>${test.sampled}</test.sampled>
+            </systemPropertyVariables>
             <argLine>@{argLine} ${test.jvm.flags} ${test.jvm.compilers}</argLine>
             <properties>
-              <configurationParameters>${test.parameters}</configurationParameters>
+              <configurationParameters>junit.jupiter.execution.timeout.default=${test.timeout}</configurationParameters>
             </properties>
           </configuration>
         </plugin>
@@ -276,7 +292,7 @@
             <groups>${process.tags}</groups>
             <argLine>@{argLine} ${test.jvm.flags} ${test.jvm.compilers}</argLine>
             <properties>
-              <configurationParameters>${test.parameters}</configurationParameters>
+              <configurationParameters>junit.jupiter.execution.timeout.default=${test.timeout}</configurationParameters>
             </properties>
             <environmentVariables>
               <!-- Test daemons run for only seconds, so the C2 compiler would cost more than it saves. -->
@@ -296,25 +312,35 @@
             </execution>
           </executions>
         </plugin>
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.11.0</version>
+          <configuration>
+            <java>
+              <includes>
+                <include>src/**/*.java</include>
+                <include>bench/src/**/*.java</include>
+              </includes>
+              <palantirJavaFormat>
+                <version>${palantir.version}</version>
+                <!-- This style wraps at 100 columns. -->
+                <style>AOSP</style>
+                <formatJavadoc>true</formatJavadoc>
+              </palantirJavaFormat>
+              <importOrder>
+                <order>\#,</order>
+              </importOrder>
+            </java>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
   </build>
 
   <profiles>
     <profile>
-      <!-- -DskipChecks leaves out the linters, and all tests but those that are named or that a profile selects. -->
-      <id>programs-only</id>
-      <activation>
-        <property>
-          <name>skipChecks</name>
-        </property>
-      </activation>
-      <properties>
-        <maven.test.skip>true</maven.test.skip>
-      </properties>
-    </profile>
-    <profile>
-      <!-- mvn test -DskipChecks -Dtest=CLASS compiles only the changed files, and runs one class of unit tests. -->
+      <!-- mvn test -Dtest=CLASS compiles only the changed files, and runs one class of unit tests. -->
       <id>named-unit-tests</id>
       <activation>
         <property>
@@ -322,14 +348,15 @@
         </property>
       </activation>
       <properties>
-        <maven.test.skip>false</maven.test.skip>
         <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <unit.tags>!(${long.proofs})</unit.tags>
+        <test.sampled>false</test.sampled>
+        <test.jvm.compilers/>
       </properties>
     </profile>
     <profile>
-      <!-- mvn verify -DskipChecks -Dit.test=CLASS runs one class of tests with real processes. -->
+      <!-- mvn verify -Dit.test=CLASS runs one class of tests with real processes. -->
       <id>named-process-tests</id>
       <activation>
         <property>
@@ -337,53 +364,67 @@
         </property>
       </activation>
       <properties>
-        <maven.test.skip>false</maven.test.skip>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
         <unit.tags>any() &amp; none()</unit.tags>
         <process.tags>!(${long.proofs})</process.tags>
       </properties>
     </profile>
     <profile>
-      <!-- mvn verify -Pslow runs the tests that mvn verify leaves out, except the long proofs. -->
-      <id>slow</id>
+      <!-- mvn verify -Dsuite=TAG runs only the tests with that tag. See raftd/docs/testing.md. -->
+      <id>suite</id>
+      <activation>
+        <property>
+          <name>suite</name>
+        </property>
+      </activation>
       <properties>
-        <unit.tags>slow &amp; !(${long.proofs})</unit.tags>
-        <process.tags>!(smoke | ${long.proofs})</process.tags>
-        <maven.test.skip>false</maven.test.skip>
-      </properties>
-    </profile>
-    <profile>
-      <!-- mvn verify -Psim-gate runs many seeds, all mutants and the long faults, and skips all other tests. The report
-           is raftd/target/gate/summary.md. -->
-      <id>sim-gate</id>
-      <properties>
-        <unit.tags>gate</unit.tags>
-        <process.tags>gate | nemesis</process.tags>
-        <maven.test.skip>false</maven.test.skip>
+        <unit.tags>${suite}</unit.tags>
+        <process.tags>${suite}</process.tags>
+        <test.sampled>false</test.sampled>
+        <test.jvm.compilers/>
+        <!-- A long proof needs the machine for itself. -->
         <test.forks>1</test.forks>
+        <test.timeout>30m</test.timeout>
       </properties>
       <build>
         <plugins>
           <plugin>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <systemPropertyVariables>
-                <hostile.seconds>600</hostile.seconds>
-              </systemPropertyVariables>
-            </configuration>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>known-suite</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireProperty>
+                      <property>suite</property>
+                      <regex>slow|${long.proofs}</regex>
+                      <regexMessage>'${suite}' is not a suite; use slow|${long.proofs}</regexMessage>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>
     </profile>
     <profile>
-      <!-- mvn verify -Pstorm throws the largest legal requests at a cluster that is nearly full. -->
-      <id>storm</id>
+      <!-- The suite "slow" is all that mvn verify leaves out, except the long proofs. -->
+      <id>slow-suite</id>
+      <activation>
+        <property>
+          <name>suite</name>
+          <value>slow</value>
+        </property>
+      </activation>
       <properties>
-        <unit.tags>storm</unit.tags>
-        <process.tags>storm</process.tags>
-        <maven.test.skip>false</maven.test.skip>
-        <!-- Looking for leaked buffers would take half of the clients' time. -->
-        <test.jvm.flags>-ea -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED</test.jvm.flags>
+        <unit.tags>(slow | sampled) &amp; !(${long.proofs})</unit.tags>
+        <process.tags>!(smoke | ${long.proofs})</process.tags>
+        <test.forks>${module.forks}</test.forks>
+        <test.timeout>10m</test.timeout>
       </properties>
     </profile>
     <profile>
@@ -413,88 +454,8 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn verify -Pmonitoring, as root, gives a real cluster the fault of each alert, and measures a scrape. -->
-      <id>monitoring</id>
-      <properties>
-        <unit.tags>monitoring</unit.tags>
-        <process.tags>monitoring</process.tags>
-        <maven.test.skip>false</maven.test.skip>
-        <test.forks>1</test.forks>
-      </properties>
-    </profile>
-    <profile>
-      <!-- mvn verify -Petcd -Detcd.binary=FILE compares raftd with etcd 3.5.30, and skips all other tests. -->
-      <id>etcd</id>
-      <properties>
-        <unit.tags>etcd</unit.tags>
-        <process.tags>etcd</process.tags>
-        <maven.test.skip>false</maven.test.skip>
-      </properties>
-    </profile>
-    <profile>
-      <!-- mvn verify -Pupgrade tests this version together with the released ones, and skips all other tests. See
-           raftd/docs/testing.md. -->
-      <id>upgrade</id>
-      <properties>
-        <upgrade.first>${maven.multiModuleProjectDirectory}/target/released/dac5d5c</upgrade.first>
-        <upgrade.from>${maven.multiModuleProjectDirectory}/target/released/62c5fe66</upgrade.from>
-        <unit.tags>upgrade</unit.tags>
-        <process.tags>upgrade</process.tags>
-        <maven.test.skip>false</maven.test.skip>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <systemPropertyVariables>
-                <upgrade.from>${upgrade.from}</upgrade.from>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <inherited>false</inherited>
-            <executions>
-              <execution>
-                <id>released</id>
-                <phase>initialize</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${maven.multiModuleProjectDirectory}/raftctl/src/build/released</executable>
-                  <arguments>
-                    <argument>dac5d5c</argument>
-                    <argument>62c5fe66</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn verify -Ppackages installs the packages in containers, and skips all other tests. See
-           raftd/docs/testing.md. -->
-      <id>packages</id>
-      <properties>
-        <unit.tags>packages</unit.tags>
-        <process.tags>packages</process.tags>
-        <maven.test.skip>false</maven.test.skip>
-        <test.parameters>junit.jupiter.execution.timeout.default=30m</test.parameters>
-      </properties>
-    </profile>
-    <profile>
-      <!-- All checks of the code. With -DskipChecks, the build only compiles and packages. -->
-      <id>checks</id>
-      <activation>
-        <property>
-          <name>!skipChecks</name>
-        </property>
-      </activation>
+      <!-- Adds the linters to any build. .ci/lint runs them without the tests. -->
+      <id>lint</id>
       <properties>
         <!-- A warning fails the compilation. Set this to false on the command line to list all warnings. -->
         <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
@@ -502,7 +463,7 @@
       <build>
         <plugins>
           <plugin>
-            <!-- The linters run in the compiler, so they would not see classes that -DskipChecks has left. -->
+            <!-- The linters run in the compiler, so they would not see classes that another build has left. -->
             <artifactId>maven-clean-plugin</artifactId>
             <executions>
               <execution>
@@ -552,7 +513,6 @@
           </plugin>
           <plugin>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.7.0</version>
             <executions>
               <execution>
                 <goals>
@@ -580,27 +540,9 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
-            <configuration>
-              <java>
-                <includes>
-                  <include>src/**/*.java</include>
-                  <include>bench/src/**/*.java</include>
-                </includes>
-                <palantirJavaFormat>
-                  <version>${palantir.version}</version>
-                  <!-- This style wraps at 100 columns. -->
-                  <style>AOSP</style>
-                  <formatJavadoc>true</formatJavadoc>
-                </palantirJavaFormat>
-                <importOrder>
-                  <order>\#,</order>
-                </importOrder>
-              </java>
-            </configuration>
             <executions>
               <execution>
-                <phase>verify</phase>
+                <phase>validate</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>

@@ -14,7 +14,7 @@
 
   <properties>
     <!-- This module's tests are short, and spend most of their time waiting. -->
-    <test.forks>3</test.forks>
+    <module.forks>3</module.forks>
     <test.jvm.compilers>-XX:TieredStopAtLevel=1</test.jvm.compilers>
   </properties>
 
@@ -31,18 +31,70 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
       </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The tests of the other modules build on these. Maven asks for the jar even if it skips them. -->
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <skip>false</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- A second jar has its own copy of protobuf, because generated code refuses an application's older one. -->
+        <artifactId>maven-shade-plugin</artifactId>
+        <version>3.6.1</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <shadedArtifactAttached>true</shadedArtifactAttached>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes>
+                  <include>com.google.protobuf:protobuf-java</include>
+                </includes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>com.google.protobuf:protobuf-java</artifact>
+                  <includes>
+                    <include>**/*.class</include>
+                  </includes>
+                </filter>
+              </filters>
+              <relocations>
+                <relocation>
+                  <pattern>com.google.protobuf</pattern>
+                  <shadedPattern>io.raftd.shaded.protobuf</shadedPattern>
+                </relocation>
+              </relocations>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- Builds the jars with the sources and the javadoc of the client library, except with -DskipChecks. -->
+      <!-- Builds the jars with the sources and the javadoc of the client library. -->
       <id>library</id>
-      <activation>
-        <property>
-          <name>!skipChecks</name>
-        </property>
-      </activation>
       <build>
         <plugins>
           <plugin>
@@ -72,6 +124,8 @@
             </configuration>
             <executions>
               <execution>
+                <!-- Early enough for .ci/lint, which packages nothing. -->
+                <phase>prepare-package</phase>
                 <goals>
                   <goal>jar</goal>
                 </goals>
@@ -82,120 +136,41 @@
       </build>
     </profile>
     <profile>
-      <!-- Checks that programs written for the released client library still compile and run. -->
-      <id>upgrade</id>
+      <!-- Builds the earlier releases for the suite "upgrade", and compares their client libraries with this one. -->
+      <id>upgrade-suite</id>
+      <activation>
+        <property>
+          <name>suite</name>
+          <value>upgrade</value>
+        </property>
+      </activation>
       <build>
         <plugins>
           <plugin>
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp-maven-plugin</artifactId>
-            <version>0.27.0</version>
-            <configuration>
-              <newVersion>
-                <file>
-                  <path>${project.build.directory}/${project.build.finalName}.jar</path>
-                </file>
-              </newVersion>
-              <parameter>
-                <accessModifier>public</accessModifier>
-                <onlyModified>true</onlyModified>
-                <ignoreMissingClasses>true</ignoreMissingClasses>
-                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-              </parameter>
-            </configuration>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <dependencies>
+              <dependency>
+                <groupId>com.github.siom79.japicmp</groupId>
+                <artifactId>japicmp</artifactId>
+                <version>${japicmp.version}</version>
+              </dependency>
+            </dependencies>
             <executions>
               <execution>
-                <id>client-dac5d5c</id>
-                <phase>verify</phase>
+                <id>released</id>
+                <phase>package</phase>
                 <goals>
-                  <goal>cmp</goal>
+                  <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <oldVersion>
-                    <file>
-                      <path>${upgrade.first}/raftctl/target/stage/lib/common-0.1.0.jar</path>
-                    </file>
-                  </oldVersion>
-                  <parameter>
-                    <includes>
-                      <include>io.raftd.client</include>
-                      <include>io.raftd.protocol</include>
-                    </includes>
-                    <excludes>
-                      <exclude>io.raftd.protocol.wire</exclude>
-                      <!-- These records look public, but their enclosing interface was package-private. -->
-                      <exclude>io.raftd.client.Step$Dial</exclude>
-                      <exclude>io.raftd.client.Step$End</exclude>
-                      <exclude>io.raftd.client.Step$Renew</exclude>
-                      <exclude>io.raftd.client.Step$Send</exclude>
-                      <exclude>io.raftd.client.Step$Wait</exclude>
-                    </excludes>
-                    <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                  </parameter>
-                </configuration>
-              </execution>
-              <execution>
-                <!-- In the generated messages, each new field adds a method to an interface. That is compatible,
-                     because only generated classes implement those interfaces. -->
-                <id>messages-dac5d5c</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersion>
-                    <file>
-                      <path>${upgrade.first}/raftctl/target/stage/lib/common-0.1.0.jar</path>
-                    </file>
-                  </oldVersion>
-                  <parameter>
-                    <includes>
-                      <include>io.raftd.protocol.wire</include>
-                    </includes>
-                  </parameter>
-                </configuration>
-              </execution>
-              <execution>
-                <id>client-62c5fe66</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersion>
-                    <file>
-                      <path>${upgrade.from}/raftctl/target/stage/lib/common-0.1.0.jar</path>
-                    </file>
-                  </oldVersion>
-                  <parameter>
-                    <includes>
-                      <include>io.raftd.client</include>
-                      <include>io.raftd.protocol</include>
-                    </includes>
-                    <excludes>
-                      <exclude>io.raftd.protocol.wire</exclude>
-                    </excludes>
-                    <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                  </parameter>
-                </configuration>
-              </execution>
-              <execution>
-                <id>messages-62c5fe66</id>
-                <phase>verify</phase>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-                <configuration>
-                  <oldVersion>
-                    <file>
-                      <path>${upgrade.from}/raftctl/target/stage/lib/common-0.1.0.jar</path>
-                    </file>
-                  </oldVersion>
-                  <parameter>
-                    <includes>
-                      <include>io.raftd.protocol.wire</include>
-                    </includes>
-                  </parameter>
+                  <executable>${project.basedir}/../raftctl/src/build/released</executable>
+                  <includePluginDependencies>true</includePluginDependencies>
+                  <arguments>
+                    <argument>${released}</argument>
+                    <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
+                    <classpath/>
+                  </arguments>
                 </configuration>
               </execution>
             </executions>

@@ -14,7 +14,7 @@
 
   <properties>
     <!-- This module has many short tests that spend most of their time waiting. -->
-    <test.forks>3</test.forks>
+    <module.forks>3</module.forks>
     <test.jvm.compilers>-XX:TieredStopAtLevel=1</test.jvm.compilers>
     <!-- With -DskipTraining, the build creates no start-up archives. -->
     <skipTraining>false</skipTraining>
@@ -25,6 +25,13 @@
       <groupId>io.raftd</groupId>
       <artifactId>common</artifactId>
       <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.raftd</groupId>
+      <artifactId>common</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.raftd</groupId>
@@ -245,33 +252,6 @@
                 </configuration>
               </execution>
             </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <id>packages</id>
-      <properties>
-        <!-- The tests share one build of the packages and one Debian image. -->
-        <test.forks>1</test.forks>
-      </properties>
-    </profile>
-    <profile>
-      <id>upgrade</id>
-      <properties>
-        <!-- Each test starts up to nine daemons. -->
-        <test.forks>1</test.forks>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <systemPropertyVariables>
-                <upgrade.first>${upgrade.first}</upgrade.first>
-                <upgrade.from>${upgrade.from}</upgrade.from>
-              </systemPropertyVariables>
-            </configuration>
           </plugin>
         </plugins>
       </build>

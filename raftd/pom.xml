@@ -19,6 +19,13 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>io.raftd</groupId>
+      <artifactId>common</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
     </dependency>
@@ -112,6 +119,24 @@
         </executions>
       </plugin>
       <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- A test runs the shaded client beside this jar. -->
+            <id>older-protobuf</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifact>com.google.protobuf:protobuf-java:3.25.5</artifact>
+              <outputDirectory>${project.build.directory}/older-protobuf</outputDirectory>
+              <stripVersion>true</stripVersion>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
     </plugins>
@@ -119,39 +144,13 @@
 
   <profiles>
     <profile>
-      <!-- mvn verify -Psim-soak -Dsim.hours=N runs the simulator for N hours. -->
-      <id>sim-soak</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>sim-soak</id>
-                <phase>integration-test</phase>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <forkCount>1</forkCount>
-                  <groups>soak</groups>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- mvn verify -Pjmh -pl raftd -am -DskipTests runs the microbenchmarks; see raftd/docs/performance.md. Only
+      <!-- mvn verify -Pjmh -pl raftd -am -DskipChecks runs the microbenchmarks; see raftd/docs/performance.md. Only
            this profile uses JMH (GPLv2 with the class path exception), and JMH is never packaged. -->
       <id>jmh</id>
       <properties>
         <jmh.version>1.37</jmh.version>
         <!-- The benchmarks to run, and options for JMH. By default, all benchmarks run. -->
         <jmh.args/>
-        <!-- This profile runs no tests. -->
-        <maven.test.skip>true</maven.test.skip>
       </properties>
       <dependencies>
         <dependency>
@@ -168,17 +167,18 @@
             <executions>
               <execution>
                 <id>jmh</id>
-                <phase>process-classes</phase>
+                <phase>test-compile</phase>
                 <goals>
-                  <goal>compile</goal>
+                  <goal>testCompile</goal>
                 </goals>
                 <configuration>
+                  <skip>false</skip>
                   <compileSourceRoots>
                     <compileSourceRoot>${project.basedir}/src/jmh/java</compileSourceRoot>
                   </compileSourceRoots>
                   <outputDirectory>${project.build.directory}/jmh-classes</outputDirectory>
                   <!-- Error Prone skips paths that contain "generated-sources". -->
-                  <generatedSourcesDirectory>${project.build.directory}/generated-sources/jmh</generatedSourcesDirectory>
+                  <generatedTestSourcesDirectory>${project.build.directory}/generated-sources/jmh</generatedTestSourcesDirectory>
                   <proc combine.self="override"/>
                   <annotationProcessors>
                     <annotationProcessor>org.openjdk.jmh.generators.BenchmarkProcessor</annotationProcessor>

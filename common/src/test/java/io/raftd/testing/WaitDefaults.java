@@ -6,14 +6,12 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Lets every {@code await()} end soon on a fast machine, and last long enough for a slow one. JUnit
- * finds this extension by itself in all modules.
+ * Lets every {@code await()} last long enough for a slow machine. JUnit finds this extension by
+ * itself in all modules.
  */
 public final class WaitDefaults implements BeforeAllCallback {
     @Override
     public void beforeAll(ExtensionContext context) {
         Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
-        Awaitility.setDefaultPollInterval(
-                (polls, previous) -> Duration.ofMillis(Math.min(100, 10L * polls)));
     }
 }

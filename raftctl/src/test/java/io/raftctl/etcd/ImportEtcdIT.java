@@ -36,7 +36,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Tests {@code raftctl import etcd}. The source of the import is a second raftd, which serves
- * etcd's API. With the Maven profile {@code etcd}, the tests also import from a real etcd.
+ * etcd's API. In the suite {@code etcd}, the tests also import from a real etcd.
  */
 class ImportEtcdIT {
     @RegisterExtension

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -54,7 +53,6 @@ class LauncherIT {
     }
 
     @Test
-    @Tag("smoke")
     void runsThroughSymlinkFromAnyDirectory() throws Exception {
         checkout.built();
         checkout.with("JAVA_HOME", checkout.java("home", "17.0.1", PRINT_ARGS));
@@ -155,7 +153,6 @@ class LauncherIT {
 
     @ParameterizedTest
     @ValueSource(strings = {CTL, DAEMON})
-    @Tag("smoke")
     void laterArgumentsChangeNothingAboutTheJvm(String program) throws Exception {
         checkout.built();
         checkout.java("jvm/a", "25", "echo \"$CLASSPATH\"; " + PRINT_ARGS);
@@ -295,7 +292,6 @@ class LauncherIT {
     }
 
     @Test
-    @Tag("smoke")
     void concurrentLaunchersBuildOnce() throws Exception {
         checkout.java("jvm/a", "17", PRINT_ARGS);
         var gate = checkout.gate();

@@ -17,14 +17,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the real build ships each library as its makers published it. The one exception is
  * picocli, whose class files {@code ConvertJar} brings to a newer format.
  */
-@Tag("smoke")
 class LibrariesIT {
     private static final int MAJOR_VERSION_OFFSET = 6;
     private static final int OLDEST_CACHED_VERSION = 50;

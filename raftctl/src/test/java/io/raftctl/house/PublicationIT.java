@@ -12,7 +12,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * scripts select. No other test would notice a missing cache, because its only effect is a slower
  * start.
  */
-@Tag("smoke")
 class PublicationIT {
     /** The first Java version that can store method profiles in an AOT cache. */
     private static final int FIRST_AOT_VERSION = 25;

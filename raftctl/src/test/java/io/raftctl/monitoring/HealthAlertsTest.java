@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,6 +117,7 @@ class HealthAlertsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void reasonMakesAnAlertFire(Reason.Code reason) throws IOException {
         for (Fault fault : faults(reason)) {
             Nodes nodes = new Nodes();

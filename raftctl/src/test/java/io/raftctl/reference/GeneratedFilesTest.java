@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GeneratedFilesTest {
     /** The command that regenerates the files. Review the resulting diff before committing. */
     private static final String COMMAND = "mvn -q -B -pl raftctl -am test"
-            + " -Dtest=GeneratedFilesTest -DskipChecks"
+            + " -Dtest=GeneratedFilesTest"
             + " -Dgenerated.update=true";
 
     @TestFactory

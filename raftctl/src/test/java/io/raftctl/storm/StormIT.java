@@ -5,6 +5,7 @@ import static io.raftd.fixture.EtcdTestClient.BOUND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.util.ResourceLeakDetector;
 import io.raftctl.e2e.OperatedCluster;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
@@ -30,6 +31,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -62,6 +64,12 @@ class StormIT {
     private final CountDownLatch calm = new CountDownLatch(CLIENTS);
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<String, Integer> outcomes = new ConcurrentSkipListMap<>();
+
+    /** Looking for leaked buffers would take half of the clients' time. */
+    @BeforeAll
+    static void sampleLeaks() {
+        ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.SIMPLE);
+    }
 
     @AfterEach
     void stop() {

@@ -70,6 +70,7 @@ class HostileBytesTest {
 
     @Case("S44")
     @Test
+    @Tag("slow")
     void servesClientsDuringFlood() throws Exception {
         node.start();
         try (ClusterClient client = connect(null)) {

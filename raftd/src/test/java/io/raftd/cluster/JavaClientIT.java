@@ -56,6 +56,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -69,6 +71,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class JavaClientIT {
     private static final Duration SOON = DaemonProcess.SOON;
+    private static final Path MANUAL = Path.of("../raftctl/docs/clients.md");
 
     private static RelayedCluster cluster;
     private final RaftdClient client = connect();
@@ -117,8 +120,7 @@ class JavaClientIT {
     @Tag("smoke")
     void documentedProgramRunsWithOnlyTheLibraryAndProtobuf(@TempDir Path outside)
             throws Exception {
-        String page = Files.readString(Path.of("../raftctl/docs/clients.md"));
-        Files.writeString(outside.resolve("Deploy.java"), block(page, "java"));
+
         Set<String> classPath = new LinkedHashSet<>();
         for (Class<?> type : List.of(RaftdClient.class, Request.class, ByteString.class)) {
             classPath.add(Path.of(type.getProtectionDomain()
@@ -127,6 +129,30 @@ class JavaClientIT {
                             .toURI())
                     .toString());
         }
+        runDocumentedProgram(outside, List.copyOf(classPath));
+    }
+
+    @Test
+    void documentedDependencyRunsBesideAnOlderProtobuf(@TempDir Path outside) throws Exception {
+        String name = Pattern.compile("<(?:artifactId|version|classifier)>(.*?)<")
+                .matcher(block(Files.readString(MANUAL), "xml"))
+                .results()
+                .limit(3)
+                .map(part -> part.group(1))
+                .collect(Collectors.joining("-"));
+        List<Path> jars = List.of(
+                Path.of("target/older-protobuf/protobuf-java.jar"),
+                Path.of("../common/target", name + ".jar"));
+        assertThat(jars).allMatch(Files::exists);
+        runDocumentedProgram(
+                outside,
+                jars.stream().map(jar -> jar.toAbsolutePath().toString()).toList());
+    }
+
+    private void runDocumentedProgram(Path outside, List<String> classPath) throws Exception {
+        client.delete("app/version");
+        String page = Files.readString(MANUAL);
+        Files.writeString(outside.resolve("Deploy.java"), block(page, "java"));
         Path output = outside.resolve("output");
         Process program = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -9,6 +9,7 @@ import static io.raftd.history.Call.scan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.raftd.fixture.Sample;
 import io.raftd.history.CallResult.Failed;
 import io.raftd.history.CallResult.Found;
 import io.raftd.history.CallResult.Page;
@@ -276,10 +277,11 @@ class LinearizabilityTest {
     }
 
     @Test
+    @Tag(Sample.TAG)
     void agreesWithBruteForce() {
         SplittableRandom random = new SplittableRandom(7);
         RandomHistory generator = new RandomHistory(random, 2, 3, 3, 0.2);
-        int cases = 20_000;
+        int cases = Sample.of(2_000, 20_000);
         int good = 0;
         for (int i = 0; i < cases; i++) {
             List<Operation> some = generator.of(2 + random.nextInt(6));

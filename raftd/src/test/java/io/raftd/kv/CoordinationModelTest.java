@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
+import io.raftd.fixture.Sample;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.kv.apply.TransactionRun;
@@ -38,8 +39,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Compares the key-value store with the simple model {@link NaiveCoordination}. Both run the same
@@ -70,7 +73,8 @@ class CoordinationModelTest {
 
     @Case("S53")
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    @MethodSource("seeds")
+    @Tag(Sample.TAG)
     void storeAgreesWithModel(long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         RandomCoordination draw = new RandomCoordination(random, model);
@@ -228,5 +232,9 @@ class CoordinationModelTest {
                     Contents.changes(store.reader(), keys, Math.max(from, model.oldest())),
                     changes);
         }
+    }
+
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Sample.of(1, 6));
     }
 }

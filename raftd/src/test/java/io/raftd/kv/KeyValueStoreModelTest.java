@@ -2,6 +2,7 @@ package io.raftd.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.fixture.Sample;
 import io.raftd.kv.RandomCommands.Sent;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Item;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -82,10 +84,11 @@ class KeyValueStoreModelTest {
 
     @ParameterizedTest
     @ValueSource(longs = {11, 12})
+    @Tag(Sample.TAG)
     void forkMatchesReplayOfSameEntries(long seed) {
         RandomCommands commands = new RandomCommands(new SplittableRandom(seed), log, model);
         List<Entry> entries = new ArrayList<>();
-        for (int i = 0; i < 5_000; i++) {
+        for (int i = 0; i < Sample.of(1_000, 5_000); i++) {
             Sent next = commands.fresh();
             entries.add(log.command(next.stamp(), next.command()));
         }

@@ -5,6 +5,7 @@ import static io.raftd.kv.TestLog.session;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.raftd.fixture.Sample;
 import io.raftd.kv.RandomCommands.Sent;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.Command.CompareAndSet;
@@ -33,6 +34,7 @@ import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -287,11 +289,12 @@ class StateCodecTest {
     }
 
     @Test
+    @Tag(Sample.TAG)
     void viewCanBeWrittenFromAnotherThread() throws Exception {
         RandomWrites writes = new RandomWrites();
         ExecutorService background = Executors.newSingleThreadExecutor();
         try {
-            for (int round = 0; round < 20; round++) {
+            for (int round = 0; round < Sample.of(4, 20); round++) {
                 View view = store.view();
                 byte[] expected = written(view);
                 Future<byte[]> written = background.submit(() -> written(view));

@@ -2,6 +2,7 @@ package io.raftd.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.fixture.Sample;
 import io.raftd.keys.KeyRange;
 import io.raftd.keys.LockKeys;
 import io.raftd.kv.apply.RestoreTotals;
@@ -44,6 +45,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -97,12 +99,13 @@ class StoreReaderTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
+    @Tag(Sample.TAG)
     void eachRevisionLooksTheSameWheneverItIsRead(long seed) {
         RandomLog entries = new RandomLog(seed, 2);
         SplittableRandom random = new SplittableRandom(seed);
         Map<Long, Long> seen = new TreeMap<>();
         ArrayDeque<Runnable> later = new ArrayDeque<>();
-        for (int i = 0; i < 1500; i++) {
+        for (int i = 0; i < Sample.of(300, 1500); i++) {
             Entry entry = entries.next(store.reader().revision());
             boolean done = false;
             while (!done) {

@@ -84,7 +84,6 @@ final class TestProcess {
                     "-XX:+UseSerialGC",
                     "-XX:ActiveProcessorCount=1",
                     "-Xmx1g",
-                    "-Djunit.jupiter.execution.parallel.enabled=false",
                     "-Djava.io.tmpdir=" + temporary,
                     "--enable-native-access=ALL-UNNAMED"));
             command.addAll(properties);

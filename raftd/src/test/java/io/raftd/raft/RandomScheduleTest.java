@@ -2,6 +2,7 @@ package io.raftd.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.fixture.Sample;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReadLease;
 import io.raftd.raft.model.ReplicaId;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,8 +30,9 @@ class RandomScheduleTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 5})
+    @Tag(Sample.TAG)
     void staysSafeUnderFaultsAndRecovers(int size) {
-        for (int seed = 0; seed < 50; seed++) {
+        for (int seed = 0; seed < Sample.of(5, 50); seed++) {
             try {
                 new Run(size, seed).run();
             } catch (RuntimeException | AssertionError e) {

@@ -77,6 +77,7 @@ class FaultTest {
     /** {@code -Dsim.heavy=N} runs N seeds. */
     @Case("S53")
     @Test
+    @Tag("slow")
     void largeReadsDeletionsAndCrowdsStayWithinTheirBounds() {
         List<HeavyClients> runs = LongStream.rangeClosed(1, Integer.getInteger("sim.heavy", 1))
                 .mapToObj(FaultTest::runHeavyClients)
@@ -100,6 +101,7 @@ class FaultTest {
 
     /** Each kind of fault has its own random number generator. */
     @Test
+    @Tag("slow")
     void faultTimesDoNotDependOnOtherFaults() {
         assertThat(occurrences(EnumSet.of(Fault.TRANSFER)))
                 .isNotEmpty()

@@ -107,6 +107,7 @@ class PriorityScenarioTest {
     @Case("S34/priority")
     @ParameterizedTest
     @ValueSource(ints = {0, 50})
+    @Tag("slow")
     void aPreferredNodeThatKeepsCrashingIsHandedLeadershipEverMoreRarely(int others) {
         SimNode flapping = cluster.followers().get(0);
         cluster.nodes().forEach(node -> node.prioritize(node == flapping ? 100 : others));

@@ -17,6 +17,7 @@ import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.raft.model.Message.AppendReply;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -151,6 +152,7 @@ class SessionScenarioTest {
     @Case("S37")
     @ParameterizedTest
     @ValueSource(ints = {-1, 1})
+    @Tag("slow")
     void clockOfNewLeaderDoesNotAffectSessionExpiry(int hoursAhead) {
         SimNode off = cluster.followers().get(0);
         shiftClock(off, hoursAhead);

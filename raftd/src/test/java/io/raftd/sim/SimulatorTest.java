@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.EnumSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -101,6 +102,7 @@ class SimulatorTest {
      * preceding entry on a disk or on the network.
      */
     @Test
+    @Tag("slow")
     void leaderMaySendEntryWithUnseenPredecessor() {
         new Simulator(SimPlan.random(1042788638874047716L).withCoordination(false)).runPlan();
     }

@@ -8,6 +8,7 @@ import static io.raftd.storage.TestRecords.last;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
+import io.raftd.fixture.Sample;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.Write;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -220,13 +222,14 @@ class CrashTest {
 
     @Case("S40")
     @Test
+    @Tag(Sample.TAG)
     void everyAcknowledgedWriteSurvivesACrashAtAnyChange() {
         int n = 1;
         for (Scenario scenario = crashed(n); scenario != null; scenario = crashed(++n)) {
             String when = "change " + n;
             check(scenario.files.killed(), scenario, when + ", killed");
             check(scenario.files.powerLost(), scenario, when + ", power lost");
-            for (int seed = 0; seed < POWER_LOSSES; seed++) {
+            for (int seed = 0; seed < Sample.of(1, POWER_LOSSES); seed++) {
                 check(
                         scenario.files.powerLost(new Random(seed)),
                         scenario,

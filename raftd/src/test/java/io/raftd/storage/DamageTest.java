@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.raftd.acceptance.Case;
+import io.raftd.fixture.Sample;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.node.port.StorageFailure.Kind;
 import io.raftd.raft.model.Entry;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,6 +33,7 @@ import org.junit.jupiter.api.Test;
  * ({@link FsyncMark}). Each marker proves that all earlier bytes were fsynced. An invalid record
  * before a marker is therefore damage, not a torn write.
  */
+@Tag(Sample.TAG)
 class DamageTest {
     private final TestDirectory d = new TestDirectory();
     private String middle = "";
@@ -51,7 +54,7 @@ class DamageTest {
     }
 
     private void refusedAtEveryByte(String file, int from, int to, int step) {
-        for (int at = from; at < to; at += step) {
+        for (int at = from; at < to; at += step * Sample.of(7, 1)) {
             int offset = at;
             StorageFailure failure = refused(
                     changed(image -> image.bytes(file)[offset] ^= (byte) (1 << offset % 8)));
@@ -196,7 +199,7 @@ class DamageTest {
                 assertThat(open(image.powerLost()).notes()).isEmpty();
             }
         }
-        for (int i = 0; i < HardStateFile.COPY; i += 7) {
+        for (int i = 0; i < HardStateFile.COPY; i += Sample.of(71, 7)) {
             int at = i;
             StorageFailure refused = refused(changed(f -> {
                 f.bytes(HardStateFile.NAME)[at] ^= 1;

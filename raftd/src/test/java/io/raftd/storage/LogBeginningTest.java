@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.raftd.acceptance.Case;
+import io.raftd.fixture.Sample;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.node.port.StorageFailure.Kind;
 import io.raftd.raft.model.Entry;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -295,13 +297,14 @@ class LogBeginningTest {
 
     @Case("S38")
     @Test
+    @Tag(Sample.TAG)
     void detectsBitFlipInOldestHeaderOfCompactedLog() {
         PeerSnapshot taken = PeerSnapshot.after(entry(9));
         CrashableFiles compacted = changed(image -> {
             put(image, taken);
             remove(image, 1, 4);
         });
-        for (int at = 0; at < SegmentHeader.BYTES + 200; at++) {
+        for (int at = 0; at < SegmentHeader.BYTES + 200; at += Sample.of(7, 1)) {
             CrashableFiles image = compacted.powerLost();
             image.bytes(SEVENTH)[at] ^= 1;
             assertThat(refused(image).kind()).as("offset %d", at).isEqualTo(Kind.CORRUPT);

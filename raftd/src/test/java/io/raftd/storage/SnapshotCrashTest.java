@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftd.acceptance.Case;
+import io.raftd.fixture.Sample;
 import io.raftd.node.port.Archive;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Entry;
@@ -442,13 +443,15 @@ class SnapshotCrashTest {
 
     @Case("S25")
     @Test
+    @Tag(Sample.TAG)
     void aCrashAtAnyChangeLeavesTheOldStateOrTheNew() throws IOException {
+        int stride = Sample.of(5, 1);
         int n = 1;
-        for (Scenario scenario = crashed(n); scenario != null; scenario = crashed(++n)) {
+        for (Scenario scenario = crashed(n); scenario != null; scenario = crashed(n += stride)) {
             String when = "change " + n;
             check(scenario.files.killed(), scenario, when + ", killed");
             check(scenario.files.powerLost(), scenario, when + ", power lost");
-            for (int seed = 0; seed < POWER_LOSSES; seed++) {
+            for (int seed = 0; seed < Sample.of(1, POWER_LOSSES); seed++) {
                 check(
                         scenario.files.powerLost(new Random(seed)),
                         scenario,

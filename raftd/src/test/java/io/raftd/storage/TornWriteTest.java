@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftd.acceptance.Case;
+import io.raftd.fixture.Sample;
 import io.raftd.node.port.StorageFailure.Kind;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -56,12 +58,13 @@ class TornWriteTest {
 
     @Case("S38")
     @Test
+    @Tag(Sample.TAG)
     void recoversFromWriteTornAtAnyByte() {
         for (boolean idleBefore : new boolean[] {false, true}) {
             TestDirectory d = torn(idleBefore);
             int written = d.files.unsynced();
             int mark = idleBefore ? 0 : FsyncMark.BYTES;
-            for (int bytes = 0; bytes <= written; bytes++) {
+            for (int bytes = 0; bytes <= written; bytes += Sample.of(13, 1)) {
                 int whole = Math.max(0, bytes - mark) / (Entry.HEADER + 400);
                 Opened opened = open(d.files.powerLostAfter(bytes));
                 assertThat(all(opened))
@@ -110,12 +113,13 @@ class TornWriteTest {
      */
     @Case("S38")
     @Test
+    @Tag(Sample.TAG)
     void recoversFromPartlyZeroedSector() {
         TestDirectory d = torn(false);
         CrashableFiles whole = d.files.killed();
         int from = d.position(d.newest(), d.log.get(5)) - FsyncMark.BYTES;
         int end = d.position(d.newest(), d.log.get(9)) + d.log.get(9).length();
-        for (int at = from; at < end; at++) {
+        for (int at = from; at < end; at += Sample.of(13, 1)) {
             CrashableFiles image = whole.killed();
             int sectorEnd = at / SECTOR * SECTOR + SECTOR;
             Arrays.fill(image.bytes(d.newest()), at, sectorEnd, (byte) 0);
@@ -125,12 +129,13 @@ class TornWriteTest {
 
     @Case("S38")
     @Test
+    @Tag(Sample.TAG)
     void recoversFromBitFlipInUnsyncedBatch() {
         TestDirectory d = torn(false);
         CrashableFiles whole = d.files.killed();
         int from = d.position(d.newest(), d.log.get(5)) - FsyncMark.BYTES;
         int end = d.position(d.newest(), d.log.get(9)) + d.log.get(9).length();
-        for (int at = from; at < end; at++) {
+        for (int at = from; at < end; at += Sample.of(13, 1)) {
             CrashableFiles image = whole.killed();
             image.bytes(d.newest())[at] ^= 0x10;
             checkPrefix(d, image, 5, "offset " + at);

@@ -109,6 +109,7 @@ final class EchoServer implements RpcApi, AutoCloseable {
 
     Socket socket() throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        socket.setTcpNoDelay(true);
         socket.setSoTimeout((int) BOUND.toMillis());
         return socket;
     }

@@ -3,6 +3,7 @@ package io.raftd.kv.tree;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.fixture.Sample;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Command;
 import java.util.ArrayList;
@@ -12,9 +13,11 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the packed tree, and copies of it, with a sorted map. */
 class KeyTreeTest {
@@ -39,7 +42,8 @@ class KeyTreeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @MethodSource("seeds")
+    @Tag(Sample.TAG)
     void agreesWithSortedMapWhileItGrowsAndShrinks(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         KeyTree tree = new KeyTree();
@@ -124,5 +128,9 @@ class KeyTreeTest {
             later.unpin();
         }
         assertThat(pinned.retainedBytes()).isBetween(100_000L, 101_000L);
+    }
+
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Sample.of(1, 3));
     }
 }

@@ -79,8 +79,8 @@ record Reproduction(SimPlan drawn, SimPlan plan, Violation violation) {
         String faults = plan.faults().equals(drawn.faults())
                 ? ""
                 : " -Dsim.faults=" + plan.faults().stream().map(Fault::name).collect(joining(","));
-        return "mvn test -DskipChecks -Dtest=SimulationTest#invariantsHoldUnderFaults"
-                + " -Dsim.seed=" + plan.seed() + faults;
+        return "mvn test -Dtest=SimulationTest#invariantsHoldUnderFaults -Dsim.seed=" + plan.seed()
+                + faults;
     }
 
     AssertionError write() {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +65,7 @@ class ReproductionTest {
     }
 
     @Test
+    @Tag("slow")
     void passingRunReturnsNoViolation() {
         assertThat(Reproduction.simulate(SimPlan.random(1))).isNull();
     }

@@ -20,7 +20,7 @@ class SimulationTest {
     static final int SECONDS = 110;
 
     private static final int FIXED = 100;
-    private static final int QUICK = 15;
+    private static final int QUICK = 3;
 
     @Test
     void invariantsHoldUnderFaults() {

@@ -7,8 +7,8 @@
  *   -Dsim.faults=A,B           with sim.seed: inject only these faults
  *   -Dsim.seconds=S            run random seeds for S seconds (default {@value
  *                              io.raftd.sim.campaign.SimulationTest#SECONDS})
- *   -Psim-gate                 do the runs that every release must pass
- *   -Psim-soak -Dsim.hours=N   run random seeds for N hours
+ *   -Dsuite=gate               do the runs that every release must pass
+ *   -Dsuite=soak -Dsim.hours=N run random seeds for N hours
  * </pre>
  */
 @NullMarked
