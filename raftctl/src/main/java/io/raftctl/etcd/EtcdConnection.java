@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.raftctl.cli.Failure;
 import io.raftd.client.ClientOptions;
-import io.raftd.etcd.grpc.GrpcClient;
+import io.raftd.etcd.client.GrpcClient;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.wire.AuthenticateRequest;
 import io.raftd.etcd.wire.AuthenticateResponse;

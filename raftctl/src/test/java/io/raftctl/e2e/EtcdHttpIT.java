@@ -9,9 +9,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.tls.ExternalTool;
-import io.raftd.etcd.grpc.GrpcClient;
+import io.raftd.etcd.client.GrpcClient;
+import io.raftd.etcd.client.GrpcStream;
 import io.raftd.etcd.grpc.GrpcException;
-import io.raftd.etcd.grpc.GrpcStream;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.wire.HealthCheckRequest;
 import io.raftd.etcd.wire.HealthCheckResponse;

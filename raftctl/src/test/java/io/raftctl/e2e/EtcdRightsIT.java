@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.raftd.etcd.grpc.GrpcClient;
+import io.raftd.etcd.client.GrpcClient;
 import io.raftd.etcd.wire.CompactionRequest;
 import io.raftd.etcd.wire.LeaderRequest;
 import io.raftd.etcd.wire.LeaseGrantRequest;

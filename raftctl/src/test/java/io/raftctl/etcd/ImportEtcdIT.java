@@ -10,7 +10,7 @@ import io.raftctl.e2e.Launchers;
 import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.playground.LoopbackPorts;
-import io.raftd.etcd.grpc.GrpcClient;
+import io.raftd.etcd.client.GrpcClient;
 import io.raftd.etcd.wire.KeyValuePair;
 import io.raftd.etcd.wire.LeaseGrantRequest;
 import io.raftd.etcd.wire.LeaseGrantResponse;

@@ -4,9 +4,9 @@ import static io.raftctl.e2e.ProcessCluster.BOUND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.raftd.etcd.grpc.GrpcClient;
+import io.raftd.etcd.client.GrpcClient;
+import io.raftd.etcd.client.GrpcStream;
 import io.raftd.etcd.grpc.GrpcException;
-import io.raftd.etcd.grpc.GrpcStream;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.wire.WatchCreateRequest;
 import io.raftd.etcd.wire.WatchEvent;

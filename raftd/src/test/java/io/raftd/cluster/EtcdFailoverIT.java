@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.raftd.etcd.grpc.GrpcStream;
+import io.raftd.etcd.client.GrpcStream;
 import io.raftd.etcd.wire.PutRequest;
 import io.raftd.etcd.wire.PutResponse;
 import io.raftd.etcd.wire.WatchCreateRequest;

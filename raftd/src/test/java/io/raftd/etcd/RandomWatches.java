@@ -3,8 +3,8 @@ package io.raftd.etcd;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.etcd.client.GrpcStream;
 import io.raftd.etcd.grpc.GrpcException;
-import io.raftd.etcd.grpc.GrpcStream;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.wire.WatchCancelRequest;
 import io.raftd.etcd.wire.WatchCreateRequest;

@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
-import io.raftd.etcd.grpc.GrpcStream;
+import io.raftd.etcd.client.GrpcStream;
 import io.raftd.etcd.wire.AuthenticateRequest;
 import io.raftd.etcd.wire.AuthenticateResponse;
 import io.raftd.etcd.wire.CampaignRequest;

@@ -1,7 +1,4 @@
-/**
- * The HTTP/2 and gRPC code that both servers and clients need. This package also has a small gRPC
- * client.
- */
+/** gRPC's messages, statuses and timeouts, as both a server and a client need them. */
 @NullMarked
 package io.raftd.etcd.grpc;
 

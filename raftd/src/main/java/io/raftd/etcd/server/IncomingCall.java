@@ -1,0 +1,524 @@
+package io.raftd.etcd.server;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.protobuf.Message;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.raftd.budget.RequestFields;
+import io.raftd.etcd.grpc.GrpcException;
+import io.raftd.etcd.grpc.GrpcFormat;
+import io.raftd.etcd.http2.InputBuffer;
+import io.raftd.etcd.http2.OutputQueue;
+import io.raftd.etcd.rpc.LargeMessage;
+import io.raftd.etcd.rpc.RpcCall;
+import io.raftd.etcd.rpc.RpcCode;
+import io.raftd.etcd.rpc.RpcListener;
+import io.raftd.etcd.rpc.RpcMethod;
+import io.raftd.etcd.rpc.RpcService;
+import io.raftd.etcd.rpc.RpcStatus;
+import io.raftd.etcd.rpc.SharedElements;
+import io.raftd.work.Job;
+import io.raftd.work.Quota;
+import io.raftd.work.Scheduler;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The base class for a call that this node serves, over gRPC or as JSON. It passes the call's
+ * requests to a service, and enforces the deadline and the memory limits.
+ *
+ * <p>A call is open until it has a final status. The call keeps its memory until its output has
+ * been written or dropped. The call is then released.
+ */
+abstract class IncomingCall implements RpcCall {
+    private static final RpcStatus LATE =
+            new RpcStatus(RpcCode.DEADLINE_EXCEEDED, "context deadline exceeded");
+
+    /**
+     * The status of a call whose response is dropped for lack of memory. The call may be a write
+     * that has taken effect, so this status must not say that the request was refused.
+     */
+    private static final RpcStatus UNREAD = new RpcStatus(
+            RpcCode.UNAVAILABLE, "raftd: too many answers are waiting for clients to read them");
+
+    /** A client counts as stalled unless it regularly sends or reads at least this many bytes. */
+    private static final int PROGRESS_BYTES = 64 << 10;
+
+    private static final int NO_ROOM_WANTED = -1;
+
+    final RpcConnection connection;
+    final OutputQueue output = new OutputQueue(this::outputChanged);
+
+    private final InputBuffer input = new InputBuffer();
+    private final long startedAt = System.nanoTime();
+    private @Nullable RpcMethod method;
+
+    /** The service's listener, or null if the service gets no more events. */
+    private @Nullable RpcListener listener;
+
+    /** The large response that is being sent, or null. */
+    private @Nullable Transfer transfer;
+
+    private long timeoutMillis;
+    private long reserved;
+    private int holds;
+    private boolean released;
+    private long progressAt;
+    private long transferred;
+    private int roomWanted = NO_ROOM_WANTED;
+    private boolean open = true;
+    private boolean paused;
+
+    /** Whether requests wait for a slice of the connection's lane. */
+    private boolean awaitsSlice;
+
+    private boolean inputEnded;
+    private boolean expectsInput;
+
+    /** The number of fields in the request that {@link #decode} has returned last. */
+    int fields;
+
+    IncomingCall(RpcConnection connection) {
+        this.connection = connection;
+        progressAt = connection.server.clock.advance(startedAt);
+        connection.calls.add(this);
+    }
+
+    /** Reads the next request, or returns null if it is incomplete. */
+    abstract @Nullable Message decode(ByteBuf in) throws GrpcException;
+
+    /**
+     * Handles input that ends too early: in the middle of a request, or before the only request of
+     * a call. Returns a request to use instead, or throws.
+     */
+    Message missingRequest(boolean partial) throws GrpcException {
+        throw new GrpcException(RpcCode.INTERNAL, "unexpected EOF");
+    }
+
+    /** Lets the client send more. */
+    void readMore() {}
+
+    abstract void writeResponse(Message response);
+
+    abstract PieceEncoder encoder(LargeMessage response);
+
+    abstract void writeStatus(RpcStatus status);
+
+    /** Ends the call in the middle of a response, so that the client cannot take it for whole. */
+    void cutOff(RpcStatus status) {
+        connection.channel.close();
+    }
+
+    /** Passes the call to a service. {@code timeout} is the header {@code grpc-timeout}. */
+    final void start(
+            RpcService service, RpcMethod called, @Nullable CharSequence timeout, int headerBytes) {
+        method = called;
+        try {
+            timeoutMillis = GrpcFormat.timeoutMillis(timeout);
+        } catch (GrpcException e) {
+            close(e.status());
+        }
+        if (reserve(CallBudget.CALL_BYTES + headerBytes)) {
+            expectsInput = true;
+            RpcListener started = service.start(this);
+            listener = open ? started : null;
+        }
+    }
+
+    /** Delivers the complete requests in the input, and keeps the rest. */
+    final void receive(ByteBuf data, boolean last) {
+        inputEnded |= last;
+        receive(data, new Quota(0));
+    }
+
+    private void receive(ByteBuf data, Quota quota) {
+        if (!open || !expectsInput) {
+            return;
+        }
+        transferred += data.readableBytes();
+        free(input.capacity());
+        ByteBuf in = input.with(data);
+        try {
+            deliver(in, quota);
+        } catch (GrpcException e) {
+            abort(e.status());
+        }
+        if (!open || !expectsInput) {
+            input.clear();
+            return;
+        }
+        input.keep(in);
+        if (!reserve(input.capacity())) {
+            return;
+        }
+        if (holdsInput()) {
+            connection.waiting.add(this);
+        } else {
+            readMore();
+        }
+    }
+
+    private void deliver(ByteBuf in, Quota quota) throws GrpcException {
+        while (open && expectsInput && !holdsInput()) {
+            RpcListener receiver = requireNonNull(listener);
+            int available = in.readableBytes();
+            if (available > 0 && receiver.requestWork() > 0 && quota.isUsedUp()) {
+                awaitSlice();
+                return;
+            }
+            Message request = decode(in);
+            if (request == null) {
+                if (!inputEnded) {
+                    return;
+                }
+                if (isBidirectional() && !in.isReadable()) {
+                    expectsInput = false;
+                    receiver.onHalfClose();
+                    return;
+                }
+                request = missingRequest(in.isReadable());
+            }
+            expectsInput = isBidirectional();
+            if (expectsInput
+                    || reserve(
+                            available - in.readableBytes() + fields * RequestFields.FIELD_BYTES)) {
+                quota.spend(receiver.requestWork());
+                receiver.onRequest(request);
+            }
+        }
+    }
+
+    private void awaitSlice() {
+        awaitsSlice = true;
+        submit(quota -> {
+            awaitsSlice = false;
+            receive(Unpooled.EMPTY_BUFFER, quota);
+            return false;
+        });
+    }
+
+    /**
+     * Returns whether further requests must be held back. This is the case if the service has
+     * paused the input, if the requests wait for a slice, or if the client has too many unread
+     * responses.
+     */
+    final boolean holdsInput() {
+        return open
+                && expectsInput
+                && isBidirectional()
+                && (paused
+                        || awaitsSlice
+                        || transfer != null
+                        || !connection.account.hasRoom(output.bytes() / 2, 0));
+    }
+
+    private boolean isBidirectional() {
+        return method().kind() == RpcMethod.Kind.BIDIRECTIONAL;
+    }
+
+    final boolean awaitsAnswer() {
+        return open && !expectsInput && method != null && method.kind() == RpcMethod.Kind.UNARY;
+    }
+
+    /**
+     * Reserves memory until the call is released. Fails the call if the memory is not available.
+     * Returns whether the call is still open.
+     */
+    final boolean reserve(int bytes) {
+        if (open && (bytes == 0 || connection.account.requests.take(bytes))) {
+            reserved += bytes;
+        } else {
+            abort(RpcStatus.BUSY.because(connection.account.requests.refusal()));
+        }
+        return open;
+    }
+
+    private void free(long bytes) {
+        connection.account.requests.release(bytes);
+        reserved -= bytes;
+    }
+
+    @Override
+    public final Runnable holdMemory() {
+        holds++;
+        return () -> {
+            holds--;
+            freeIfDone();
+        };
+    }
+
+    private void freeIfDone() {
+        if (released && holds == 0) {
+            free(reserved);
+        }
+    }
+
+    static void checkFields(int count) throws GrpcException {
+        if (count > RequestFields.MAX_FIELDS) {
+            throw new GrpcException(RpcCode.INVALID_ARGUMENT, "etcdserver: request is too large");
+        }
+    }
+
+    private void outputChanged(long bytes) {
+        connection.account.addUnread(bytes);
+        transferred += Math.max(0, -bytes);
+    }
+
+    /**
+     * Delivers the requests that were held back, and tells the service if there is room for its
+     * next response. If either step is not possible yet, the call keeps waiting.
+     */
+    final void resume() {
+        if (transfer != null) {
+            transfer.resume();
+        }
+        receive(Unpooled.EMPTY_BUFFER, false);
+        if (roomWanted != NO_ROOM_WANTED && hasRoom(roomWanted)) {
+            roomWanted = NO_ROOM_WANTED;
+            requireNonNull(listener).onRoom();
+        }
+    }
+
+    /**
+     * Ends the call if its deadline has passed. Also ends a stalled call if the node is short of
+     * memory, or if the request has been stalled for too long.
+     */
+    final void sweep(long now, long running) {
+        if (timeoutMillis > 0 && TimeUnit.NANOSECONDS.toMillis(now - startedAt) >= timeoutMillis) {
+            abort(LATE);
+        }
+        boolean unfinished = open
+                && expectsInput
+                && !paused
+                && !awaitsSlice
+                && (input.capacity() > 0 || !isBidirectional());
+        if (transferred >= PROGRESS_BYTES || !unfinished && output.isEmpty()) {
+            transferred = 0;
+            progressAt = running;
+        }
+        long stalled = running - progressAt;
+        CallBudget budget = connection.server.budget;
+        if (stalled <= RpcConnection.SHORT_STALL_NS) {
+            return;
+        }
+        if (output.isEmpty()) {
+            if (stalled > RpcConnection.STALL_NS) {
+                abort(tooSlow(RpcConnection.STALL_NS, ""));
+            } else if (budget.isShortForRequests()) {
+                abort(tooSlow(
+                        RpcConnection.SHORT_STALL_NS,
+                        ", while half of the memory for requests is in use"));
+            }
+        } else if (budget.isShortForResponses() || budget.isShortForRequests()) {
+            // Close the whole connection. All clients resume their watches after a disconnect, but
+            // some do not resume after a stream is reset.
+            release();
+            connection.channel.close();
+        }
+    }
+
+    private static RpcStatus tooSlow(long limitNanos, String condition) {
+        return new RpcStatus(
+                RpcCode.UNAVAILABLE,
+                "raftd: the request arrives too slowly: under " + (PROGRESS_BYTES >> 10)
+                        + " KiB in " + TimeUnit.NANOSECONDS.toSeconds(limitNanos) + " s" + condition
+                        + "; next: send it again");
+    }
+
+    /** Ends the call on behalf of the transport, and tells the service. */
+    final void abort(RpcStatus status) {
+        if (open) {
+            boolean cut = isWithinResponse();
+            cancel();
+            finish(status, cut);
+        }
+    }
+
+    /** Frees the call's memory, and cancels the call if it is still open. */
+    final void release() {
+        cancel();
+        output.clear();
+        released = true;
+        freeIfDone();
+        connection.calls.remove(this);
+    }
+
+    private void cancel() {
+        RpcListener cancelled = listener;
+        end();
+        if (cancelled != null) {
+            cancelled.onCancel();
+        }
+    }
+
+    private void end() {
+        open = false;
+        listener = null;
+        input.clear();
+        if (transfer != null) {
+            transfer.end();
+        }
+    }
+
+    private boolean isWithinResponse() {
+        return transfer != null && transfer.encoder.hasBegun();
+    }
+
+    private void finish(RpcStatus status, boolean cut) {
+        if (cut) {
+            cutOff(status);
+        } else {
+            writeStatus(status);
+        }
+    }
+
+    @Override
+    public final RpcMethod method() {
+        return requireNonNull(method);
+    }
+
+    @Override
+    public final long timeoutMillis() {
+        return timeoutMillis;
+    }
+
+    @Override
+    public final boolean isOpen() {
+        return open;
+    }
+
+    @Override
+    public final boolean hasRoom(int bytes) {
+        if (open && (transfer != null || !connection.account.hasRoom(output.bytes(), bytes))) {
+            roomWanted = Math.max(0, bytes);
+            connection.waiting.add(this);
+            return false;
+        }
+        return open;
+    }
+
+    @Override
+    public final void send(Message response) {
+        if (maySend(response.getSerializedSize())) {
+            writeResponse(response);
+        }
+    }
+
+    @Override
+    public final void send(Message head, int field, SharedElements elements) {
+        if (maySend(head.getSerializedSize())) {
+            try {
+                encoder(LargeMessage.of(head, field, List.of(elements)))
+                        .encode(new Quota(Long.MAX_VALUE));
+            } catch (GrpcException e) {
+                abortFromService(e.status());
+            }
+        }
+    }
+
+    @Override
+    public final void send(LargeMessage response, Runnable ended) {
+        checkNoTransfer();
+        if (open) {
+            transfer = new Transfer(encoder(response), ended);
+            transfer.resume();
+        } else {
+            ended.run();
+        }
+    }
+
+    private void checkNoTransfer() {
+        if (transfer != null) {
+            throw new IllegalStateException("a response of " + method().path() + " is under way");
+        }
+    }
+
+    private boolean maySend(int bytes) {
+        checkNoTransfer();
+        if (open && !connection.account.accepts(output.bytes(), bytes)) {
+            abortFromService(UNREAD);
+        }
+        return open;
+    }
+
+    @Override
+    public final void submit(Job job) {
+        connection.submit(job);
+    }
+
+    /** Ends the call now, but tells the service only after the service's method has returned. */
+    private void abortFromService(RpcStatus status) {
+        open = false;
+        writeStatus(status);
+        connection.channel.eventLoop().execute(this::cancel);
+    }
+
+    @Override
+    public final void pauseInput(boolean pause) {
+        if (paused && !pause) {
+            connection.requestFlush();
+        }
+        paused = pause;
+    }
+
+    @Override
+    public final void close(RpcStatus status) {
+        boolean wasOpen = open;
+        boolean cut = isWithinResponse();
+        end();
+        if (wasOpen) {
+            finish(status, cut);
+        }
+    }
+
+    /** Encodes a large response whenever the call's output has room. */
+    private final class Transfer implements Job {
+        private final PieceEncoder encoder;
+        private final Runnable ended;
+        private boolean submitted;
+
+        Transfer(PieceEncoder encoder, Runnable ended) {
+            this.encoder = encoder;
+            this.ended = ended;
+        }
+
+        void resume() {
+            if (!submitted && mayContinue()) {
+                submitted = true;
+                submit(this);
+            }
+        }
+
+        private boolean mayContinue() {
+            boolean room = connection.account.hasRoom(output.bytes(), Scheduler.SLICE);
+            if (!room) {
+                connection.waiting.add(IncomingCall.this);
+            }
+            return room;
+        }
+
+        @Override
+        public boolean run(Quota quota) {
+            submitted = transfer == this && mayContinue();
+            try {
+                if (submitted && encoder.encode(quota)) {
+                    end();
+                }
+            } catch (GrpcException e) {
+                abort(e.status());
+            } catch (LargeMessage.Lost e) {
+                abort(e.status());
+            }
+            return submitted && transfer == this;
+        }
+
+        void end() {
+            if (transfer == this) {
+                transfer = null;
+                ended.run();
+            }
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.raftd.etcd.server;
+
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.netty.util.AsciiString;
+import io.netty.util.concurrent.Future;
+import io.raftd.budget.Pool;
+import io.raftd.etcd.rpc.RpcApi;
+import io.raftd.etcd.rpc.RpcCode;
+import io.raftd.etcd.rpc.RpcMethod;
+import io.raftd.etcd.rpc.RpcService;
+import io.raftd.etcd.rpc.RpcStatus;
+import io.raftd.security.Caller;
+import io.raftd.work.Job;
+import io.raftd.work.Lane;
+import io.raftd.work.Quota;
+import io.raftd.work.RunningClock;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The server for a node's etcd-compatible API. It tracks the gRPC and JSON connections, checks
+ * their timeouts, and closes the connections at shutdown.
+ */
+final class RpcServer {
+    private static final long SWEEP_MS = 50;
+    private static final RpcStatus STOPPED =
+            new RpcStatus(RpcCode.UNAVAILABLE, "etcdserver: server stopped");
+
+    final RpcApi api;
+    final CallBudget budget;
+    final RunningClock clock = new RunningClock(System.nanoTime());
+    final Map<AsciiString, RpcMethod> grpcMethods = new HashMap<>();
+    final Map<String, RpcMethod> jsonMethods = new HashMap<>();
+
+    /** The service for the node's own health checks. */
+    final RpcService ownService;
+
+    private final EventLoop loop;
+    private final Set<RpcConnection> connections = new LinkedHashSet<>();
+    private final Lane lane;
+    private @Nullable Future<?> sweeping;
+    private Iterator<RpcConnection> unswept = Collections.emptyIterator();
+
+    /** Creates a server. Unread responses may use as much memory as requests, up to 64 MiB. */
+    RpcServer(EventLoop loop, RpcApi api, Pool requests) {
+        this.loop = loop;
+        this.api = api;
+        lane = api.scheduler().lane();
+        ownService = api.connect(Caller.ANYONE);
+        budget = new CallBudget(requests);
+        for (RpcMethod method : api.methods()) {
+            grpcMethods.put(AsciiString.of(method.path()), method);
+            method.jsonPaths().forEach(path -> jsonMethods.put(path, method));
+        }
+    }
+
+    /** Adds the handlers for gRPC or for JSON to the end of a channel's pipeline. */
+    void serve(Channel channel, Caller caller, boolean http2) {
+        RpcConnection connection = http2
+                ? new Http2Connection(this, channel, caller)
+                : new JsonConnection(this, channel, caller);
+        connections.add(connection);
+        channel.pipeline().addLast(connection.decoder(), connection);
+        if (sweeping == null) {
+            sweeping = loop.scheduleWithFixedDelay(
+                    this::beginSweep, SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    void drain() {
+        List.copyOf(connections).forEach(RpcConnection::drain);
+    }
+
+    boolean isBusy() {
+        return connections.stream().anyMatch(RpcConnection::isBusy);
+    }
+
+    void close() {
+        drain();
+        List.copyOf(connections).forEach(connection -> connection.close(STOPPED));
+    }
+
+    private void beginSweep() {
+        long now = System.nanoTime();
+        clock.advance(now);
+        if (!unswept.hasNext()) {
+            lane.submit(sweep(now));
+        }
+    }
+
+    /** Returns a job that checks the timeouts of all connections and their calls. */
+    Job sweep(long now) {
+        Iterator<RpcConnection> rest = List.copyOf(connections).iterator();
+        unswept = rest;
+        long running = clock.at(now);
+        return quota -> {
+            while (rest.hasNext() && !quota.isUsedUp()) {
+                RpcConnection connection = rest.next();
+                quota.spend(Quota.KEY * (1L + connection.calls.size()));
+                connection.sweep(now, running);
+            }
+            return rest.hasNext();
+        };
+    }
+
+    void closed(RpcConnection connection) {
+        connections.remove(connection);
+        if (connections.isEmpty() && sweeping != null) {
+            sweeping.cancel(false);
+            sweeping = null;
+        }
+    }
+}

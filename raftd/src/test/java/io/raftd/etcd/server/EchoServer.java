@@ -1,0 +1,279 @@
+package io.raftd.etcd.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.raftd.budget.Pool;
+import io.raftd.etcd.client.GrpcClient;
+import io.raftd.etcd.rpc.LargeMessage;
+import io.raftd.etcd.rpc.RpcApi;
+import io.raftd.etcd.rpc.RpcCall;
+import io.raftd.etcd.rpc.RpcCode;
+import io.raftd.etcd.rpc.RpcListener;
+import io.raftd.etcd.rpc.RpcMethod;
+import io.raftd.etcd.rpc.RpcService;
+import io.raftd.etcd.rpc.RpcStatus;
+import io.raftd.etcd.wire.KeyValuePair;
+import io.raftd.etcd.wire.PutRequest;
+import io.raftd.etcd.wire.RangeResponse;
+import io.raftd.protocol.Endpoint;
+import io.raftd.security.Caller;
+import io.raftd.transport.accept.ProtocolDetector;
+import io.raftd.work.Quota;
+import io.raftd.work.Scheduler;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * A test server that serves a few RPC methods on a real socket, with a small memory limit. Every
+ * message has the type of a put request. {@code Echo} and {@code Chat} send their requests back.
+ * {@code Hold} never answers. {@code Fail} returns an error whose message is the request's key.
+ * {@code Flood} sends its request back repeatedly, until there is no room for more responses.
+ * {@code List} and {@code Lists} answer with one large range, which has the request's value as
+ * often as its lease says. {@code Toil} sends its requests back, each at the cost of a slice.
+ */
+final class EchoServer implements RpcApi, AutoCloseable {
+    static final int MEMORY = 8 << 20;
+    static final int MAX_REQUEST_BYTES = 2 << 20;
+    static final Duration BOUND = Duration.ofSeconds(30);
+
+    final AtomicInteger received = new AtomicInteger();
+    final AtomicInteger cancelled = new AtomicInteger();
+
+    /** The most requests that one turn of the scheduler has delivered. */
+    final AtomicInteger mostInATurn = new AtomicInteger();
+
+    final RpcServer rpc;
+    final int port;
+
+    /** Whether the server gets its input one byte at a time. */
+    volatile boolean cutting;
+
+    private final EventLoopGroup group =
+            new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    private final Scheduler scheduler = new Scheduler(this::requestTurn);
+    private final Channel listener;
+
+    EchoServer() {
+        rpc = new RpcServer(group.next(), this, Pool.ofBytes("requests", MEMORY));
+        listener = new ServerBootstrap()
+                .group(group)
+                .channel(NioServerSocketChannel.class)
+                .childOption(ChannelOption.SO_SNDBUF, 128 << 10)
+                .childHandler(new ChannelInitializer<Channel>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        channel.pipeline()
+                                .addLast(
+                                        new Cutter(),
+                                        new ProtocolDetector(
+                                                null, true, rpc::serve, (any, who) -> null));
+                    }
+                })
+                .bind("127.0.0.1", 0)
+                .syncUninterruptibly()
+                .channel();
+        port = ((InetSocketAddress) listener.localAddress()).getPort();
+    }
+
+    static PutRequest message(int bytes) {
+        byte[] value = new byte[bytes];
+        new Random(bytes).nextBytes(value);
+        return PutRequest.newBuilder().setValue(ByteString.copyFrom(value)).build();
+    }
+
+    GrpcClient client() throws IOException, InterruptedException {
+        return GrpcClient.connect(Endpoint.parse("127.0.0.1:" + port), null, BOUND);
+    }
+
+    Socket socket() throws IOException {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        socket.setTcpNoDelay(true);
+        socket.setSoTimeout((int) BOUND.toMillis());
+        return socket;
+    }
+
+    long used() {
+        return group.submit(rpc.budget::used).syncUninterruptibly().getNow();
+    }
+
+    void onLoop(Runnable task) {
+        group.submit(task).syncUninterruptibly();
+    }
+
+    /**
+     * Runs the server's timeout check twice: for the current time, and for a time {@code seconds}
+     * later.
+     */
+    void skip(int seconds) {
+        onLoop(() -> {
+            rpc.sweep(System.nanoTime()).run(new Quota(Long.MAX_VALUE));
+            rpc.sweep(System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds))
+                    .run(new Quota(Long.MAX_VALUE));
+        });
+    }
+
+    /** Runs the timeout check as if the server had stood still for {@code seconds}. */
+    void pause(int seconds) {
+        onLoop(() -> {
+            long resumed = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+            rpc.clock.advance(resumed);
+            rpc.sweep(resumed).run(new Quota(Long.MAX_VALUE));
+        });
+    }
+
+    private void requestTurn() {
+        if (!group.isShuttingDown()) {
+            group.schedule(this::turn, 0, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void turn() {
+        int before = received.get();
+        scheduler.runTurn();
+        mostInATurn.accumulateAndGet(received.get() - before, Math::max);
+        if (scheduler.hasWork()) {
+            requestTurn();
+        }
+    }
+
+    @Override
+    public Scheduler scheduler() {
+        return scheduler;
+    }
+
+    @Override
+    public int maxRequestBytes() {
+        return MAX_REQUEST_BYTES;
+    }
+
+    @Override
+    public List<RpcMethod> methods() {
+        return List.of(
+                method("Echo", RpcMethod.Kind.UNARY),
+                method("Hold", RpcMethod.Kind.UNARY),
+                method("Fail", RpcMethod.Kind.UNARY),
+                method("Flood", RpcMethod.Kind.SERVER_STREAM),
+                method("List", RpcMethod.Kind.UNARY),
+                method("Lists", RpcMethod.Kind.SERVER_STREAM),
+                method("Chat", RpcMethod.Kind.BIDIRECTIONAL),
+                method("Toil", RpcMethod.Kind.BIDIRECTIONAL));
+    }
+
+    private static RpcMethod method(String name, RpcMethod.Kind kind) {
+        return new RpcMethod("/" + name, kind, PutRequest.getDefaultInstance(), "/v3/" + name);
+    }
+
+    @Override
+    public RpcService connect(Caller caller) {
+        return Responder::new;
+    }
+
+    /** Checks that the closed clients have left no memory reserved. */
+    @Override
+    public void close() {
+        try {
+            await().pollDelay(Duration.ZERO)
+                    .atMost(BOUND)
+                    .untilAsserted(() -> assertThat(used()).isZero());
+        } finally {
+            listener.close().syncUninterruptibly();
+            onLoop(rpc::close);
+            group.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+        }
+    }
+
+    private final class Responder implements RpcListener {
+        private final RpcCall call;
+        private PutRequest last = PutRequest.getDefaultInstance();
+
+        Responder(RpcCall call) {
+            this.call = call;
+        }
+
+        @Override
+        public int requestWork() {
+            return call.method().path().equals("/Toil") ? Scheduler.SLICE : 0;
+        }
+
+        @Override
+        public void onRequest(Message request) {
+            last = (PutRequest) request;
+            switch (call.method().path()) {
+                case "/Echo" -> call.reply(request);
+                case "/Fail" ->
+                    call.close(new RpcStatus(RpcCode.OUT_OF_RANGE, last.getKey().toStringUtf8()));
+                case "/Flood" -> onRoom();
+                case "/List", "/Lists" ->
+                    call.send(
+                            LargeMessage.of(
+                                    RangeResponse.getDefaultInstance(),
+                                    RangeResponse.KVS_FIELD_NUMBER,
+                                    Collections.nCopies(
+                                            (int) last.getLease(),
+                                            KeyValuePair.newBuilder()
+                                                    .setValue(last.getValue())
+                                                    .build())),
+                            () -> call.close(RpcStatus.OK));
+                case "/Chat" -> {
+                    call.pauseInput(true);
+                    group.execute(() -> {
+                        call.send(request);
+                        call.pauseInput(false);
+                    });
+                }
+                case "/Toil" -> call.send(request);
+                default -> {}
+            }
+            received.incrementAndGet();
+        }
+
+        @Override
+        public void onRoom() {
+            while (call.hasRoom(last.getSerializedSize())) {
+                last = last.toBuilder().setLease(last.getLease() + 1).build();
+                call.send(last);
+            }
+        }
+
+        @Override
+        public void onHalfClose() {
+            call.close(RpcStatus.OK);
+        }
+
+        @Override
+        public void onCancel() {
+            cancelled.incrementAndGet();
+        }
+    }
+
+    private final class Cutter extends SimpleChannelInboundHandler<ByteBuf> {
+        @Override
+        protected void channelRead0(ChannelHandlerContext ctx, ByteBuf in) {
+            while (in.isReadable()) {
+                ctx.fireChannelRead(in.readRetainedSlice(cutting ? 1 : in.readableBytes()));
+            }
+        }
+    }
+}
