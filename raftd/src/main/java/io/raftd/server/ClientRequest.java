@@ -2,10 +2,11 @@ package io.raftd.server;
 
 import io.raftd.metrics.RequestMeter;
 import io.raftd.node.NodeStatus;
+import io.raftd.node.port.Inbox;
+import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
 import io.raftd.protocol.ErrorCode;
-
 import java.util.function.Function;
 
 /**
@@ -29,6 +30,9 @@ final class ClientRequest<T> implements Reply<T> {
          */
         SNAPSHOT
     }
+
+    static final Refusal INBOX_FULL = new Refusal(
+            Refusal.Reason.BUSY, "too many writes are waiting for the log; nothing changed");
 
     private final RequestOrigin connection;
     private final long id;
@@ -88,6 +92,13 @@ final class ClientRequest<T> implements Reply<T> {
         count(refused);
         connection.answer(id, refused);
         return false;
+    }
+
+    /** Registers the request, and passes its input to the node. */
+    void submit(Inbox inbox, Input input) {
+        if (await() && !inbox.offer(input)) {
+            refused(INBOX_FULL);
+        }
     }
 
     /** Runs the query of a confirmed read when it is the client's turn. */

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * the client. It can send any number of responses, which all carry the id of the request that
  * opened the watch.
  */
-final class ClientWatches {
+final class ClientWatches implements RequestOrigin.Watching {
     /** Encodes changes as the first field of a {@link ChangePage}. */
     private record Encoding() implements Function<List<Change>, ByteString> {
         @Override
@@ -69,7 +69,8 @@ final class ClientWatches {
     }
 
     /** Opens a watch and returns its first response. */
-    ClientResponse open(long id, HistoryOp.Watch request) {
+    @Override
+    public ClientResponse open(long id, HistoryOp.Watch request) {
         KeyRange keys = TxnDecoder.range(request.getKeys());
         if (!store.totals().keepsHistory()) {
             return ClientResponse.failed(ErrorCode.BUSY, "this node keeps no history yet");
@@ -86,7 +87,8 @@ final class ClientWatches {
     }
 
     /** Ends a watch if it is still open. Returns the response to the client's cancel request. */
-    ClientResponse cancel(long id) {
+    @Override
+    public ClientResponse cancel(long id) {
         Opened opened = forget(id);
         if (opened != null) {
             opened.sender.send(

@@ -9,7 +9,6 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.security.Caller;
 import io.raftd.security.Permissions;
-
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -92,7 +91,7 @@ public final class LocalRequests {
         }
 
         @Override
-        public ClientWatches watches() {
+        public Watching watches() {
             throw new IllegalArgumentException("a watch needs a connection");
         }
 

@@ -1,6 +1,7 @@
 package io.raftd.server;
 
 import io.raftd.node.NodeStatus;
+import io.raftd.node.port.Inbox;
 import io.raftd.node.port.Input;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.LogRead;
@@ -11,9 +12,7 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.raft.model.Entry;
 import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.server.ClientRequest.Kind;
-
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /**
  * Handles the requests with which clients read this node's Raft log, verify the log, or get its
@@ -28,22 +27,22 @@ final class LogRequests {
         this.report = report;
     }
 
-    void read(Arrival arrival, LogRead wire, BiConsumer<ClientRequest<?>, Input> submit) {
+    void read(Arrival arrival, LogRead wire, Inbox inbox) {
         int maxBytes = ClientResponse.pageBytes(wire.getMaxBytes());
         ClientRequest<List<Entry>> pending =
                 new ClientRequest<>(arrival, Kind.LOCAL, this::records);
-        submit.accept(pending, new Input.ReadLog(wire.getFrom(), maxBytes, pending));
+        pending.submit(inbox, new Input.ReadLog(wire.getFrom(), maxBytes, pending));
     }
 
     private ClientResponse records(List<Entry> entries) {
         return ClientResponse.records(entries, report.node().log().commitIndex());
     }
 
-    void verify(Arrival arrival, LogVerify wire, BiConsumer<ClientRequest<?>, Input> submit) {
+    void verify(Arrival arrival, LogVerify wire, Inbox inbox) {
         ClientRequest<List<Entry>> pending =
                 new ClientRequest<>(arrival, Kind.LOCAL, this::verified);
         long from = Math.max(wire.getFrom(), report.node().log().firstIndex());
-        submit.accept(pending, new Input.ReadLog(from, VERIFY_BYTES, pending));
+        pending.submit(inbox, new Input.ReadLog(from, VERIFY_BYTES, pending));
     }
 
     private ClientResponse verified(List<Entry> entries) {

@@ -3,6 +3,7 @@ package io.raftd.server;
 import com.google.protobuf.ByteString;
 import io.raftd.client.view.Quorum;
 import io.raftd.node.NodeStatus;
+import io.raftd.node.port.Inbox;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.MembershipChange;
 import io.raftd.node.port.MembershipChange.Name;
@@ -22,7 +23,6 @@ import io.raftd.raft.model.ReplicaId;
 import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.server.ClientRequest.Kind;
 import java.util.UUID;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes client requests for membership changes, and encodes the results. */
@@ -34,13 +34,12 @@ final class MembershipRequests {
     /**
      * Submits a change to the node. Throws IllegalArgumentException if an id or address is invalid.
      */
-    static void change(
-            Arrival arrival, ChangeMembers wire, BiConsumer<ClientRequest<?>, Input> submit) {
+    static void change(Arrival arrival, ChangeMembers wire, Inbox inbox) {
         MembershipChange change = change(wire);
         ClientRequest<MembershipOutcome> pending =
                 new ClientRequest<>(arrival, Kind.WRITE, MembershipRequests::answer);
-        submit.accept(
-                pending,
+        pending.submit(
+                inbox,
                 new Input.ChangeMembers(
                         change,
                         wire.hasIfConfig() ? wire.getIfConfig() : null,

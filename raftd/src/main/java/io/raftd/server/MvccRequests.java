@@ -37,8 +37,7 @@ import java.util.stream.Stream;
  * Handles client requests for transactions, for leases, and for the history of changes to keys
  * (which includes watches). The methods throw IllegalArgumentException for an invalid request.
  */
-record MvccRequests(
-        RequestDispatcher dispatcher, StoreServices services, Supplier<NodeStatus> node) {
+record MvccRequests(StoreCalls calls, StoreServices services, Supplier<NodeStatus> node) {
     void transaction(Arrival arrival, Request request) {
         Transaction transaction = TxnDecoder.transaction(request.getTxn());
         if (transaction.isTooLong()) {
@@ -57,7 +56,7 @@ record MvccRequests(
                     "the transaction writes the key '" + new String(duplicate, UTF_8) + "' twice");
         } else if (transaction.equals(Transaction.of())) {
             // Each read of etcd's API starts with this, so it takes no view.
-            dispatcher.read(
+            calls.read(
                     arrival,
                     StoreReader.QUERY,
                     request.getTxn().getStale(),
@@ -66,7 +65,7 @@ record MvccRequests(
                                     .setRevision(((StoreReader) store).revision()))));
         } else if (transaction.isReadOnly()) {
             Txn wire = request.getTxn();
-            dispatcher.readPage(
+            calls.readPage(
                     arrival, wire.getStale(), context -> TxnPage.of(context, wire, transaction));
         } else {
             write(arrival, request, transaction);
@@ -116,12 +115,12 @@ record MvccRequests(
             long visits,
             Function<StateMachine.Result, ClientResponse> answer) {
         if (write.prefix().length == 0 || write.leases().isEmpty()) {
-            dispatcher.propose(arrival, request, write.command(), visits, answer);
+            calls.propose(arrival, request, write.command(), visits, answer);
         } else if (node.get().membership().usableLevel() >= write.featureLevel()) {
-            dispatcher.propose(arrival, request, write, visits, answer);
+            calls.propose(arrival, request, write, visits, answer);
         } else if (permits(
                 arrival, write.prefix(), may -> write.leases().stream().allMatch(may::mayChange))) {
-            dispatcher.propose(arrival, request, write.command(), visits, answer);
+            calls.propose(arrival, request, write.command(), visits, answer);
         }
     }
 
@@ -168,7 +167,7 @@ record MvccRequests(
         LeaseOp.Grant grant = request.getLease().getGrant();
         boolean owned = prefix.length > 0
                 && node.get().membership().usableLevel() >= MvccCommand.OWNER_LEVEL;
-        dispatcher.propose(
+        calls.propose(
                 arrival,
                 request,
                 new MvccCommand.Grant(
@@ -206,7 +205,7 @@ record MvccRequests(
     }
 
     private void readLeases(Arrival arrival, LeaseOp.Read read, byte[] prefix) {
-        dispatcher.readPage(
+        calls.readPage(
                 arrival,
                 false,
                 context -> new LeasePage(
@@ -237,7 +236,7 @@ record MvccRequests(
 
     /** A compaction fails only if a client, and not the store itself, has dropped the revision. */
     private void compact(Arrival arrival, Request request, long revision) {
-        dispatcher.propose(arrival, request, new MvccCommand.Compact(revision), 0, result -> {
+        calls.propose(arrival, request, new MvccCommand.Compact(revision), 0, result -> {
             QueryResult.Totals totals = services.store().totals();
             return ClientResponse.written(
                     isDeclined(result, Declined.Cause.COMPACTED) && revision > totals.compacted()
@@ -255,13 +254,13 @@ record MvccRequests(
             // The history starts when the cluster's feature level (the version of its log format)
             // is raised. Proposing any MvccCommand raises the level. Expire is harmless,
             // because it only revokes leases that are already overdue.
-            dispatcher.propose(arrival, request, new MvccCommand.Expire());
+            calls.propose(arrival, request, new MvccCommand.Expire());
         }
     }
 
     private void readChanges(Arrival arrival, HistoryOp.Read read) {
         KeyRange keys = TxnDecoder.range(read.getKeys());
-        dispatcher.readPage(
+        calls.readPage(
                 arrival, false, context -> new HistoryPage(context, services.store(), read, keys));
     }
 }

@@ -73,7 +73,7 @@ public final class RenewalBatcher {
         byte[] command = CommandCodec.encode(
                 new Proposal(SessionStamp.NONE, new MvccCommand.Renew(List.copyOf(batch.ids))));
         if (!inbox.offer(new Input.Propose(command, MvccCommand.LEVEL, batch))) {
-            batch.refused(RequestDispatcher.INBOX_FULL);
+            batch.refused(ClientRequest.INBOX_FULL);
         }
     }
 

@@ -2,12 +2,7 @@ package io.raftd.server;
 
 import com.google.protobuf.ByteString;
 import io.raftd.kv.command.Command;
-import io.raftd.kv.command.CommandCodec;
-import io.raftd.kv.command.MvccCommand;
-import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.Query;
-import io.raftd.kv.command.SessionStamp;
-import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.metrics.RequestMeter;
 import io.raftd.metrics.RequestType;
 import io.raftd.names.EventType;
@@ -15,9 +10,6 @@ import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Inbox;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.JournalPage;
-import io.raftd.node.port.Refusal;
-import io.raftd.node.port.Reply;
-import io.raftd.node.port.StateMachine;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.CompareAndSet;
 import io.raftd.protocol.wire.Diagnostics;
@@ -27,7 +19,6 @@ import io.raftd.protocol.wire.InjectFaults;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Scan;
-import io.raftd.protocol.wire.Session;
 import io.raftd.protocol.wire.Transferred;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.server.ClientRequest.Arrival;
@@ -35,9 +26,6 @@ import io.raftd.server.ClientRequest.Kind;
 import io.raftd.server.events.EventJournal;
 import io.raftd.text.Phrases;
 import java.util.Map;
-import java.util.UUID;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,29 +38,18 @@ public final class RequestDispatcher {
      */
     private static final Query BARRIER_QUERY = new Query.Get(new byte[1]);
 
-    /**
-     * An encoded transaction may exceed {@link #maxBytes}, the size limit for a key plus its value,
-     * by this many bytes.
-     */
-    private static final int TRANSACTION_OVERHEAD = 64 << 10;
-
-    static final Refusal INBOX_FULL = new Refusal(
-            Refusal.Reason.BUSY, "too many writes are waiting for the log; nothing changed");
-
     private final Inbox inbox;
     private final StatusReport report;
     private final StoreServices services;
     private final @Nullable FaultInjection faults;
     private final LogRequests logs;
+    private final StoreCalls calls;
     private final MvccRequests coordination;
     private final Map<RequestType, RequestMeter> meters = RequestMeter.perType();
     private final EventJournal journal;
     private final ArchiveRequests archive;
     private final PeerAddresses addresses;
     private final int maxBytes;
-
-    /** Runs for each completed read or write of the key-value store. */
-    private final Runnable served;
 
     /**
      * Creates a dispatcher.
@@ -98,9 +75,10 @@ public final class RequestDispatcher {
         this.archive = archive;
         this.addresses = addresses;
         this.logs = new LogRequests(report);
-        this.coordination = new MvccRequests(this, services, report::node);
+        this.calls =
+                new StoreCalls(inbox, report::node, services.readers(), journal, maxBytes, served);
+        this.coordination = new MvccRequests(calls, services, report::node);
         this.maxBytes = maxBytes;
-        this.served = served;
     }
 
     StoreServices services() {
@@ -197,35 +175,32 @@ public final class RequestDispatcher {
     private void dispatch(Arrival arrival, Request request, byte[] body) {
         switch (request.getOpCase()) {
             case PUT, DELETE, COMPARE_AND_SET, INCREMENT, RESTORE ->
-                propose(arrival, request, command(request, body));
+                calls.propose(arrival, request, command(request, body));
             case GET -> {
                 Get get = request.getGet();
                 if (get.getKey().isEmpty()) {
                     throw new IllegalArgumentException("the key is empty");
                 }
                 Query query = new Query.Get(get.getKey().toByteArray());
-                read(arrival, query, get.getStale(), ClientResponse::got);
+                calls.read(arrival, query, get.getStale(), ClientResponse::got);
             }
             case SCAN -> scan(arrival, request.getScan());
             case TXN -> coordination.transaction(arrival, request);
             case LEASE -> coordination.lease(arrival, request);
             case HISTORY -> coordination.history(arrival, request);
-            case BARRIER -> read(arrival, BARRIER_QUERY, false, ClientResponse::done);
+            case BARRIER -> calls.read(arrival, BARRIER_QUERY, false, ClientResponse::done);
             case STATUS -> arrival.answer(report.answer());
             case TRANSFER -> transfer(arrival, request.getTransfer().getTarget());
             case CHANGE_MEMBERS ->
-                MembershipRequests.change(arrival, request.getChangeMembers(), this::submit);
-            case LOG_READ -> logs.read(arrival, request.getLogRead(), this::submit);
+                MembershipRequests.change(arrival, request.getChangeMembers(), inbox);
+            case LOG_READ -> logs.read(arrival, request.getLogRead(), inbox);
             case LOG_STATS -> arrival.answer(logs.stats());
-            case LOG_VERIFY -> logs.verify(arrival, request.getLogVerify(), this::submit);
-            case SNAPSHOT_TAKE ->
-                SnapshotRequests.take(arrival, request.getSnapshotTake(), this::submit);
+            case LOG_VERIFY -> logs.verify(arrival, request.getLogVerify(), inbox);
+            case SNAPSHOT_TAKE -> SnapshotRequests.take(arrival, request.getSnapshotTake(), inbox);
             case SNAPSHOT_LIST ->
                 arrival.answer(SnapshotRequests.list(report.node().snapshots().newest()));
-            case SNAPSHOT_READ ->
-                SnapshotRequests.read(arrival, request.getSnapshotRead(), this::submit);
-            case SNAPSHOT_SEND ->
-                SnapshotRequests.send(arrival, request.getSnapshotSend(), this::submit);
+            case SNAPSHOT_READ -> SnapshotRequests.read(arrival, request.getSnapshotRead(), inbox);
+            case SNAPSHOT_SEND -> SnapshotRequests.send(arrival, request.getSnapshotSend(), inbox);
             case ARCHIVE_READ ->
                 archive.read(arrival, request.getArchiveRead(), report.node().log());
             case BACKUP_MADE -> recordBackup(arrival);
@@ -241,62 +216,6 @@ public final class RequestDispatcher {
                 throw new IllegalArgumentException(
                         "this raftd does not support that request; next: upgrade raftd");
         }
-    }
-
-    private static SessionStamp stamp(Request request, Command command) {
-        if (!request.hasSession()) {
-            if (command instanceof MvccCommand) {
-                return SessionStamp.NONE;
-            }
-            throw new IllegalArgumentException("a write needs a session");
-        }
-        Session session = request.getSession();
-        return new SessionStamp(
-                new UUID(session.getHigh(), session.getLow()),
-                session.getSequence(),
-                session.getFirstIncomplete(),
-                session.getClusterTimeMs());
-    }
-
-    void propose(Arrival arrival, Request request, Command write) {
-        propose(arrival, request, write, 0, ClientResponse::written);
-    }
-
-    /**
-     * Proposes a write that visits this many keys, and answers with what {@code answer} makes of
-     * its result.
-     */
-    void propose(
-            Arrival arrival,
-            Request request,
-            Command write,
-            long visits,
-            Function<StateMachine.Result, ClientResponse> answer) {
-        Command command = request.hasFence()
-                ? new MvccCommand.Fenced(
-                        request.getFence().getKey().toByteArray(),
-                        request.getFence().getToken(),
-                        write)
-                : write;
-        byte[] encoded = CommandCodec.encode(new Proposal(stamp(request, write), command));
-        if (write instanceof MvccCommand && encoded.length > maxBytes + TRANSACTION_OVERHEAD) {
-            arrival.answer(ClientResponse.failed(
-                    ErrorCode.TOO_LARGE,
-                    "the transaction is larger than " + Phrases.size(maxBytes)));
-            return;
-        }
-
-        boolean traced = request.getTrace();
-        Consumer<ClientResponse> onRestored =
-                RestoreRequests.recorder(arrival, request, journal, report);
-        ClientRequest<StateMachine.Result> pending =
-                new ClientRequest<>(arrival, Kind.WRITE, result -> {
-                    served.run();
-                    ClientResponse written = answer.apply(result);
-                    onRestored.accept(written);
-                    return traced ? TraceRequests.locate(written, report.node()) : written;
-                });
-        submit(pending, new Input.Propose(encoded, command.featureLevel(), visits, pending));
     }
 
     private static Command command(Request request, byte[] body) {
@@ -328,46 +247,13 @@ public final class RequestDispatcher {
         if (scan.getLimit() < 0) {
             throw new IllegalArgumentException("the limit " + scan.getLimit() + " is negative");
         }
-        readPage(arrival, scan.getStale(), context -> new ScanPage(context, scan));
-    }
-
-    /** Answers with a page that is begun once the store is recent enough. */
-    void readPage(Arrival arrival, boolean stale, Function<PageAnswer.Context, PageAnswer> page) {
-        ClientRequest<ClientResponse> pending =
-                new ClientRequest<>(arrival, Kind.READ, response -> response);
-        ClientOutput output = arrival.connection().output();
-        Reply<StateMachine.Answer> confirmed = new Reply<>() {
-            @Override
-            public void done(StateMachine.Answer unused) {
-                served.run();
-                output.reads.continueWith(
-                        page.apply(new PageAnswer.Context(pending, output, services.readers())));
-            }
-
-            @Override
-            public void refused(Refusal refusal) {
-                pending.refused(refusal);
-            }
-        };
-        submit(pending, new Input.Read(StoreReader.QUERY, stale, confirmed, pending::serve));
-    }
-
-    void read(
-            Arrival arrival,
-            StateMachine.Query query,
-            boolean stale,
-            Function<StateMachine.Answer, ClientResponse> f) {
-        ClientRequest<StateMachine.Answer> pending =
-                new ClientRequest<>(arrival, Kind.READ, answer -> {
-                    served.run();
-                    return f.apply(answer);
-                });
-        submit(pending, new Input.Read(query, stale, pending, pending::serve));
+        calls.readPage(arrival, scan.getStale(), context -> new ScanPage(context, scan));
     }
 
     private void transfer(Arrival arrival, String target) {
         ClientRequest<Long> pending = new ClientRequest<>(arrival, Kind.WRITE, this::transferred);
-        submit(pending, new Input.TransferLeadership(target.isEmpty() ? null : target, pending));
+        pending.submit(
+                inbox, new Input.TransferLeadership(target.isEmpty() ? null : target, pending));
     }
 
     private ClientResponse transferred(long term) {
@@ -413,11 +299,5 @@ public final class RequestDispatcher {
             journal.record(EventType.FAULT_INJECTED, now.term(), Map.of("faults", active));
         }
         arrival.answer(answer);
-    }
-
-    private void submit(ClientRequest<?> pending, Input input) {
-        if (pending.await() && !inbox.offer(input)) {
-            pending.refused(INBOX_FULL);
-        }
     }
 }

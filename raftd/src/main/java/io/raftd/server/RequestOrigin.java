@@ -1,6 +1,7 @@
 package io.raftd.server;
 
 import io.raftd.budget.Pool;
+import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.security.Caller;
 
 /**
@@ -8,9 +9,16 @@ import io.raftd.security.Caller;
  * connection or a component within this process.
  */
 interface RequestOrigin {
+    /** Opens and cancels watches, which go by the id of the request that opened them. */
+    interface Watching {
+        ClientResponse open(long id, HistoryOp.Watch wire);
+
+        ClientResponse cancel(long id);
+    }
+
     Caller caller();
 
-    ClientWatches watches();
+    Watching watches();
 
     ClientOutput output();
 

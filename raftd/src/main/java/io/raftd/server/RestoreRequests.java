@@ -3,6 +3,7 @@ package io.raftd.server;
 import com.google.protobuf.ByteString;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.names.EventType;
+import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.StateSize;
 import io.raftd.node.StateBudget;
 import io.raftd.protocol.ErrorCode;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +75,7 @@ final class RestoreRequests {
             ClientRequest.Arrival arrival,
             Request request,
             EventJournal journal,
-            StatusReport report) {
+            Supplier<NodeStatus> node) {
         boolean whole = request.getRestore().hasCommit();
         if (!whole && !request.hasRestoring()) {
             return answer -> {};
@@ -85,7 +87,7 @@ final class RestoreRequests {
         fields.put("keys", request.hasRestoring() ? request.getRestoring().getKeys() : null);
         return answer -> {
             if (answer.header().getCode() == ErrorCode.OK.number()) {
-                journal.record(EventType.RESTORED, report.node().term(), fields);
+                journal.record(EventType.RESTORED, node.get().term(), fields);
                 if (!whole) {
                     arrival.connection()
                             .caller()

@@ -1,5 +1,6 @@
 package io.raftd.server;
 
+import io.raftd.node.port.Inbox;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.SnapshotPart;
 import io.raftd.node.port.SnapshotSendResult;
@@ -14,7 +15,6 @@ import io.raftd.raft.model.Snapshot;
 import io.raftd.server.ClientRequest.Arrival;
 import io.raftd.server.ClientRequest.Kind;
 import java.util.UUID;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,14 +25,13 @@ final class SnapshotRequests {
 
     private SnapshotRequests() {}
 
-    static void take(
-            Arrival arrival, SnapshotTake wire, BiConsumer<ClientRequest<?>, Input> submit) {
+    static void take(Arrival arrival, SnapshotTake wire, Inbox inbox) {
         ClientRequest<Snapshot> pending = new ClientRequest<>(
                 arrival,
                 Kind.SNAPSHOT,
                 taken -> ClientResponse.of(Response.newBuilder().setSnapshotTaken(info(taken))));
         long enough = wire.getEnough() <= 0 ? Long.MAX_VALUE : wire.getEnough();
-        submit.accept(pending, new Input.TakeSnapshot(enough, pending));
+        pending.submit(inbox, new Input.TakeSnapshot(enough, pending));
     }
 
     /** Lists only the newest snapshot, because older ones may be deleted at any time. */
@@ -44,19 +43,17 @@ final class SnapshotRequests {
         return ClientResponse.of(Response.newBuilder().setSnapshotsListed(listed));
     }
 
-    static void read(
-            Arrival arrival, SnapshotRead wire, BiConsumer<ClientRequest<?>, Input> submit) {
+    static void read(Arrival arrival, SnapshotRead wire, Inbox inbox) {
         int maxBytes = ClientResponse.pageBytes(wire.getMaxBytes());
         ClientRequest<SnapshotPart> pending =
                 new ClientRequest<>(arrival, Kind.SNAPSHOT, SnapshotRequests::part);
-        submit.accept(
-                pending,
+        pending.submit(
+                inbox,
                 new Input.ReadSnapshot(
                         wire.getIndex(), wire.getTerm(), wire.getOffset(), maxBytes, pending));
     }
 
-    static void send(
-            Arrival arrival, SnapshotSend wire, BiConsumer<ClientRequest<?>, Input> submit) {
+    static void send(Arrival arrival, SnapshotSend wire, Inbox inbox) {
         UUID disk = wire.getDisk().isEmpty() ? null : Uuids.uuid(wire.getDisk());
         ClientRequest<SnapshotSendResult> pending = new ClientRequest<>(
                 arrival,
@@ -65,7 +62,7 @@ final class SnapshotRequests {
                         .setSnapshotSent(io.raftd.protocol.wire.SnapshotSent.newBuilder()
                                 .setUnchanged(sent.unchanged())
                                 .setSnapshot(info(sent.snapshot())))));
-        submit.accept(pending, new Input.SendSnapshot(wire.getNode(), disk, pending));
+        pending.submit(inbox, new Input.SendSnapshot(wire.getNode(), disk, pending));
     }
 
     private static ClientResponse part(SnapshotPart part) {

@@ -1,6 +1,5 @@
 package io.raftd.server;
 
-import io.raftd.node.NodeStatus;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.TraceRead;
@@ -11,19 +10,6 @@ import io.raftd.protocol.wire.WriteTrace;
  */
 final class TraceRequests {
     private TraceRequests() {}
-
-    /**
-     * Adds a write's position in the log to its response. {@code now} must be the node's status
-     * immediately after the write was applied.
-     */
-    static ClientResponse locate(ClientResponse written, NodeStatus now) {
-        written.header()
-                .getTracedBuilder()
-                .setLeader(now.self().node())
-                .setTerm(now.term())
-                .setIndex(now.log().appliedIndex());
-        return written;
-    }
 
     static ClientResponse read(TraceRead wire, StatusReport report) {
         WriteTrace trace = report.gauges().trace(wire.getIndex());
