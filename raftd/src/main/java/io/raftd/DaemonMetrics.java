@@ -10,7 +10,7 @@ import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.security.NodeTls;
-import io.raftd.server.Gauges;
+import io.raftd.server.admin.Gauges;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.log.LogUsage;
 import io.raftd.trace.WriteTracer;

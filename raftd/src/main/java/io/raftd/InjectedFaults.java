@@ -1,6 +1,6 @@
 package io.raftd;
 
-import io.raftd.server.FaultInjection;
+import io.raftd.server.admin.FaultInjection;
 import io.raftd.transport.LinkFaults;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;

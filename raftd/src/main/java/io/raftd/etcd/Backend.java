@@ -4,9 +4,8 @@ import io.netty.channel.EventLoop;
 import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.node.Node;
 import io.raftd.node.NodeStatus;
-import io.raftd.server.StoreServices;
+import io.raftd.server.store.StoreServices;
 import io.raftd.watch.Watches;
-
 import java.util.UUID;
 
 /**

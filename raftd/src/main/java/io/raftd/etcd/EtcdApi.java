@@ -43,7 +43,7 @@ import io.raftd.monitoring.Page;
 import io.raftd.node.Node;
 import io.raftd.security.Caller;
 import io.raftd.server.LocalRequests;
-import io.raftd.server.StoreServices;
+import io.raftd.server.store.StoreServices;
 import io.raftd.transport.PeerLinks;
 import io.raftd.work.Scheduler;
 import java.util.HashMap;

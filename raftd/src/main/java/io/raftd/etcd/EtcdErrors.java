@@ -6,7 +6,7 @@ import io.raftd.kv.command.Declined;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Response;
 import io.raftd.read.Readers;
-import io.raftd.server.ResultEncoder;
+import io.raftd.server.call.ResultEncoder;
 import io.raftd.text.TerminalText;
 
 /**

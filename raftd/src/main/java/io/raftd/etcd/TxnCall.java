@@ -11,7 +11,7 @@ import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.read.Comparisons;
 import io.raftd.read.TxnSources;
-import io.raftd.server.TxnDecoder;
+import io.raftd.server.store.TxnDecoder;
 import io.raftd.work.Quota;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

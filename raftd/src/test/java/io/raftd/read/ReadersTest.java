@@ -12,7 +12,7 @@ import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionResult;
 import io.raftd.kv.mvcc.KeyCursor;
-import io.raftd.server.ResultEncoder;
+import io.raftd.server.call.ResultEncoder;
 import io.raftd.work.Quota;
 import java.util.ArrayList;
 import java.util.List;

@@ -12,7 +12,8 @@ import io.raftd.protocol.wire.InjectFaults;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.StatusQuery;
-import io.raftd.server.FaultInjection.Link;
+import io.raftd.server.admin.FaultInjection;
+import io.raftd.server.admin.FaultInjection.Link;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

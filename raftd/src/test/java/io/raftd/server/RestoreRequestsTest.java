@@ -17,6 +17,7 @@ import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Restore;
+import io.raftd.server.store.RestoreRequests;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;

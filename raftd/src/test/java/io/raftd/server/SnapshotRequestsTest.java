@@ -23,6 +23,7 @@ import io.raftd.protocol.wire.SnapshotSend;
 import io.raftd.protocol.wire.SnapshotTake;
 import io.raftd.protocol.wire.SnapshotsListed;
 import io.raftd.raft.model.Snapshot;
+import io.raftd.server.admin.SnapshotRequests;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;

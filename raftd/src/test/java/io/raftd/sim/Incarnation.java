@@ -26,7 +26,7 @@ import io.raftd.raft.model.ReplicaId;
 import io.raftd.read.KeySource;
 import io.raftd.read.Reader;
 import io.raftd.read.Walk;
-import io.raftd.server.StoreServices;
+import io.raftd.server.store.StoreServices;
 import io.raftd.storage.DataDirectory;
 import io.raftd.work.Quota;
 import java.util.ArrayList;

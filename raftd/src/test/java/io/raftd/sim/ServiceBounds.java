@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.raftd.budget.Pool;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.security.Caller;
-import io.raftd.server.StoreServices;
+import io.raftd.server.store.StoreServices;
 import io.raftd.work.Quota;
 import io.raftd.work.Scheduler;
 import java.util.HashMap;

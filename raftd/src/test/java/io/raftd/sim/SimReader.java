@@ -9,7 +9,7 @@ import io.raftd.read.KeySource;
 import io.raftd.read.Reader;
 import io.raftd.read.SortedWalk;
 import io.raftd.read.Walk;
-import io.raftd.server.StoreServices;
+import io.raftd.server.store.StoreServices;
 import io.raftd.work.Job;
 import io.raftd.work.Lane;
 import io.raftd.work.Quota;

@@ -10,7 +10,7 @@ import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionResult;
-import io.raftd.server.StoreServices;
+import io.raftd.server.store.StoreServices;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

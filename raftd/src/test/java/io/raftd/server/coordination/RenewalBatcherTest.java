@@ -10,7 +10,7 @@ import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
 import io.raftd.node.port.StateMachine.Result;
-import io.raftd.server.RenewalBatcher;
+import io.raftd.server.store.RenewalBatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;

@@ -1,0 +1,73 @@
+package io.raftd.server.admin;
+
+import io.raftd.protocol.wire.Joiner;
+import io.raftd.protocol.wire.Status;
+import io.raftd.protocol.wire.TlsStatus;
+import io.raftd.protocol.wire.WriteTrace;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Supplies measurements of the disk, the request load and the network for a node's status report.
+ */
+public interface Gauges {
+    /** Returns the size of the log on disk. */
+    long logBytes();
+
+    /** Returns the log's files, oldest first. */
+    List<LogFile> logFiles();
+
+    long diskFreeBytes();
+
+    /**
+     * Returns the 99th percentile of recent fsync durations, in microseconds. Returns null if there
+     * was no recent fsync.
+     */
+    @Nullable
+    Long fsyncP99Us();
+
+    /**
+     * Returns the 99th percentile of the time from proposal to commit, in microseconds. Returns
+     * null if this node has not committed a write as the leader in the last second or two.
+     */
+    @Nullable
+    Long writeP99Us();
+
+    /** Returns the round-trip time to each connected peer, in microseconds. */
+    Map<ReplicaId, Long> roundTripsUs();
+
+    /** Describes this node's campaign. The result has a meaning only while the node campaigns. */
+    Status.Campaign campaign();
+
+    /** Returns the rate of reads and writes over the last few seconds. */
+    double opsPerSecond();
+
+    /** Returns one line for each peer that this node cannot reach, with the reason. */
+    List<String> problems();
+
+    /**
+     * Returns the peers whose announced address differs from their address in the cluster's
+     * configuration. Each returned {@link Member} holds the announced address.
+     */
+    List<Member> elsewhere();
+
+    /** Returns the nodes without a cluster that are connected to this node. */
+    List<Joiner> joiners();
+
+    /** Describes the node's certificate. Returns null if the node does not use TLS. */
+    @Nullable
+    TlsStatus tls();
+
+    /**
+     * Returns how long each step of a recent write took, or null if that is not known.
+     * {@code index} is the write's log index, or 0 for the latest write.
+     */
+    @Nullable
+    WriteTrace trace(long index);
+
+    /** One file of the log. */
+    record LogFile(String name, long firstIndex, long lastIndex, long bytes, boolean sealed) {}
+}

@@ -1,0 +1,83 @@
+package io.raftd.server.admin;
+
+import io.raftd.node.port.Inbox;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.SnapshotPart;
+import io.raftd.node.port.SnapshotSendResult;
+import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.Response;
+import io.raftd.protocol.wire.SnapshotInfo;
+import io.raftd.protocol.wire.SnapshotRead;
+import io.raftd.protocol.wire.SnapshotSend;
+import io.raftd.protocol.wire.SnapshotTake;
+import io.raftd.protocol.wire.SnapshotsListed;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.server.call.ClientRequest;
+import io.raftd.server.call.ClientRequest.Arrival;
+import io.raftd.server.call.ClientRequest.Kind;
+import io.raftd.server.call.ClientResponse;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles the requests with which clients take, list and download snapshots, or make this node send
+ * a snapshot to a peer.
+ */
+public final class SnapshotRequests {
+
+    private SnapshotRequests() {}
+
+    public static void take(Arrival arrival, SnapshotTake wire, Inbox inbox) {
+        ClientRequest<Snapshot> pending = new ClientRequest<>(
+                arrival,
+                Kind.SNAPSHOT,
+                taken -> ClientResponse.of(Response.newBuilder().setSnapshotTaken(info(taken))));
+        long enough = wire.getEnough() <= 0 ? Long.MAX_VALUE : wire.getEnough();
+        pending.submit(inbox, new Input.TakeSnapshot(enough, pending));
+    }
+
+    /** Lists only the newest snapshot, because older ones may be deleted at any time. */
+    public static ClientResponse list(@Nullable Snapshot newest) {
+        SnapshotsListed.Builder listed = SnapshotsListed.newBuilder();
+        if (newest != null) {
+            listed.addSnapshots(info(newest));
+        }
+        return ClientResponse.of(Response.newBuilder().setSnapshotsListed(listed));
+    }
+
+    public static void read(Arrival arrival, SnapshotRead wire, Inbox inbox) {
+        int maxBytes = ClientResponse.pageBytes(wire.getMaxBytes());
+        ClientRequest<SnapshotPart> pending =
+                new ClientRequest<>(arrival, Kind.SNAPSHOT, SnapshotRequests::part);
+        pending.submit(
+                inbox,
+                new Input.ReadSnapshot(
+                        wire.getIndex(), wire.getTerm(), wire.getOffset(), maxBytes, pending));
+    }
+
+    public static void send(Arrival arrival, SnapshotSend wire, Inbox inbox) {
+        UUID disk = wire.getDisk().isEmpty() ? null : Uuids.uuid(wire.getDisk());
+        ClientRequest<SnapshotSendResult> pending = new ClientRequest<>(
+                arrival,
+                Kind.LOCAL,
+                sent -> ClientResponse.of(Response.newBuilder()
+                        .setSnapshotSent(io.raftd.protocol.wire.SnapshotSent.newBuilder()
+                                .setUnchanged(sent.unchanged())
+                                .setSnapshot(info(sent.snapshot())))));
+        pending.submit(inbox, new Input.SendSnapshot(wire.getNode(), disk, pending));
+    }
+
+    private static ClientResponse part(SnapshotPart part) {
+        return new ClientResponse(
+                Response.newBuilder().setSnapshotRead(info(part.snapshot())), part.bytes());
+    }
+
+    private static SnapshotInfo.Builder info(Snapshot snapshot) {
+        return SnapshotInfo.newBuilder()
+                .setIndex(snapshot.index())
+                .setTerm(snapshot.term())
+                .setBytes(snapshot.bytes())
+                .setDigest(snapshot.digest())
+                .setWallTimeMs(snapshot.point().wallTimeMs());
+    }
+}

@@ -1,0 +1,309 @@
+package io.raftd.server.admin;
+
+import io.raftd.budget.Pools;
+import io.raftd.names.AlarmCode;
+import io.raftd.names.NodeRole;
+import io.raftd.node.ClusterIds;
+import io.raftd.node.FeatureLevelSupport;
+import io.raftd.node.NodeStatus;
+import io.raftd.node.port.PeerCapabilities;
+import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.CoordinationStatus;
+import io.raftd.protocol.wire.PeerStatus;
+import io.raftd.protocol.wire.Response;
+import io.raftd.protocol.wire.SnapshotTransfer;
+import io.raftd.protocol.wire.Status;
+import io.raftd.protocol.wire.TlsStatus;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Event.RoleName;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.server.call.ClientResponse;
+import io.raftd.server.housekeeping.Housekeeping;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the response to a client's status request. The response combines the node's status with
+ * its metrics.
+ */
+public final class StatusReport {
+    private final Supplier<NodeStatus> node;
+    private final Gauges gauges;
+    private final Housekeeping housekeeping;
+    private final @Nullable FaultInjection faults;
+    private final String version;
+    private final LongFunction<CoordinationStatus> store;
+    private final Pools pools;
+    private final List<Status.Warning> memoryWarnings;
+    private final long startedAt = System.nanoTime();
+
+    /** Creates the report. {@code faults} is null if fault injection is off. */
+    public StatusReport(
+            Supplier<NodeStatus> node,
+            Gauges gauges,
+            Housekeeping housekeeping,
+            @Nullable FaultInjection faults,
+            String version,
+            LongFunction<CoordinationStatus> store,
+            Pools pools,
+            List<Status.Warning> memoryWarnings) {
+        this.memoryWarnings = memoryWarnings;
+        this.pools = pools;
+        this.store = store;
+        this.node = node;
+        this.gauges = gauges;
+        this.housekeeping = housekeeping;
+        this.faults = faults;
+        this.version = version;
+    }
+
+    public NodeStatus node() {
+        return node.get();
+    }
+
+    public Housekeeping housekeeping() {
+        return housekeeping;
+    }
+
+    Gauges gauges() {
+        return gauges;
+    }
+
+    /** Returns the status that a client would get. */
+    public Status status() {
+        return answer().header().getStatus();
+    }
+
+    public ClientResponse answer() {
+        NodeStatus now = node.get();
+        NodeStatus.LogPosition log = now.log();
+        NodeStatus.Membership members = now.membership();
+        Snapshot snapshot = now.snapshots().newest();
+        Status.Builder status = Status.newBuilder()
+                .setNode(now.self().node())
+                .setDisk(Uuids.bytes(now.self().disk()))
+                .setAddress(now.address())
+                .setState(now.state().word())
+                .setRole(role(now))
+                .setTerm(now.term())
+                .setVotedFor(name(now.leadership().votedFor()))
+                .setLeader(name(now.leader()))
+                .setLeaderPriority(now.leadership().priority())
+                .setCommitIndex(log.commitIndex())
+                .setAppliedIndex(log.appliedIndex())
+                .setFirstIndex(log.firstIndex())
+                .setLastIndex(log.lastIndex())
+                .setLastTerm(log.lastTerm())
+                .setConfigIndex(members.index())
+                .setStateSize(now.machine().size().bytes())
+                .setStateLimit(now.machine().size().maxBytes())
+                .setStateTwice(now.machine().size().twiceBytes())
+                .setStateFull(now.machine().size().full())
+                .setStateDigest(now.machine().digest())
+                .setDigestIndex(now.machine().digestIndex());
+        if (now.cluster() != null) {
+            status.setCluster(Uuids.bytes(now.cluster()));
+        }
+        addMembers(status, members.configuration());
+        addLevel(status, now);
+        status.addAllPools(pools.usage()).addAllMemoryWarnings(memoryWarnings);
+        status.setCoordination(store.apply(now.machine().clusterTimeMs()));
+        for (NodeStatus.Peer p : members.peers()) {
+            status.addPeers(peer(p, members.capabilities().get(p.replica())));
+        }
+        if (snapshot != null) {
+            status.setSnapshotIndex(snapshot.index()).setSnapshotTerm(snapshot.term());
+        }
+        if (now.snapshots().incoming() != null) {
+            status.setTransfer(transfer(now.snapshots().incoming()));
+        }
+        measure(status);
+        if (now.role() == RoleName.PRECANDIDATE || now.role() == RoleName.CANDIDATE) {
+            status.setCampaign(gauges.campaign());
+        }
+        addTls(status, gauges.tls());
+        if (faults != null) {
+            status.setFaults(FaultRequests.wire(faults.active()));
+        }
+        addAlarms(status, now);
+        gauges.elsewhere()
+                .forEach(m -> status.addElsewhere(ClientResponse.member(m, isVoter(now, m))));
+        return ClientResponse.of(Response.newBuilder()
+                .setStatus(status)
+                .setClusterTimeMs(now.machine().clusterTimeMs()));
+    }
+
+    private static void addAlarms(Status.Builder status, NodeStatus now) {
+        if (now.alarms().full()) {
+            status.addAlarms(AlarmCode.NO_SPACE.word());
+        }
+        if (now.alarms().diverged()) {
+            status.addAlarms(AlarmCode.DIVERGED.word());
+        }
+        String hint = hint(now);
+        if (hint != null) {
+            status.setHint(hint);
+        }
+    }
+
+    private static void addTls(Status.Builder status, @Nullable TlsStatus tls) {
+        if (tls == null) {
+            return;
+        }
+        status.setTls(tls);
+        if (status.getWallTimeMs() > tls.getRenewByMs()) {
+            status.addAlarms(AlarmCode.CERTIFICATE_EXPIRES.word());
+        }
+        if (!tls.getProblem().isEmpty()) {
+            status.addAlarms(AlarmCode.CERTIFICATE_UNUSABLE.word());
+        }
+        if (tls.getAcceptsPlain()) {
+            status.addAlarms(AlarmCode.ACCEPTS_PLAIN.word());
+        }
+        if (!tls.getViolation().isEmpty()) {
+            status.addAlarms(AlarmCode.CERTIFICATE_CONSTRAINT.word());
+        }
+        if (!tls.getFailedReload().isEmpty()) {
+            status.addAlarms(AlarmCode.RELOAD_FAILED.word());
+        }
+        if (!tls.getFlawedRule().isEmpty()) {
+            status.addAlarms(AlarmCode.RULE_MATCHES_NOTHING.word());
+        }
+    }
+
+    private static boolean isVoter(NodeStatus now, Member m) {
+        return now.membership().configuration() != null
+                && now.membership().configuration().isVoter(m.replica());
+    }
+
+    /** Returns the next step for the operator, or null if no action is needed. */
+    public static @Nullable String hint(NodeStatus now) {
+        Configuration c = now.membership().configuration();
+        Member entry = c == null ? null : c.member(now.self());
+        if (now.alarms().hint() != null || entry == null) {
+            return now.alarms().hint();
+        }
+        boolean apart = Endpoint.areApart(entry.address(), now.address());
+        String node = now.self().node();
+        return apart
+                ? "the cluster has " + node + " at " + entry.address() + ", but it is at "
+                        + now.address() + "; next: raftctl member update " + node + " "
+                        + now.address()
+                : null;
+    }
+
+    private static String role(NodeStatus now) {
+        RoleName role = now.role();
+        if (role == null) {
+            return "";
+        }
+        Configuration c = now.membership().configuration();
+        boolean learner = role == RoleName.FOLLOWER && c != null && !c.isVoter(now.self());
+        return (learner ? NodeRole.LEARNER : NodeRole.valueOf(role.name())).word();
+    }
+
+    private static String name(@Nullable ReplicaId replica) {
+        return replica == null ? "" : replica.node();
+    }
+
+    private static void addMembers(Status.Builder status, @Nullable Configuration c) {
+        if (c == null) {
+            return;
+        }
+        status.setJoint(c.isJoint());
+        if (c.lease() != null) {
+            status.setLease(ClientResponse.lease(c.lease()));
+        }
+        List<Member> members = c.members();
+        for (Member m : members) {
+            if (c.isVoter(m.replica())) {
+                status.addVoters(ClientResponse.member(m, true));
+            } else {
+                status.addLearners(ClientResponse.member(m, false));
+            }
+        }
+        for (ReplicaId gone : c.removed()) {
+            status.addRemovedBuilder().setNode(gone.node()).setDisk(Uuids.bytes(gone.disk()));
+        }
+    }
+
+    /**
+     * Adds the cluster's current feature level, and the highest level that all members support. A
+     * feature level is a version number for replicated data. A node that is not in a cluster
+     * reports only the highest level that it supports itself.
+     */
+    private static void addLevel(Status.Builder status, NodeStatus now) {
+        Configuration c = now.membership().configuration();
+        if (c == null) {
+            PeerCapabilities own = now.membership().capabilities().get(now.self());
+            status.setMaxFeatureLevel(own == null ? 0 : own.featureLevel());
+            return;
+        }
+        FeatureLevelSupport support = FeatureLevelSupport.of(c, now.membership().capabilities());
+        status.setFeatureLevel(c.featureLevel()).setMaxFeatureLevel(support.highest());
+        if (now.cluster() != null) {
+            status.setAutomaticFeatureLevel(ClusterIds.automaticLevel(now.cluster()));
+        }
+        for (FeatureLevelSupport.Laggard by : support.heldBackBy()) {
+            status.addHeldBackByBuilder().setNode(by.node()).setFeatureLevel(by.featureLevel());
+        }
+    }
+
+    private static PeerStatus peer(NodeStatus.Peer p, @Nullable PeerCapabilities capabilities) {
+        PeerStatus.Builder peer = PeerStatus.newBuilder()
+                .setNode(p.replica().node())
+                .setDisk(Uuids.bytes(p.replica().disk()))
+                .setMatchIndex(p.matchIndex())
+                .setRecentlyActive(p.recentlyActive());
+        if (p.lastContactMs() != null) {
+            peer.setLastContactMs(p.lastContactMs());
+        }
+        if (capabilities != null) {
+            peer.setFeatureLevel(capabilities.featureLevel());
+        }
+        if (p.installing() != null) {
+            peer.setTransfer(transfer(p.installing()));
+        }
+        return peer.build();
+    }
+
+    private static SnapshotTransfer transfer(NodeStatus.SnapshotProgress transfer) {
+        SnapshotTransfer.Builder wire = SnapshotTransfer.newBuilder()
+                .setKind("snapshot")
+                .setDoneBytes(transfer.doneBytes())
+                .setTotalBytes(transfer.snapshot().bytes());
+        if (transfer.etaMs() != null) {
+            wire.setEtaMs(transfer.etaMs());
+        }
+        return wire.build();
+    }
+
+    private void measure(Status.Builder status) {
+        status.setLogBytes(gauges.logBytes())
+                .setDiskFreeBytes(gauges.diskFreeBytes())
+                .setOpsPerSecond(gauges.opsPerSecond())
+                .setWallTimeMs(System.currentTimeMillis())
+                .setUptimeMs(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedAt))
+                .setVersion(version)
+                .addAllProblems(gauges.problems())
+                .addAllJoiners(gauges.joiners());
+        housekeeping.backups().describe(status);
+        Long fsyncP99Us = gauges.fsyncP99Us();
+        if (fsyncP99Us != null) {
+            status.setForceP99Us(fsyncP99Us);
+        }
+        Long writeP99Us = gauges.writeP99Us();
+        if (writeP99Us != null) {
+            status.setWriteP99Us(writeP99Us);
+        }
+        gauges.roundTripsUs()
+                .forEach((peer, us) ->
+                        status.addRoundTripsBuilder().setNode(peer.node()).setUs(us));
+    }
+}

@@ -1,0 +1,187 @@
+package io.raftd.server.call;
+
+import io.raftd.metrics.RequestMeter;
+import io.raftd.node.NodeStatus;
+import io.raftd.node.port.Inbox;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.Reply;
+import io.raftd.protocol.ErrorCode;
+import java.util.function.Function;
+
+/**
+ * A pending client request. The client gets one response: the node's answer, or an error if the
+ * deadline passes first.
+ */
+public final class ClientRequest<T> implements Reply<T> {
+    /** The kind of request. The kind determines which error the client gets on a timeout. */
+    public enum Kind {
+        /** A write. It may still take effect after a timeout. */
+        WRITE,
+        /**
+         * A read. A timeout means that no leader was known, or that no quorum confirmed the read.
+         */
+        READ,
+        /** A request that involves only this node. A timeout means that the disk is slow. */
+        LOCAL,
+        /**
+         * An operation on a snapshot. After a timeout, the operation continues in the background,
+         * and the client may retry.
+         */
+        SNAPSHOT
+    }
+
+    public static final Refusal INBOX_FULL = new Refusal(
+            Refusal.Reason.BUSY, "too many writes are waiting for the log; nothing changed");
+
+    private final RequestOrigin connection;
+    private final long id;
+    private final int bytes;
+    private final long arrivedAt;
+    private final long deadline;
+    private final RequestMeter meter;
+    private final Kind kind;
+    private final Function<T, ClientResponse> answer;
+    /** Whether only this node's own work is left: the quorum has confirmed the read. */
+    private boolean confirmed;
+
+    private boolean ended;
+    private boolean counted;
+
+    /** Creates a request. {@code answer} converts the node's result into the response. */
+    public ClientRequest(Arrival arrival, Kind kind, Function<T, ClientResponse> answer) {
+        this.connection = arrival.connection();
+        this.id = arrival.id();
+        this.bytes = arrival.bytes();
+        this.arrivedAt = arrival.time();
+        this.deadline = arrival.deadline();
+        this.meter = arrival.meter();
+        this.kind = kind;
+        this.answer = answer;
+    }
+
+    /**
+     * The origin, size and deadline of an incoming request. The times are System.nanoTime values.
+     * {@code meter} records the response in the node's metrics.
+     */
+    public record Arrival(
+            RequestOrigin connection,
+            long id,
+            int bytes,
+            long time,
+            long deadline,
+            RequestMeter meter) {
+        /** Responds immediately, without involving the node. */
+        public void answer(ClientResponse answer) {
+            meter.record(answer.header(), System.nanoTime() - time);
+            connection.answer(id, answer);
+        }
+    }
+
+    /**
+     * Charges the request and registers it with its connection, or refuses it and returns false.
+     * The charge lasts until the node has finished the request, even if the client has gone.
+     */
+    public boolean await() {
+        if (connection.account().take(bytes)) {
+            connection.await(this);
+            return true;
+        }
+        ClientResponse refused = ClientResponse.refused(
+                new Refusal(Refusal.Reason.BUSY, connection.account().refusal()));
+        count(refused);
+        connection.answer(id, refused);
+        return false;
+    }
+
+    /** Registers the request, and passes its input to the node. */
+    public void submit(Inbox inbox, Input input) {
+        if (await() && !inbox.offer(input)) {
+            refused(INBOX_FULL);
+        }
+    }
+
+    /** Runs the query of a confirmed read when it is the client's turn. */
+    public void serve(Runnable query) {
+        confirmed = true;
+        connection.output().reads.execute(query);
+    }
+
+    public long id() {
+        return id;
+    }
+
+    public int bytes() {
+        return bytes;
+    }
+
+    public long deadline() {
+        return deadline;
+    }
+
+    /** Returns whether the client has been sent an answer, such as a timeout. */
+    public boolean isAnswered() {
+        return counted;
+    }
+
+    public boolean isWrite() {
+        return kind == Kind.WRITE;
+    }
+
+    /**
+     * Counts the response in the metrics, unless an earlier response was counted. A response counts
+     * even if its client has disconnected.
+     */
+    public void count(ClientResponse response) {
+        if (!counted) {
+            counted = true;
+            meter.record(response.header(), System.nanoTime() - arrivedAt);
+        }
+    }
+
+    @Override
+    public void done(T value) {
+        end(answer.apply(value));
+    }
+
+    @Override
+    public void refused(Refusal refusal) {
+        end(ClientResponse.refused(refusal));
+    }
+
+    private void end(ClientResponse outcome) {
+        if (!ended) {
+            ended = true;
+            connection.account().release(bytes);
+            connection.settle(this, outcome);
+            count(outcome);
+        }
+    }
+
+    public void expire(NodeStatus status) {
+        ClientResponse timeout = expired(status);
+        connection.settle(this, timeout);
+        count(timeout);
+    }
+
+    private ClientResponse expired(NodeStatus status) {
+        if (confirmed) {
+            return ClientResponse.TOO_LATE;
+        }
+        return switch (kind) {
+            case WRITE ->
+                ClientResponse.failed(
+                        ErrorCode.UNKNOWN_OUTCOME,
+                        "the request was accepted, but its commit was not confirmed in time");
+            case READ ->
+                status.leader() == null
+                        ? ClientResponse.failed(ErrorCode.NO_LEADER, "no leader")
+                        : ClientResponse.failed(
+                                ErrorCode.NO_QUORUM, "no quorum to confirm the read");
+            case LOCAL ->
+                ClientResponse.failed(ErrorCode.FAILED, "the disk did not answer in time");
+            case SNAPSHOT ->
+                ClientResponse.failed(ErrorCode.BUSY, "a snapshot is still in progress");
+        };
+    }
+}

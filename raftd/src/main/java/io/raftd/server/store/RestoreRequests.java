@@ -1,0 +1,125 @@
+package io.raftd.server.store;
+
+import com.google.protobuf.ByteString;
+import io.raftd.kv.command.RestoreStep;
+import io.raftd.names.EventType;
+import io.raftd.node.NodeStatus;
+import io.raftd.node.NodeStatus.StateSize;
+import io.raftd.node.StateBudget;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.Request;
+import io.raftd.server.call.ClientRequest;
+import io.raftd.server.call.ClientResponse;
+import io.raftd.server.events.EventJournal;
+import io.raftd.text.Phrases;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decodes and validates the requests with which a client restores a snapshot. Each request is one
+ * step of the restore: begin, a batch of keys, commit or abort.
+ */
+public final class RestoreRequests {
+    private RestoreRequests() {}
+
+    /** Decodes one step. Throws IllegalArgumentException if the step is malformed. */
+    public static RestoreStep step(io.raftd.protocol.wire.Restore wire, byte[] body) {
+        UUID id = Uuids.uuid(wire.getId());
+        return switch (wire.getStepCase()) {
+            case BEGIN ->
+                new RestoreStep.Begin(
+                        id,
+                        wire.getBegin().getItems(),
+                        wire.getBegin().getBytes(),
+                        wire.getBegin().getDigest());
+            case BATCH ->
+                new RestoreStep.Batch(
+                        id, wire.getBatch().getNumber(), pairs(wire.getBatch(), body));
+            case COMMIT -> new RestoreStep.Commit(id);
+            case ABORT -> new RestoreStep.Abort(id);
+            case STEP_NOT_SET ->
+                throw new IllegalArgumentException(
+                        "this raftd does not support that restore step; next: upgrade raftd");
+        };
+    }
+
+    /**
+     * Returns an error message if the restore would not fit into the heap, otherwise null. During a
+     * restore, every node holds both the current data and the data being restored. This check must
+     * run before the restore enters the Raft log, because a node cannot refuse to apply an entry
+     * once it is committed.
+     */
+    public static @Nullable String excess(io.raftd.protocol.wire.Restore wire, StateSize now) {
+        long bytes = wire.getBegin().getBytes();
+        long room = Math.max(0, Math.min(now.maxBytes(), 2 * now.twiceBytes() - now.bytes()));
+        if (bytes <= room) {
+            return null;
+        }
+        long heapMiB = (StateBudget.heapFor(Math.max(bytes, (bytes + now.bytes()) / 2)) >> 20) + 1;
+        return "the restore needs " + Phrases.size(bytes) + " of memory, but only "
+                + Phrases.size(room) + " is free; next: restart all nodes with RAFTD_JAVA_OPTS=-Xmx"
+                + heapMiB + "m; raise --max-state too, if it is set";
+    }
+
+    /**
+     * Returns what to do with the answer to a write: if the write restores keys and has succeeded,
+     * record the event "restored". The event names no key, because monitors may read it.
+     */
+    static Consumer<ClientResponse> recorder(
+            ClientRequest.Arrival arrival,
+            Request request,
+            EventJournal journal,
+            Supplier<NodeStatus> node) {
+        boolean whole = request.getRestore().hasCommit();
+        if (!whole && !request.hasRestoring()) {
+            return answer -> {};
+        }
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("scope", whole ? "all" : "prefix");
+        fields.put(
+                "backupIndex", request.hasRestoring() ? request.getRestoring().getIndex() : null);
+        fields.put("keys", request.hasRestoring() ? request.getRestoring().getKeys() : null);
+        return answer -> {
+            if (answer.header().getCode() == ErrorCode.OK.number()) {
+                journal.record(EventType.RESTORED, node.get().term(), fields);
+                if (!whole) {
+                    arrival.connection()
+                            .caller()
+                            .record("snapshot restore prefix", ErrorCode.OK, null);
+                }
+            }
+        };
+    }
+
+    private static List<RestoreStep.Pair> pairs(
+            io.raftd.protocol.wire.Restore.Batch batch, byte[] body) {
+        if (batch.getKeysCount() != batch.getValueBytesCount()) {
+            throw new IllegalArgumentException("the batch has " + batch.getKeysCount()
+                    + " keys, but " + batch.getValueBytesCount() + " values");
+        }
+        List<RestoreStep.Pair> pairs = new ArrayList<>(batch.getKeysCount());
+        int at = 0;
+        for (int i = 0; i < batch.getKeysCount(); i++) {
+            ByteString key = batch.getKeys(i);
+            int length = batch.getValueBytes(i);
+            if (length < 0 || length > body.length - at) {
+                throw new IllegalArgumentException("the values are cut off");
+            }
+            pairs.add(new RestoreStep.Pair(
+                    key.toByteArray(), Arrays.copyOfRange(body, at, at + length)));
+            at += length;
+        }
+        if (at < body.length) {
+            throw new IllegalArgumentException("extra bytes follow the values");
+        }
+        return pairs;
+    }
+}

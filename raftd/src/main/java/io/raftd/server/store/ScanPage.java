@@ -1,0 +1,92 @@
+package io.raftd.server.store;
+
+import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
+
+import io.raftd.keys.KeyRange;
+import io.raftd.kv.command.Item;
+import io.raftd.kv.mvcc.KeyCursor;
+import io.raftd.protocol.wire.Page;
+import io.raftd.protocol.wire.Response;
+import io.raftd.protocol.wire.Scan;
+import io.raftd.read.KeySource;
+import io.raftd.read.Walk;
+import io.raftd.server.call.ClientResponse;
+import io.raftd.work.Quota;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Answers a scan of the native protocol with one page of keys. */
+public final class ScanPage extends PageAnswer {
+    /** The size limit of a page. Its first item may exceed it. */
+    private static final int MAX_BYTES = 256 << 10;
+
+    private final Scan scan;
+    private final Page.Builder page = Page.newBuilder();
+    private final Walk<KeyCursor> keys;
+    private final Walk<Long> total;
+
+    /** A key that was found but not added yet. */
+    private @Nullable KeyCursor found;
+
+    public ScanPage(Context context, Scan scan) {
+        super(context, MAX_BYTES, scan.getHold() ? scan.getRevision() : 0);
+        this.scan = scan;
+        boolean continues = scan.getRevision() != 0 && reader.check(scan.getRevision()) == null;
+        long revision = continues ? scan.getRevision() : reader.revision();
+        page.setRevision(revision);
+        keys = KeySource.at(reader, revision, range(scan)).keys();
+        total = KeySource.at(reader, revision, KeyRange.prefix(new byte[0])).count();
+    }
+
+    private static KeyRange range(Scan scan) {
+        KeyRange all = KeyRange.prefix(scan.getPrefix().toByteArray());
+        byte[] after = scan.getAfter().toByteArray();
+        return after.length > 0 && Arrays.compareUnsigned(after, all.key()) >= 0
+                ? all.after(after)
+                : all;
+    }
+
+    @Override
+    @Nullable
+    ClientResponse fill(Quota quota) {
+        while (!quota.isUsedUp()) {
+            if (!total.isDone()) {
+                page.setKeys(Objects.requireNonNullElse(total.next(quota), 0L));
+            } else if (found == null && !keys.isDone()) {
+                found = keys.next(quota);
+            } else if (found == null || isFull(found)) {
+                return finish();
+            } else if (admit(size(found), quota)) {
+                Item item = found.item();
+                found = null;
+                page.addItemsBuilder()
+                        .setKey(unsafeWrap(item.key()))
+                        .setValue(unsafeWrap(item.value()))
+                        .setCreateRevision(item.createRevision())
+                        .setModRevision(item.modRevision())
+                        .setVersion(item.version());
+            } else {
+                break;
+            }
+        }
+        return null;
+    }
+
+    private static long size(KeyCursor key) {
+        return Item.bytes(key.keyLength(), key.valueLength());
+    }
+
+    private boolean isFull(KeyCursor next) {
+        int items = page.getItemsCount();
+        return items > 0 && (items == scan.getLimit() || bytes() + size(next) > MAX_BYTES);
+    }
+
+    private ClientResponse finish() {
+        page.setMore(found != null);
+        if (page.getMore() && scan.getHold()) {
+            hold(page.getRevision());
+        }
+        return ClientResponse.encoded(Response.PAGE_FIELD_NUMBER, page.build().toByteString());
+    }
+}

@@ -1,0 +1,82 @@
+package io.raftd.server.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.keys.KeyRange;
+import io.raftd.kv.DrivenStore;
+import io.raftd.kv.KeyValueStore;
+import io.raftd.kv.command.MvccCommand;
+import io.raftd.kv.mvcc.StoreReader;
+import io.raftd.watch.WatchPage;
+import io.raftd.watch.Watcher;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests how much history a node keeps for its clients. No time passes here, as hardly any does
+ * while a node catches up.
+ */
+class StoreServicesTest {
+    private static final int HEAP = 4 << 20;
+    private static final String[] KEYS =
+            IntStream.range(0, 100).mapToObj(n -> "key" + n).toArray(String[]::new);
+
+    private final DrivenStore store = new DrivenStore(new KeyValueStore());
+    private final StoreServices services =
+            new StoreServices(store.local(), input -> false, HEAP, () -> 0, () -> {});
+    private final StoreReader reader = store.local().reader();
+
+    @BeforeEach
+    void limitHistory() {
+        store.apply(new MvccCommand.LimitHistory(HEAP / 64));
+    }
+
+    private void write(int transactions) {
+        for (int i = 0; i < transactions; i++) {
+            services.runTurn(0);
+            store.put(1, KEYS);
+            assertThat(reader.overflowBytes()).isLessThan(HEAP / 5);
+        }
+    }
+
+    @Test
+    void callKeepsItsRevisionUntilItIsAnswered() {
+        long revision = reader.revision() + 1;
+        Runnable release = services.retainHistory();
+        write(20);
+        assertThat(reader.oldestRevision()).isGreaterThan(revision);
+        assertThat(reader.oldestRetained()).isLessThanOrEqualTo(revision);
+        release.run();
+        write(1);
+        assertThat(reader.overflowBytes()).isZero();
+    }
+
+    @Test
+    void callLosesItsRevisionWhenMemoryRunsOut() {
+        long revision = reader.revision() + 1;
+        services.retainHistory();
+        write(200);
+        assertThat(reader.oldestRetained()).isGreaterThan(revision);
+    }
+
+    @Test
+    void scanThatCannotKeepUpLosesItsRevisions() {
+        Watcher deaf = new Watcher() {
+            @Override
+            public void changes(WatchPage page) {}
+
+            @Override
+            public void compacted(long oldest) {}
+        };
+        // Every change concerns all of these ranges, so a turn scans fewer changes than it applies.
+        for (int i = 0; i < 3000; i++) {
+            var keys = new KeyRange("a".getBytes(UTF_8), ("z" + i).getBytes(UTF_8));
+            services.watches().open(keys, 0, deaf);
+        }
+        long revision = reader.revision() + 1;
+        write(200);
+        assertThat(reader.oldestRetained()).isGreaterThan(revision);
+    }
+}
