@@ -2,6 +2,8 @@ package io.raftd.etcd;
 
 import com.google.protobuf.Message;
 import io.raftd.etcd.rpc.LargeMessage;
+import io.raftd.etcd.rpc.RpcResponse;
+import io.raftd.etcd.rpc.RpcResponse.Small;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.read.Reader;
 import io.raftd.work.Job;
@@ -27,12 +29,8 @@ final class EtcdRead implements Job {
 
     /** An answer that needs some work before it can be sent. */
     interface Answer {
-        /**
-         * Continues the work. Returns a {@link Message} or a {@link LargeMessage}, or null if the
-         * quota is used up, {@link #reserveSort} has returned false, or the call has failed.
-         */
-        @Nullable
-        Object prepare(Quota quota);
+        /** Continues the work, which ends with {@link #send} or {@link #fail}. */
+        void prepare(Quota quota);
     }
 
     final EtcdCall call;
@@ -90,21 +88,25 @@ final class EtcdRead implements Job {
         if (consumer == null && !call.rpc().hasRoom(SMALL_BYTES)) {
             smallBytes = Math.min(smallBytes, TINY_BYTES);
         }
-        Object response = answer.prepare(quota);
+        answer.prepare(quota);
+        return answer != null && !waiting;
+    }
+
+    void send(RpcResponse response) {
+        answer = null;
         if (response instanceof LargeMessage large) {
             call.rpc().send(large, () -> {
                 close();
                 call.rpc().close(RpcStatus.OK);
             });
-        } else if (response instanceof Message small) {
+        } else if (response instanceof Small small) {
             close();
             if (consumer == null) {
-                call.reply(small);
+                call.reply(small.message());
             } else {
-                consumer.accept(small);
+                consumer.accept(small.message());
             }
         }
-        return response == null && answer != null && !waiting;
     }
 
     /** Returns whether an element of this size may still be kept in memory, and counts it. */

@@ -55,17 +55,18 @@ final class KvService {
         long revision = request.getRevision() > 0 ? request.getRevision() : newest;
         Declined declined = revision == newest ? null : read.reader.check(revision);
         if (declined != null) {
-            return quota -> {
-                read.fail(EtcdErrors.of(declined));
-                return null;
-            };
+            return quota -> read.fail(EtcdErrors.of(declined));
         }
         KeyRange keys = new KeyRange(
                 request.getKey().toByteArray(), request.getRangeEnd().toByteArray());
         RangeSelection selection =
                 new RangeSelection(read, request, KeySource.at(read.reader, revision, keys), true);
         ResponseHeader header = read.call.header(newest);
-        return quota -> selection.prepare(quota) ? selection.response(header) : null;
+        return quota -> {
+            if (selection.prepare(quota)) {
+                read.send(selection.response(header));
+            }
+        };
     }
 
     private static TxnRequest only(RequestOp.Builder op) {

@@ -16,7 +16,6 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.read.SortedWalk;
 import io.raftd.read.Walk;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -54,16 +53,13 @@ final class LeaseLists {
                 }),
                 ByteString::size);
         return quota -> {
-            if (!keys.collect(quota)) {
-                return null;
+            if (keys.collect(quota)) {
+                read.send(keys.response(
+                        response,
+                        LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER,
+                        response::addAllKeys,
+                        () -> null));
             }
-            List<ByteString> all = keys.elements();
-            return all != null
-                    ? response.addAllKeys(all).build()
-                    : keys.large(
-                            response.build(),
-                            LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER,
-                            () -> null);
         };
     }
 
@@ -96,15 +92,14 @@ final class LeaseLists {
                         }),
                 LeaseStatus::getSerializedSize);
         return quota -> {
-            if (!read.reserveSort(count * (SortedWalk.ENTRY_BYTES + Long.BYTES), true)
-                    || !leases.collect(quota)) {
-                return null;
+            if (read.reserveSort(count * (SortedWalk.ENTRY_BYTES + Long.BYTES), true)
+                    && leases.collect(quota)) {
+                read.send(leases.response(
+                        response,
+                        LeaseLeasesResponse.LEASES_FIELD_NUMBER,
+                        response::addAllLeases,
+                        () -> null));
             }
-            List<LeaseStatus> all = leases.elements();
-            return all != null
-                    ? response.addAllLeases(all).build()
-                    : leases.large(
-                            response.build(), LeaseLeasesResponse.LEASES_FIELD_NUMBER, () -> null);
         };
     }
 

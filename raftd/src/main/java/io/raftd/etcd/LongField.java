@@ -2,10 +2,13 @@ package io.raftd.etcd;
 
 import com.google.protobuf.Message;
 import io.raftd.etcd.rpc.LargeMessage;
+import io.raftd.etcd.rpc.RpcResponse;
+import io.raftd.etcd.rpc.RpcResponse.Small;
 import io.raftd.read.Walk;
 import io.raftd.work.Quota;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -49,15 +52,23 @@ final class LongField<T> {
         return true;
     }
 
-    /** Returns the elements of a short field, or null for a long one. */
-    @Nullable
-    List<T> elements() {
-        return collected;
-    }
-
-    /** Returns the response for a long field. {@code tail} is asked at the end of each pass. */
-    LargeMessage large(Message head, int field, Supplier<@Nullable Message> tail) {
-        return new LargeMessage(head, field, () -> {
+    /**
+     * Returns the response with this field.
+     *
+     * @param head the fields before it
+     * @param complete adds the elements of a short field, and what follows them, to {@code head}
+     * @param tail gives what follows a long field, at the end of each pass
+     */
+    RpcResponse response(
+            Message.Builder head,
+            int field,
+            Consumer<List<T>> complete,
+            Supplier<@Nullable Message> tail) {
+        if (collected != null) {
+            complete.accept(collected);
+            return new Small(head.build());
+        }
+        return new LargeMessage(head.build(), field, () -> {
             Walk<T> pass = walks.get();
             return new LargeMessage.Elements() {
                 @Override

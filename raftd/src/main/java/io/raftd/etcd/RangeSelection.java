@@ -1,5 +1,6 @@
 package io.raftd.etcd;
 
+import io.raftd.etcd.rpc.RpcResponse;
 import io.raftd.etcd.wire.KeyValuePair;
 import io.raftd.etcd.wire.RangeRequest;
 import io.raftd.etcd.wire.RangeRequest.SortOrder;
@@ -12,7 +13,6 @@ import io.raftd.read.KeySource;
 import io.raftd.read.SortedWalk;
 import io.raftd.read.Walk;
 import io.raftd.work.Quota;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -75,18 +75,13 @@ final class RangeSelection {
     }
 
     /** Returns a {@link RangeResponse}, or a {@link LargeMessage} that stands for one. */
-    Object response(ResponseHeader header) {
+    RpcResponse response(ResponseHeader header) {
         RangeResponse.Builder response = RangeResponse.newBuilder().setHeader(header);
-        List<KeyValuePair> all = pairs.elements();
-        return all != null
-                ? response.addAllKvs(all).setMore(more).setCount(count).build()
-                : pairs.large(
-                        response.build(),
-                        RangeResponse.KVS_FIELD_NUMBER,
-                        () -> RangeResponse.newBuilder()
-                                .setMore(more)
-                                .setCount(count)
-                                .build());
+        return pairs.response(
+                response,
+                RangeResponse.KVS_FIELD_NUMBER,
+                all -> response.addAllKvs(all).setMore(more).setCount(count),
+                () -> RangeResponse.newBuilder().setMore(more).setCount(count).build());
     }
 
     /** Walks the selected pairs. A walk that reaches its end has also found out {@link #more}. */

@@ -1,8 +1,9 @@
 package io.raftd.etcd;
 
-import static java.util.Objects.requireNonNull;
-
+import com.google.protobuf.Message;
 import io.raftd.etcd.rpc.LargeMessage;
+import io.raftd.etcd.rpc.RpcResponse;
+import io.raftd.etcd.rpc.RpcResponse.Small;
 import io.raftd.etcd.wire.DeleteRangeResponse;
 import io.raftd.etcd.wire.KeyValuePair;
 import io.raftd.etcd.wire.PutResponse;
@@ -78,19 +79,19 @@ final class TxnAnswer {
     }
 
     /**
-     * Returns a message, or a {@link LargeMessage} that stands for one.
+     * Returns the response, once it is prepared.
      *
      * @param single whether to return the response of the only operation, and not a
      *     {@link TxnResponse}
      */
-    Object response(ResponseHeader header, boolean single) {
+    RpcResponse response(ResponseHeader header, boolean single) {
         return single
                 ? operation(
                         request.getSuccess(0), outcome.getResults(0), header, selections.iterator())
                 : transaction(request, outcome, header, selections.iterator());
     }
 
-    private static Object transaction(
+    private static RpcResponse transaction(
             TxnRequest txn,
             TxnResult result,
             ResponseHeader header,
@@ -110,17 +111,19 @@ final class TxnAnswer {
             return LargeMessage.of(response.build(), TxnResponse.RESPONSES_FIELD_NUMBER, responses);
         }
         responses.forEach(each -> response.addResponses((ResponseOp) each));
-        return response.build();
+        return new Small(response.build());
     }
 
-    private static Object wrap(RequestOp op, Object response) {
-        if (response instanceof LargeMessage) {
+    /** Returns an element of the field {@code responses}, as {@link LargeMessage#of} takes it. */
+    private static Object wrap(RequestOp op, RpcResponse done) {
+        if (!(done instanceof Small small)) {
             // A response has the same field number as its request.
             return LargeMessage.of(
                     ResponseOp.getDefaultInstance(),
                     op.getRequestCase().getNumber(),
-                    List.of(response));
+                    List.of(done));
         }
+        Message response = small.message();
         ResponseOp.Builder wrapped = ResponseOp.newBuilder();
         return (switch (op.getRequestCase()) {
                     case REQUEST_RANGE -> wrapped.setResponseRange((RangeResponse) response);
@@ -133,7 +136,7 @@ final class TxnAnswer {
                 .build();
     }
 
-    private static Object operation(
+    private static RpcResponse operation(
             RequestOp op,
             TxnResult.OpResult done,
             ResponseHeader header,
@@ -145,24 +148,25 @@ final class TxnAnswer {
             return keys.next().response(header);
         }
         LongField<KeyValuePair> previous = returnsKeys(op) ? keys.next().pairs() : null;
-        List<KeyValuePair> pairs = previous == null ? List.of() : previous.elements();
+
         if (op.hasRequestPut()) {
             PutResponse.Builder put = PutResponse.newBuilder().setHeader(header);
-            if (pairs == null) {
-                return requireNonNull(previous)
-                        .large(put.build(), PutResponse.PREV_KV_FIELD_NUMBER, () -> null);
-            }
-            pairs.forEach(put::setPrevKv);
-            return put.build();
+            return previous == null
+                    ? new Small(put.build())
+                    : previous.response(
+                            put,
+                            PutResponse.PREV_KV_FIELD_NUMBER,
+                            pairs -> pairs.forEach(put::setPrevKv),
+                            () -> null);
         }
         DeleteRangeResponse.Builder delete =
                 DeleteRangeResponse.newBuilder().setHeader(header).setDeleted(done.getCount());
-        return pairs == null
-                ? requireNonNull(previous)
-                        .large(
-                                delete.build(),
-                                DeleteRangeResponse.PREV_KVS_FIELD_NUMBER,
-                                () -> null)
-                : delete.addAllPrevKvs(pairs).build();
+        return previous == null
+                ? new Small(delete.build())
+                : previous.response(
+                        delete,
+                        DeleteRangeResponse.PREV_KVS_FIELD_NUMBER,
+                        delete::addAllPrevKvs,
+                        () -> null);
     }
 }

@@ -1,6 +1,7 @@
 package io.raftd.etcd;
 
 import com.google.protobuf.Message;
+import io.raftd.etcd.rpc.RpcResponse.Small;
 import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.etcd.wire.TxnRequest;
 import io.raftd.kv.command.Declined;
@@ -72,25 +73,31 @@ final class TxnCall {
         }
 
         @Override
-        public @Nullable Object prepare(Quota quota) {
+        public void prepare(Quota quota) {
             if (decided == null && comparisons.advance(quota)) {
                 TxnResult outcome = comparisons.outcome();
                 TxnSources sources = new TxnSources(transaction, outcome);
                 Declined declined = sources.check(read.reader);
                 if (declined != null) {
                     read.fail(EtcdErrors.of(declined));
-                    return null;
+                    return;
                 }
                 decided = answer(read, outcome, sources);
             }
-            return decided == null ? null : decided.prepare(quota);
+            if (decided != null) {
+                decided.prepare(quota);
+            }
         }
     }
 
     private EtcdRead.Answer answer(EtcdRead read, TxnResult outcome, TxnSources sources) {
         TxnAnswer answer = new TxnAnswer(request, outcome, read, sources.open(read.reader));
         ResponseHeader header = call.header(outcome.getRevision());
-        return quota -> answer.prepare(quota) ? answer.response(header, single) : null;
+        return quota -> {
+            if (answer.prepare(quota)) {
+                read.send(answer.response(header, single));
+            }
+        };
     }
 
     /** Runs a transaction that may write. */
@@ -131,12 +138,12 @@ final class TxnCall {
     }
 
     private void answerWithoutKeys(TxnResult outcome) {
-        Message response = (Message) new TxnAnswer(request, outcome)
+        Small response = (Small) new TxnAnswer(request, outcome)
                 .response(call.header(outcome.getRevision()), single);
         if (consumer == null) {
-            call.reply(response);
+            call.reply(response.message());
         } else {
-            consumer.accept(response);
+            consumer.accept(response.message());
         }
     }
 

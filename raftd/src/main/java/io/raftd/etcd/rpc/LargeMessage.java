@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param elements starts a pass over the elements. Each pass must yield the same elements, because
  *     gRPC needs a first pass to learn the length.
  */
-public record LargeMessage(Message head, int field, Supplier<Elements> elements) {
+public record LargeMessage(Message head, int field, Supplier<Elements> elements)
+        implements RpcResponse {
     /** Returns a message whose elements are at hand, although they may be large themselves. */
     public static LargeMessage of(Message head, int field, List<?> elements) {
         return new LargeMessage(head, field, () -> {
