@@ -11,7 +11,6 @@ import io.raftd.node.NodeStatus;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,7 +23,7 @@ final class ClusterService {
 
     static void memberList(EtcdCall call, MemberListRequest request) {
         if (request.getLinearizable()) {
-            call.inspect(EtcdCall.BARRIER, (response, body) -> listMembers(call));
+            call.whenCurrent(() -> listMembers(call));
         } else {
             listMembers(call);
         }

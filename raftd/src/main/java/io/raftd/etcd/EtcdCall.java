@@ -2,7 +2,6 @@ package io.raftd.etcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-
 import io.raftd.budget.Pool;
 import io.raftd.etcd.rpc.RpcCall;
 import io.raftd.etcd.rpc.RpcStatus;
@@ -11,7 +10,6 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Barrier;
 import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.KeySpan;
-import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Txn;
@@ -20,7 +18,6 @@ import io.raftd.security.Permissions;
 import io.raftd.server.LocalRequests;
 import io.raftd.watch.WatchFeed;
 import io.raftd.work.Scheduler;
-
 import java.util.function.Consumer;
 
 /**
@@ -36,18 +33,8 @@ record EtcdCall(
         Pool.Account watchMemory,
         RpcCall rpc,
         Consumer<RpcStatus> onError) {
-    static final Request BARRIER =
+    private static final Request BARRIER =
             Request.newBuilder().setBarrier(Barrier.getDefaultInstance()).build();
-    private static final Request TXN_BARRIER =
-            Request.newBuilder().setTxn(Txn.getDefaultInstance()).build();
-    private static final Request STALE_TXN_BARRIER =
-            Request.newBuilder().setTxn(Txn.newBuilder().setStale(true)).build();
-
-    /** Lists the leases behind the highest possible id, of which there are none. */
-    private static final Request LEASE_BARRIER = Request.newBuilder()
-            .setLease(LeaseOp.newBuilder().setRead(LeaseOp.Read.newBuilder().setAfterId(-1)))
-            .build();
-
     private static final KeySpan HEALTH =
             KeySpan.newBuilder().setKey(ByteString.copyFromUtf8("health")).build();
     private static final Request ENABLE_HISTORY = Request.newBuilder()
@@ -94,15 +81,19 @@ record EtcdCall(
         }
     }
 
+    /** Runs an action once this node has applied all that is committed now. */
+    void whenCurrent(Runnable action) {
+        if (authorize(BARRIER)) {
+            barrier(BARRIER, false, action);
+        }
+    }
+
     /**
      * Runs an action once this node's store is recent enough for a read, if the caller may send the
      * equivalent request. The action then reads the store itself.
      */
     void whenCurrent(Request equivalent, boolean stale, Runnable action) {
-        // The metrics count the call as a request of its own type.
-        Request barrier =
-                equivalent.hasLease() ? LEASE_BARRIER : stale ? STALE_TXN_BARRIER : TXN_BARRIER;
-        Runnable read = () -> send(barrier, (response, body) -> action.run());
+        Runnable read = () -> barrier(equivalent, stale, action);
         if (!authorize(equivalent)) {
             return;
         }
@@ -139,9 +130,7 @@ record EtcdCall(
         if (backend.keepsHistory()) {
             action.run();
         } else {
-            inspect(
-                    ENABLE_HISTORY,
-                    (enabled, unused) -> send(BARRIER, (applied, empty) -> action.run()));
+            inspect(ENABLE_HISTORY, (enabled, unused) -> whenCurrent(action));
         }
     }
 
@@ -153,9 +142,23 @@ record EtcdCall(
         return allowed;
     }
 
+    private void barrier(Request equivalent, boolean stale, Runnable action) {
+        backend.router()
+                .barrier(
+                        caller,
+                        equivalent,
+                        stale,
+                        rpc::isOpen,
+                        ifOk((response, body) -> action.run()));
+    }
+
     private void send(Request request, LocalRequests.Receiver then) {
+        backend.router().send(caller, request, rpc::isOpen, ifOk(then));
+    }
+
+    private LocalRequests.Receiver ifOk(LocalRequests.Receiver then) {
         Runnable answered = rpc.holdMemory();
-        backend.router().send(caller, request, rpc::isOpen, (response, body) -> {
+        return (response, body) -> {
             if (response.getCode() == ErrorCode.OK.number()) {
                 then.receive(response, body);
             } else {
@@ -163,6 +166,6 @@ record EtcdCall(
                 fail(EtcdErrors.of(response));
             }
             answered.run();
-        });
+        };
     }
 }

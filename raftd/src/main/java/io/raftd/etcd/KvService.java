@@ -153,14 +153,12 @@ final class KvService {
                 .setCompact(HistoryOp.Compact.newBuilder()
                         .setRevision(Math.max(0, request.getRevision())));
         // A compaction does not increase the revision, so the revision cannot show whether this
-        // node has applied it. A barrier request waits until this node has caught up.
+        // node has applied it. A barrier waits until this node has caught up.
         call.ask(
                 Request.newBuilder().setHistory(op).build(),
-                compacted -> call.ask(
-                        EtcdCall.BARRIER,
-                        applied -> call.reply(CompactionResponse.newBuilder()
-                                .setHeader(call.backend().header())
-                                .build())));
+                compacted -> call.whenCurrent(() -> call.reply(CompactionResponse.newBuilder()
+                        .setHeader(call.backend().header())
+                        .build())));
     }
 
     private static boolean admitWrite(EtcdCall call, Message request) {

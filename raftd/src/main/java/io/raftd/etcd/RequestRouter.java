@@ -17,6 +17,7 @@ import io.raftd.tls.AccessRole;
 import io.raftd.transport.PeerLinks;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +63,32 @@ public final class RequestRouter {
             Request request,
             BooleanSupplier wanted,
             LocalRequests.Receiver receiver) {
-        new Delivery(caller, request, wanted, receiver).attempt();
+        boolean alone = request.hasSnapshotTake() || request.hasSnapshotRead();
+        new Delivery(
+                        caller,
+                        request,
+                        alone,
+                        wanted,
+                        receiver,
+                        to -> local.send(caller, request, to))
+                .attempt();
+    }
+
+    /** Calls {@link LocalRequests#barrier}, with the retries of {@link #send}. */
+    void barrier(
+            Caller caller,
+            Request read,
+            boolean stale,
+            BooleanSupplier wanted,
+            LocalRequests.Receiver receiver) {
+        new Delivery(
+                        caller,
+                        read,
+                        stale,
+                        wanted,
+                        receiver,
+                        to -> local.barrier(caller, read, stale, to))
+                .attempt();
     }
 
     /** Records in the metrics a call that was refused at once, for lack of a leader. */
@@ -116,8 +142,10 @@ public final class RequestRouter {
     private final class Delivery implements LocalRequests.Receiver {
         private final Caller caller;
         private final Request request;
+        private final boolean withoutLeader;
         private final BooleanSupplier wanted;
         private final LocalRequests.Receiver receiver;
+        private final Consumer<LocalRequests.Receiver> serveHere;
         private final long start = System.nanoTime();
         private long backoffMs = 1;
 
@@ -127,27 +155,28 @@ public final class RequestRouter {
         Delivery(
                 Caller caller,
                 Request request,
+                boolean withoutLeader,
                 BooleanSupplier wanted,
-                LocalRequests.Receiver receiver) {
+                LocalRequests.Receiver receiver,
+                Consumer<LocalRequests.Receiver> serveHere) {
             this.caller = caller;
             this.request = request;
             this.wanted = wanted;
             this.receiver = receiver;
+            this.withoutLeader = withoutLeader;
+            this.serveHere = serveHere;
         }
 
         void attempt() {
             ReplicaId leader = node.leader();
             counted = false;
-            if (leader == null
-                    && !request.getTxn().getStale()
-                    && !request.hasSnapshotTake()
-                    && !request.hasSnapshotRead()) {
+            if (leader == null && !withoutLeader) {
                 // Fail without passing the request to the node. Otherwise the node's metrics would
                 // count each retry as a failed request.
                 LeaderConnection.fail(this, ErrorCode.NO_LEADER);
             } else if (leader == null || leader.equals(self) || !needsLeader(request)) {
                 counted = true;
-                local.send(caller, request, this);
+                serveHere.accept(this);
             } else {
                 forward(leader, withPrefix(caller, request), this);
             }

@@ -39,8 +39,7 @@ final class SnapshotStream implements RpcListener {
     public void onRequest(Message request) {
         Runnable take = () -> take(call.backend().status().log().appliedIndex());
         if (call.backend().hasLeader()) {
-            call.catching(noQuorum -> take.run())
-                    .inspect(EtcdCall.BARRIER, (response, body) -> take.run());
+            call.catching(noQuorum -> take.run()).whenCurrent(take);
         } else {
             take.run();
         }

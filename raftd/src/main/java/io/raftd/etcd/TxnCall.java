@@ -175,7 +175,7 @@ final class TxnCall {
                         release.run();
                         answering.fail(error);
                     })
-                    .inspect(EtcdCall.BARRIER, (response, body) -> open.run());
+                    .whenCurrent(open);
         }
     }
 }

@@ -60,6 +60,12 @@ public final class LocalRequests {
         service.requests().execute(arrival(caller, request, receiver), request, Frame.EMPTY);
     }
 
+    /** Answers once the store is recent enough for a read, which the caller then does itself. */
+    public void barrier(Caller caller, Request read, boolean stale, Receiver receiver) {
+        service.requests()
+                .barrier(service.arrival(new Origin(caller, receiver), 0, 0, read), stale);
+    }
+
     /** Records in the metrics a request that failed without having been sent. */
     public void countFailure(RequestType type, ErrorCode code, long ns) {
         Objects.requireNonNull(service.requests().meters().get(type))

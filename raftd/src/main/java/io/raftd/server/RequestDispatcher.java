@@ -3,6 +3,7 @@ package io.raftd.server;
 import com.google.protobuf.ByteString;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.Query;
+import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.metrics.RequestMeter;
 import io.raftd.metrics.RequestType;
 import io.raftd.names.EventType;
@@ -51,10 +52,6 @@ import org.jspecify.annotations.Nullable;
  * and never reaches the node.
  */
 public final class RequestDispatcher {
-    /**
-     * The query for a barrier request. A barrier is a linearizable read whose result is ignored.
-     */
-    private static final Query BARRIER_QUERY = new Query.Get(new byte[1]);
 
     private final Inbox inbox;
     private final StatusReport report;
@@ -206,7 +203,7 @@ public final class RequestDispatcher {
             case TXN -> coordination.transaction(arrival, request);
             case LEASE -> coordination.lease(arrival, request);
             case HISTORY -> coordination.history(arrival, request);
-            case BARRIER -> calls.read(arrival, BARRIER_QUERY, false, ClientResponse::done);
+            case BARRIER -> barrier(arrival, false);
             case STATUS -> arrival.answer(report.answer());
             case TRANSFER -> transfer(arrival, request.getTransfer().getTarget());
             case CHANGE_MEMBERS ->
@@ -259,6 +256,15 @@ public final class RequestDispatcher {
                 throw new IllegalArgumentException("a compare-and-set needs an expectation");
         };
         return new Command.CompareAndSet(wire.getKey().toByteArray(), expect, body);
+    }
+
+    /** A barrier is a read whose result is ignored. */
+    void barrier(Arrival arrival, boolean stale) {
+        calls.read(
+                arrival,
+                StoreReader.QUERY,
+                stale,
+                unused -> ClientResponse.of(Response.newBuilder()));
     }
 
     private void scan(Arrival arrival, Scan scan) {

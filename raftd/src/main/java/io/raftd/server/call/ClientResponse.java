@@ -248,11 +248,6 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
         return new ClientResponse(header, item.value());
     }
 
-    /** Returns the response to a barrier, which is a read whose result is ignored. */
-    public static ClientResponse done(StateMachine.Answer answer) {
-        return of(Response.newBuilder());
-    }
-
     /** Returns the response to a log read. The body holds the entries in their disk format. */
     public static ClientResponse records(List<Entry> entries, long commit) {
         int length = 0;

@@ -14,7 +14,6 @@ import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.mvcc.LeaseAccess;
-import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.StateMachine;
 import io.raftd.protocol.ErrorCode;
@@ -22,9 +21,7 @@ import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
-import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Txn;
-import io.raftd.protocol.wire.TxnResult;
 import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.ClientRequest.Arrival;
 import io.raftd.server.call.ClientRequest.Kind;
@@ -57,15 +54,6 @@ public record MvccRequests(StoreCalls calls, StoreServices services, Supplier<No
                     arrival,
                     Rejection.Cause.DUPLICATE_KEY,
                     "the transaction writes the key '" + new String(duplicate, UTF_8) + "' twice");
-        } else if (transaction.equals(Transaction.of())) {
-            // Each read of etcd's API starts with this, so it takes no view.
-            calls.read(
-                    arrival,
-                    StoreReader.QUERY,
-                    request.getTxn().getStale(),
-                    store -> ClientResponse.of(Response.newBuilder()
-                            .setTxn(TxnResult.newBuilder()
-                                    .setRevision(((StoreReader) store).revision()))));
         } else if (transaction.isReadOnly()) {
             Txn wire = request.getTxn();
             calls.readPage(
