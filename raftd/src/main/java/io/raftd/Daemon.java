@@ -107,7 +107,7 @@ final class Daemon {
     private final Shutdown shutdown;
     private final ClientService clients;
     private final StoreServices services;
-    private final RunningClock clock = new RunningClock(System.nanoTime());
+    private final RunningClock clock;
     private final EventJournal journal;
     private final Listener listener;
     private final OpenFiles files = OpenFiles.shared();
@@ -167,6 +167,7 @@ final class Daemon {
             Consumer<Throwable> fatal) {
         DataDirectory.Opened opened = start.opened;
         loop = sockets.loop();
+        clock = new RunningClock(loop.ticker().nanoTime());
         storage = opened.storage();
         this.config = config;
         journal = journal(start, fatal);
@@ -189,7 +190,13 @@ final class Daemon {
         InjectedFaults faults = instruments.faults();
         tracer = instrument(links, opened.recovered().self(), instruments);
         metrics = new DaemonMetrics(
-                storage, links, instruments.fsyncs(), tls, tracer, this::electionDeadline);
+                storage,
+                links,
+                instruments.fsyncs(),
+                tls,
+                tracer,
+                this::electionDeadline,
+                loop.ticker());
         tracer.onCommit(((LongConsumer) commits::record).andThen(metrics::markCommitted));
         DiskThread snapshots = new DiskThread("raftd-snapshots", this.fatal);
         services = storeServices();
@@ -205,7 +212,11 @@ final class Daemon {
                 UUID::randomUUID,
                 new EventLog().andThen(journal).andThen(metrics));
         node = new Node(
-                opened.recovered(), options, new Random()::nextLong, ports, System.nanoTime());
+                opened.recovered(),
+                options,
+                new Random()::nextLong,
+                ports,
+                loop.ticker().nanoTime());
         node.observe(tracer);
         node.prioritize(config.leaderPriority());
         nodeLoop = new NodeLoop(loop, node, this::afterTurn, this.fatal);
@@ -252,7 +263,7 @@ final class Daemon {
         }
         WriteTracer made = new WriteTracer(
                 self,
-                System::nanoTime,
+                loop.ticker()::nanoTime,
                 config.timing().slowWrite(),
                 (fields, inTerm) -> journal.record(EventType.SLOW_WRITE, inTerm, fields));
         peers.timeWith(made);
@@ -399,7 +410,7 @@ final class Daemon {
 
     private void checkStatus() {
         // With long heartbeats, the turns alone would look like pauses.
-        clock.advance(System.nanoTime());
+        clock.advance(loop.ticker().nanoTime());
         housekeeping.observe(status());
         grace.observe(status().log(), status().machine().size());
         tracer.tick();
@@ -486,7 +497,7 @@ final class Daemon {
     }
 
     private void afterTurn() {
-        if (services.runTurn(clock.advance(System.nanoTime()))) {
+        if (services.runTurn(clock.advance(loop.ticker().nanoTime()))) {
             nodeLoop.requestAfterSockets();
         }
         clients.flush();
@@ -507,7 +518,7 @@ final class Daemon {
             log.atWarn().addKeyValue("state", status().state()).log(hint);
         }
         lastHint = hint;
-        String slow = slowDisk.hint(System.nanoTime());
+        String slow = slowDisk.hint(loop.ticker().nanoTime());
         if (slow != null && !wasSlow) {
             log.warn(slow);
         }

@@ -1,5 +1,6 @@
 package io.raftd;
 
+import io.netty.util.concurrent.Ticker;
 import io.raftd.metrics.Histogram;
 import io.raftd.metrics.Rate;
 import io.raftd.protocol.wire.Joiner;
@@ -33,7 +34,9 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
     private final Histogram fsyncs;
     private final @Nullable NodeTls tls;
     private final WriteTracer tracer;
-    private final Rate served = new Rate(System.nanoTime());
+    private final Ticker clock;
+    private final long startedAt;
+    private final Rate served;
     private final Histogram writes = new Histogram(TimeUnit.SECONDS.toNanos(1));
     private final LongSupplier electionDeadline;
     private long campaignTerm;
@@ -51,18 +54,22 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
             Histogram fsyncs,
             @Nullable NodeTls tls,
             WriteTracer tracer,
-            LongSupplier electionDeadline) {
+            LongSupplier electionDeadline,
+            Ticker clock) {
+        this.clock = clock;
+        startedAt = clock.nanoTime();
         this.electionDeadline = electionDeadline;
         this.storage = storage;
         this.links = links;
         this.fsyncs = fsyncs;
         this.tls = tls;
         this.tracer = tracer;
+        served = new Rate(startedAt);
     }
 
     /** Records how long a batch of writes took from proposal to commit. */
     void markCommitted(long ns) {
-        writes.record(System.nanoTime(), Math.max(0, ns));
+        writes.record(clock.nanoTime(), Math.max(0, ns));
     }
 
     /** Counts a completed read or write. */
@@ -76,7 +83,7 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
      */
     void afterTurn() {
         if (servedInTurn > 0) {
-            served.mark(System.nanoTime(), servedInTurn);
+            served.mark(clock.nanoTime(), servedInTurn);
             servedInTurn = 0;
         }
     }
@@ -96,6 +103,11 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
     /** Returns how often this node has learned of a leader or become leader itself. */
     long leaderChanges() {
         return leaderChanges;
+    }
+
+    @Override
+    public long uptimeMs() {
+        return TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - startedAt);
     }
 
     @Override
@@ -143,21 +155,21 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
 
     @Override
     public Status.Campaign campaign() {
-        long leftNs = Math.max(0, electionDeadline.getAsLong() - System.nanoTime());
+        long leftNs = Math.max(0, electionDeadline.getAsLong() - clock.nanoTime());
         return Status.Campaign.newBuilder()
                 .setAttempt(attempts)
                 .setNextAttemptMs(TimeUnit.NANOSECONDS.toMillis(leftNs))
                 .build();
     }
 
-    private static @Nullable Long p99Us(Histogram durations) {
-        Histogram.Summary last = durations.summary(System.nanoTime());
+    private @Nullable Long p99Us(Histogram durations) {
+        Histogram.Summary last = durations.summary(clock.nanoTime());
         return last.count() == 0 ? null : TimeUnit.NANOSECONDS.toMicros(last.p99());
     }
 
     @Override
     public double opsPerSecond() {
-        return served.perSecond(System.nanoTime());
+        return served.perSecond(clock.nanoTime());
     }
 
     @Override

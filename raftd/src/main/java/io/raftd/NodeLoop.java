@@ -81,7 +81,7 @@ final class NodeLoop implements Inbox {
         }
         turning = true;
         try {
-            node.turn(System.nanoTime(), System.currentTimeMillis());
+            node.turn(loop.ticker().nanoTime(), System.currentTimeMillis());
             afterTurn.run();
             scheduleTurn(node.nextTurn());
         } catch (RuntimeException | Error e) {
@@ -97,7 +97,7 @@ final class NodeLoop implements Inbox {
      * keeps that timer instead. The early turn is harmless and sets the timer again.
      */
     private void scheduleTurn(long next) {
-        long wait = next - System.nanoTime();
+        long wait = next - loop.ticker().nanoTime();
         if (wait <= 0) {
             request();
         } else if (timer == null || next - timerAt < 0) {

@@ -2,6 +2,7 @@ package io.raftd;
 
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Ticker;
 import io.raftd.config.DaemonConfig;
 import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
@@ -174,8 +175,11 @@ final class Service {
         }
     }
 
+    /**
+     * Reads the clock that the event loop has too, because the first fsyncs come before the loop.
+     */
     private void fsynced(long ns) {
-        fsyncs.record(System.nanoTime(), ns);
+        fsyncs.record(Ticker.systemTicker().nanoTime(), ns);
         allFsyncs.record(ns);
     }
 

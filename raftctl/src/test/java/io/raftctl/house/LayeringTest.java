@@ -406,6 +406,21 @@ class LayeringTest {
                         .or(call(UUID.class, "randomUUID"))));
     }
 
+    /**
+     * Code on the event loop reads the loop's ticker, which has another origin than the system's
+     * clock. Only code on other threads may use the latter, as a stopwatch.
+     */
+    @Test
+    void eventLoopHasOneClock() {
+        check(noClasses()
+                .that(in(DAEMON, SERVER, ETCD, TRANSPORT, TRACE, READ, BUDGET, METRICS))
+                .and()
+                .doNotHaveSimpleName("StartupCheck")
+                .should()
+                .accessTargetWhere(JavaAccess.Predicates.target(owner(belongToAnyOf(System.class)))
+                        .and(JavaAccess.Predicates.target(name("nanoTime")))));
+    }
+
     @Test
     void simulatedCodeIsSingleThreaded() {
         check(noClasses()

@@ -77,6 +77,10 @@ final class Backend {
         return loop;
     }
 
+    long nanoTime() {
+        return loop.ticker().nanoTime();
+    }
+
     boolean hasLeader() {
         return node.leader() != null;
     }

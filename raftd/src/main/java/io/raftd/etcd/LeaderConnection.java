@@ -46,7 +46,7 @@ final class LeaderConnection implements ForwardingLink.Receiver {
     /** The leader's limits, or null while the link is down. */
     private @Nullable FrameLimits limits;
 
-    private long downSince = System.nanoTime();
+    private long downSince;
     private long lastId;
     private long bytes;
     private boolean flushDue;
@@ -59,6 +59,7 @@ final class LeaderConnection implements ForwardingLink.Receiver {
             EventLoop loop) {
         this.leader = leader;
         this.loop = loop;
+        downSince = loop.ticker().nanoTime();
         link = dial.apply(this);
     }
 
@@ -92,7 +93,7 @@ final class LeaderConnection implements ForwardingLink.Receiver {
                             + " are waiting for the leader");
         } else {
             bytes += size;
-            unanswered.put(++lastId, new Sent(receiver, size, System.nanoTime()));
+            unanswered.put(++lastId, new Sent(receiver, size, loop.ticker().nanoTime()));
             link.request(Frame.of(FrameKind.REQUEST, lastId, request.toByteArray(), Frame.EMPTY));
             if (!flushDue) {
                 flushDue = true;
@@ -124,7 +125,7 @@ final class LeaderConnection implements ForwardingLink.Receiver {
     @Override
     public void disconnected() {
         List<Sent> lost = List.copyOf(unanswered.values());
-        downSince = limits == null ? downSince : System.nanoTime();
+        downSince = limits == null ? downSince : loop.ticker().nanoTime();
         limits = null;
         unanswered.clear();
         bytes = 0;

@@ -103,7 +103,8 @@ public final class RequestRouter {
     public void checkConnection() {
         LeaderConnection old = connection;
         if (old != null
-                && (!old.leader().equals(node.leader()) || old.isStalled(System.nanoTime()))) {
+                && (!old.leader().equals(node.leader())
+                        || old.isStalled(loop.ticker().nanoTime()))) {
             connection = null;
             loop.schedule(old::close, HANDOVER_MS, TimeUnit.MILLISECONDS);
         }
@@ -146,7 +147,7 @@ public final class RequestRouter {
         private final BooleanSupplier wanted;
         private final LocalRequests.Receiver receiver;
         private final Consumer<LocalRequests.Receiver> serveHere;
-        private final long start = System.nanoTime();
+        private final long start = loop.ticker().nanoTime();
         private long backoffMs = 1;
 
         /** Whether this node served the last attempt, and so has counted its answer. */
@@ -185,7 +186,7 @@ public final class RequestRouter {
         @Override
         public void receive(Response response, byte[] body) {
             if (!mayRetry(ErrorCode.of(response.getCode()))
-                    || System.nanoTime() - start > RETRY_NS) {
+                    || loop.ticker().nanoTime() - start > RETRY_NS) {
                 finish(response, body);
                 return;
             }
@@ -204,7 +205,7 @@ public final class RequestRouter {
         private void finish(Response response, byte[] body) {
             ErrorCode code = ErrorCode.of(response.getCode());
             if (!counted && (code == ErrorCode.NO_LEADER || code == ErrorCode.UNKNOWN_OUTCOME)) {
-                local.countFailure(RequestType.of(request), code, System.nanoTime() - start);
+                local.countFailure(RequestType.of(request), code, loop.ticker().nanoTime() - start);
             }
             receiver.receive(response, body);
         }

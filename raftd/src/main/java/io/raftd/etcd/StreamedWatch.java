@@ -50,12 +50,13 @@ final class StreamedWatch implements Watcher {
     /** Whether the client has got a fragment, and waits for the rest of its revision. */
     private boolean withinRevision;
 
-    private long sentAt = System.nanoTime();
+    private long sentAt;
 
     StreamedWatch(EtcdCall call, long id, WatchCreateRequest request, WatchStream stream) {
         this.call = call;
         this.id = id;
         this.stream = stream;
+        sentAt = call.backend().nanoTime();
         start = request.getStartRevision();
         encoding = new Encoding(
                 !request.getFiltersList().contains(FilterType.NOPUT),
@@ -118,7 +119,7 @@ final class StreamedWatch implements Watcher {
         if (!events.isEmpty() || withinRevision && !page.isFragment()) {
             setWithinRevision(page.isFragment());
             long revision = page.through() + (withinRevision ? 1 : 0);
-            sentAt = System.nanoTime();
+            sentAt = call.backend().nanoTime();
             call.rpc()
                     .send(
                             head(revision).setFragment(withinRevision).build(),
@@ -132,7 +133,7 @@ final class StreamedWatch implements Watcher {
         if (!fragments) {
             // If the filters leave no event, the client takes the header's revision for progress.
             WatchResponse.Builder head = head(revision.revision());
-            sentAt = System.nanoTime();
+            sentAt = call.backend().nanoTime();
             call.rpc()
                     .send(
                             new LargeMessage(
@@ -159,7 +160,7 @@ final class StreamedWatch implements Watcher {
     }
 
     private void send(WatchResponse.Builder response, long revision) {
-        sentAt = System.nanoTime();
+        sentAt = call.backend().nanoTime();
         call.rpc().send(response.setHeader(call.header(revision)).setWatchId(id).build());
     }
 

@@ -218,7 +218,7 @@ final class WatchStream implements RpcListener {
 
     private void notifyProgress() {
         if (!betweenFragments) {
-            long now = System.nanoTime();
+            long now = call.backend().nanoTime();
             watches.values().forEach(watch -> watch.notifyProgress(now));
         }
     }

@@ -73,6 +73,10 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
                 this, pools.watches().account(caller), service.requests().services());
     }
 
+    long nanoTime() {
+        return service.ticker.nanoTime();
+    }
+
     @Override
     public Caller caller() {
         return caller;
@@ -264,7 +268,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
             output.drained();
         } else if (!stuck) {
             stuck = true;
-            long now = System.nanoTime();
+            long now = service.ticker.nanoTime();
             stuckSince = service.clock.advance(now);
             checkBy(now + ClientService.SHORT_STUCK_NS);
         }

@@ -3,6 +3,7 @@ package io.raftd.server;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.Ticker;
 import io.raftd.budget.Pools;
 import io.raftd.metrics.RequestMeter;
 import io.raftd.metrics.RequestType;
@@ -52,7 +53,8 @@ public final class ClientService implements AutoCloseable {
     /** The memory that a pending request takes besides its bytes and fields. */
     static final int REQUEST_BYTES = 640;
 
-    final RunningClock clock = new RunningClock(System.nanoTime());
+    final Ticker ticker;
+    final RunningClock clock;
 
     private final Supplier<NodeStatus> status;
     private final Supplier<Welcome> welcome;
@@ -75,7 +77,7 @@ public final class ClientService implements AutoCloseable {
 
     /**
      * A scheduled call of {@link ClientConnection#expire}. {@code due} is the earliest time for the
-     * call, as a System.nanoTime value.
+     * call, on the loop's clock.
      */
     record Check(long due, long number, ClientConnection connection) implements Comparable<Check> {
         @Override
@@ -104,6 +106,8 @@ public final class ClientService implements AutoCloseable {
         this.announcedConfiguration = status.get().membership().index();
         this.requests = requests;
         this.pools = pools;
+        ticker = loop.ticker();
+        clock = new RunningClock(ticker.nanoTime());
         local = new LocalRequests(this, output(), pools.requests().nodeAccount("the etcd API"));
         this.sweeping = loop.scheduleWithFixedDelay(
                         this::tick, SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS)
@@ -137,7 +141,7 @@ public final class ClientService implements AutoCloseable {
     }
 
     private void tick() {
-        long now = System.nanoTime();
+        long now = ticker.nanoTime();
         clock.advance(now);
         sweep(now);
     }
@@ -185,7 +189,7 @@ public final class ClientService implements AutoCloseable {
     }
 
     ClientRequest.Arrival arrival(RequestOrigin origin, long id, int bytes, Request request) {
-        long now = System.nanoTime();
+        long now = ticker.nanoTime();
         RequestMeter meter = Objects.requireNonNull(requests.meters().get(RequestType.of(request)));
         return new ClientRequest.Arrival(
                 origin,
@@ -193,7 +197,8 @@ public final class ClientService implements AutoCloseable {
                 REQUEST_BYTES + bytes,
                 now,
                 deadline(now, request.getTimeoutMs()),
-                meter);
+                meter,
+                ticker);
     }
 
     void opened(ClientConnection connection) {
@@ -209,7 +214,7 @@ public final class ClientService implements AutoCloseable {
     }
 
     /**
-     * Returns a request's deadline as a System.nanoTime value. {@code timeoutMs} is unsigned, and 0
+     * Returns a request's deadline on the loop's clock. {@code timeoutMs} is unsigned, and 0
      * selects the default.
      */
     long deadline(long now, int timeoutMs) {

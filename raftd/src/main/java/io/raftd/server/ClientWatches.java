@@ -149,7 +149,7 @@ final class ClientWatches implements RequestOrigin.Watching {
         private final boolean fragments;
         private final long progressNs;
         private boolean withinRevision;
-        private long sentAt = System.nanoTime();
+        private long sentAt = connection.nanoTime();
 
         Sender(long id, HistoryOp.Watch request) {
             this.id = id;
@@ -215,7 +215,7 @@ final class ClientWatches implements RequestOrigin.Watching {
                     .setFragment(last.isFragment())
                     .build()
                     .toByteString();
-            sentAt = System.nanoTime();
+            sentAt = connection.nanoTime();
             connection.stream(
                     id,
                     ClientResponse.encoded(Response.CHANGES_FIELD_NUMBER, changes.concat(rest)));
@@ -244,7 +244,7 @@ final class ClientWatches implements RequestOrigin.Watching {
         }
 
         void send(Response.Builder response) {
-            sentAt = System.nanoTime();
+            sentAt = connection.nanoTime();
             connection.stream(id, ClientResponse.of(response));
         }
     }

@@ -142,11 +142,13 @@ final class Dialer {
      * Schedules a connection attempt to run {@link #FIRST_DELAY_MS} after the last attempt. If that
      * time has already passed, the attempt runs immediately.
      *
-     * @param lastNs the {@code System.nanoTime()} of the last attempt
+     * @param lastNs the loop's time at the last attempt
      */
     Future<?> soon(long lastNs, Runnable attempt) {
         long next = lastNs + TimeUnit.MILLISECONDS.toNanos(FIRST_DELAY_MS);
         return loop().schedule(
-                        attempt, Math.max(0, next - System.nanoTime()), TimeUnit.NANOSECONDS);
+                        attempt,
+                        Math.max(0, next - loop().ticker().nanoTime()),
+                        TimeUnit.NANOSECONDS);
     }
 }

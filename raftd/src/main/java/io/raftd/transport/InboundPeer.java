@@ -38,7 +38,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event == FrameDecoder.UNFINISHED
                 && kind == FrameKind.MESSAGE
-                && unfinished.pass(System.nanoTime()) >= 0) {
+                && unfinished.pass(ctx.executor().ticker().nanoTime()) >= 0) {
             ctx.writeAndFlush(FrameBuffers.KEEPALIVE, ctx.voidPromise());
             listener.inbox.offer(new Input.Receiving(from));
         }

@@ -6,7 +6,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
-
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -156,10 +155,10 @@ public final class LinkFaults {
      */
     private static final class DelayQueue {
         private final Deque<Runnable> held = new ArrayDeque<>();
-        private long lastDue = System.nanoTime();
+        private long lastDue;
 
         void hold(ChannelHandlerContext ctx, long delayMs, Consumer<ChannelHandlerContext> pass) {
-            long now = System.nanoTime();
+            long now = ctx.executor().ticker().nanoTime();
             long due = now + TimeUnit.MILLISECONDS.toNanos(delayMs);
             if (!held.isEmpty() && due - lastDue < 0) {
                 due = lastDue;

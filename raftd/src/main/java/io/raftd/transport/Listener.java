@@ -107,7 +107,8 @@ public final class Listener {
         this.inbox = inbox;
         this.admission = admission;
         this.claim = claim;
-        unidentified = new UnidentifiedConnections(admission.maxUnidentified());
+        unidentified = new UnidentifiedConnections(
+                admission.maxUnidentified(), sockets.loop().ticker());
         // A relayed connection takes a second file descriptor, from the node's reserve.
         relays = new Relays(
                 this,
@@ -188,7 +189,7 @@ public final class Listener {
      * cluster.
      */
     void onHello(Hello hello) {
-        if (claim.heard(hello, local.status().get(), System.nanoTime())) {
+        if (claim.heard(hello, local.status().get(), sockets.loop().ticker().nanoTime())) {
             String why = String.valueOf(claim.refusal());
             log.warn("clients are refused: {}", why);
             for (Channel client : List.copyOf(clientsWithoutCluster)) {

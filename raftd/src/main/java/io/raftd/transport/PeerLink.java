@@ -155,13 +155,13 @@ final class PeerLink implements ForwardingLink {
      * id of a keepalive that the peer sends unasked.
      */
     private long ageNs() {
-        return Math.max(1, System.nanoTime() - dialledAt);
+        return Math.max(1, dialer.loop().ticker().nanoTime() - dialledAt);
     }
 
     void dial() {
         waiting = null;
         if (!closed) {
-            dialledAt = System.nanoTime();
+            dialledAt = dialer.loop().ticker().nanoTime();
             dialer.resolve(address, this::connect, this::failed);
         }
     }

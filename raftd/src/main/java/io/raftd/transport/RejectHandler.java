@@ -74,7 +74,8 @@ final class RejectHandler extends ChannelInboundHandlerAdapter {
     }
 
     void refuse(Channel channel, ErrorCode code, String message) {
-        int held = (code == ErrorCode.DENIED ? denials : throttle).pass(System.nanoTime());
+        int held = (code == ErrorCode.DENIED ? denials : throttle)
+                .pass(channel.eventLoop().ticker().nanoTime());
         if (held >= 0) {
             log.warn(
                     "refused {}: {}{}",

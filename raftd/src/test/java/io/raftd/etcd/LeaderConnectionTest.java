@@ -15,12 +15,11 @@ import org.junit.jupiter.api.Test;
 class LeaderConnectionTest {
     @Test
     void linkThatStaysDownIsStalledButAnIdleOneIsNot() {
-        long start = System.nanoTime();
+        var loop = new EmbeddedChannel().eventLoop();
+        long start = loop.ticker().nanoTime();
         long later = start + TimeUnit.HOURS.toNanos(1);
         LeaderConnection connection = new LeaderConnection(
-                new ReplicaId("n1", UUID.randomUUID()),
-                owner -> new SilentLink(),
-                new EmbeddedChannel().eventLoop());
+                new ReplicaId("n1", UUID.randomUUID()), owner -> new SilentLink(), loop);
         assertThat(connection.isStalled(start)).isFalse();
         assertThat(connection.isStalled(later)).isTrue();
 

@@ -80,7 +80,7 @@ class ClientConnectionTest {
     @Test
     void metricsCountEachRequestOnceWithTheCodeOfItsAnswer() {
         client.writeInbound(frame(1, put(1, "late"), VALUE));
-        server.service.sweep(System.nanoTime() + ClientService.MAX_TIMEOUT_NS);
+        server.service.sweep(server.nanoTime() + ClientService.MAX_TIMEOUT_NS);
         server.write(new CommandResult.Written(1, false, 0));
         client.writeInbound(frame(2, put(2, "large"), new byte[ServerFixture.MAX_REQUEST]));
         client.writeInbound(frame(3, put(3, "abandoned"), VALUE));
@@ -232,7 +232,7 @@ class ClientConnectionTest {
         client.writeInbound(frame(1, put(1, "k").setTimeoutMs(1), VALUE));
         client.writeInbound(frame(2, get("k").setTimeoutMs(1), Frame.EMPTY));
         client.writeInbound(frame(3, put(2, "k"), VALUE));
-        server.service.sweep(System.nanoTime() + TimeUnit.SECONDS.toNanos(1));
+        server.service.sweep(server.nanoTime() + TimeUnit.SECONDS.toNanos(1));
         expect(client, 1, ErrorCode.UNKNOWN_OUTCOME);
         expect(client, 2, ErrorCode.NO_QUORUM);
         assertThat(next(client)).isNull();
@@ -243,18 +243,18 @@ class ClientConnectionTest {
 
         server.leader = null;
         client.writeInbound(frame(2, get("k").setTimeoutMs(1), Frame.EMPTY));
-        server.service.sweep(System.nanoTime() + TimeUnit.SECONDS.toNanos(1));
+        server.service.sweep(server.nanoTime() + TimeUnit.SECONDS.toNanos(1));
         expect(client, 2, ErrorCode.NO_LEADER);
-        server.service.sweep(System.nanoTime() + TimeUnit.SECONDS.toNanos(6));
+        server.service.sweep(server.nanoTime() + TimeUnit.SECONDS.toNanos(6));
         expect(client, 3, ErrorCode.UNKNOWN_OUTCOME);
     }
 
     @Test
     void noTimeoutIsLongerThanAMinute() {
         client.writeInbound(frame(1, put(1, "k").setTimeoutMs(-1), VALUE));
-        server.service.sweep(System.nanoTime() + TimeUnit.SECONDS.toNanos(55));
+        server.service.sweep(server.nanoTime() + TimeUnit.SECONDS.toNanos(55));
         assertThat(next(client)).isNull();
-        server.service.sweep(System.nanoTime() + TimeUnit.SECONDS.toNanos(61));
+        server.service.sweep(server.nanoTime() + TimeUnit.SECONDS.toNanos(61));
         expect(client, 1, ErrorCode.UNKNOWN_OUTCOME);
     }
 
@@ -263,9 +263,9 @@ class ClientConnectionTest {
         client.writeInbound(frame(1, get("k"), Frame.EMPTY));
         setWritable(client, false);
         server.read(ServerFixture.got(VALUE));
-        server.service.sweep(System.nanoTime() + TimeUnit.SECONDS.toNanos(30));
+        server.service.sweep(server.nanoTime() + TimeUnit.SECONDS.toNanos(30));
         assertThat(client.isOpen()).isTrue();
-        server.service.sweep(System.nanoTime() + TimeUnit.SECONDS.toNanos(61));
+        server.service.sweep(server.nanoTime() + TimeUnit.SECONDS.toNanos(61));
         assertThat(client.isOpen()).isFalse();
     }
 
@@ -274,7 +274,7 @@ class ClientConnectionTest {
         client.writeInbound(frame(1, get("k"), Frame.EMPTY));
         setWritable(client, false);
         server.read(ServerFixture.got(VALUE));
-        long resumed = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
+        long resumed = server.nanoTime() + TimeUnit.SECONDS.toNanos(90);
         server.service.clock.advance(resumed);
         server.service.sweep(resumed);
         assertThat(client.isOpen()).isTrue();

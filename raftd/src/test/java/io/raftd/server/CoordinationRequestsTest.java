@@ -310,11 +310,11 @@ class CoordinationRequestsTest {
     @Test
     void silentWatchReportsProgressOnlyWhileThereIsALeader() throws IOException {
         call("history {watch {keys {key: 'a'} progress_ms: 60000}}", ErrorCode.OK);
-        server.service.sweep(System.nanoTime());
+        server.service.sweep(server.nanoTime());
         for (int revision = 2; revision < 4; revision++) {
             store.put(1, "b");
             turn();
-            long later = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+            long later = server.nanoTime() + TimeUnit.MINUTES.toNanos(1);
             server.leader = null;
             server.service.sweep(later);
             assertThat(ServerFixture.next(client)).isNull();

@@ -211,7 +211,7 @@ class MembershipRequestsTest {
                 1,
                 Request.newBuilder().setTimeoutMs(1).setChangeMembers(any().setPromote(wire("n2"))),
                 Frame.EMPTY));
-        server.service.sweep(System.nanoTime() + 1_000_000_000);
+        server.service.sweep(server.nanoTime() + 1_000_000_000);
         expect(client, 1, ErrorCode.UNKNOWN_OUTCOME);
     }
 

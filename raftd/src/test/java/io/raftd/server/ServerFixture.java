@@ -169,6 +169,11 @@ final class ServerFixture {
         return new EmbeddedChannel(service.connection(Caller.ANYONE));
     }
 
+    /** Reads the event loop's clock. */
+    long nanoTime() {
+        return loop.eventLoop().ticker().nanoTime();
+    }
+
     /** Advances the event loop's clock and runs the timers that are due. */
     void pass(long ms) {
         loop.advanceTimeBy(ms, TimeUnit.MILLISECONDS);
@@ -227,6 +232,11 @@ final class ServerFixture {
     }
 
     private static final class FixedGauges implements Gauges {
+        @Override
+        public long uptimeMs() {
+            return 90_000;
+        }
+
         @Override
         public @Nullable WriteTrace trace(long index) {
             return null;

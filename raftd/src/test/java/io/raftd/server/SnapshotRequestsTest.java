@@ -114,10 +114,10 @@ class SnapshotRequestsTest {
     @Test
     void timeoutAnswersBusySoClientCanRetry() {
         taken(7);
-        server.service.sweep(System.nanoTime() + TimeUnit.SECONDS.toNanos(6));
+        server.service.sweep(server.nanoTime() + TimeUnit.SECONDS.toNanos(6));
         assertThat(expect(client, 1, ErrorCode.BUSY).getMessage()).contains("in progress");
         read(SnapshotRead.newBuilder());
-        server.service.sweep(System.nanoTime() + TimeUnit.SECONDS.toNanos(6));
+        server.service.sweep(server.nanoTime() + TimeUnit.SECONDS.toNanos(6));
         expect(client, 1, ErrorCode.BUSY);
     }
 

@@ -52,7 +52,7 @@ abstract class IncomingCall implements RpcCall {
     final OutputQueue output = new OutputQueue(this::outputChanged);
 
     private final InputBuffer input = new InputBuffer();
-    private final long startedAt = System.nanoTime();
+    private final long startedAt;
     private @Nullable RpcMethod method;
 
     /** The service's listener, or null if the service gets no more events. */
@@ -82,6 +82,7 @@ abstract class IncomingCall implements RpcCall {
 
     IncomingCall(RpcConnection connection) {
         this.connection = connection;
+        startedAt = connection.server.ticker.nanoTime();
         progressAt = connection.server.clock.advance(startedAt);
         connection.calls.add(this);
     }

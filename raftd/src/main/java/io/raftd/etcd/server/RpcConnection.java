@@ -63,7 +63,7 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
     RpcConnection(RpcServer server, Channel channel, Caller caller) {
         this.server = server;
         this.channel = channel;
-        openedAt = server.clock.advance(System.nanoTime());
+        openedAt = server.clock.advance(server.ticker.nanoTime());
         writableAt = openedAt;
         service = server.api.connect(caller);
         account = server.budget.new Account(caller);
@@ -169,7 +169,7 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public final void channelWritabilityChanged(ChannelHandlerContext ctx) {
-        writableAt = server.clock.advance(System.nanoTime());
+        writableAt = server.clock.advance(server.ticker.nanoTime());
         requestFlush();
     }
 

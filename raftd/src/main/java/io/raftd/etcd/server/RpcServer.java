@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.Ticker;
 import io.raftd.budget.Pool;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.rpc.RpcCode;
@@ -36,7 +37,8 @@ final class RpcServer {
 
     final RpcApi api;
     final CallBudget budget;
-    final RunningClock clock = new RunningClock(System.nanoTime());
+    final Ticker ticker;
+    final RunningClock clock;
     final Map<AsciiString, RpcMethod> grpcMethods = new HashMap<>();
     final Map<String, RpcMethod> jsonMethods = new HashMap<>();
 
@@ -53,6 +55,8 @@ final class RpcServer {
     RpcServer(EventLoop loop, RpcApi api, Pool requests) {
         this.loop = loop;
         this.api = api;
+        ticker = loop.ticker();
+        clock = new RunningClock(ticker.nanoTime());
         lane = api.scheduler().lane();
         ownService = api.connect(Caller.ANYONE);
         budget = new CallBudget(requests);
@@ -89,7 +93,7 @@ final class RpcServer {
     }
 
     private void beginSweep() {
-        long now = System.nanoTime();
+        long now = ticker.nanoTime();
         clock.advance(now);
         if (!unswept.hasNext()) {
             lane.submit(sweep(now));

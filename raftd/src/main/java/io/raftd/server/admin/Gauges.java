@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Supplies measurements of the disk, the request load and the network for a node's status report.
  */
 public interface Gauges {
+    long uptimeMs();
+
     /** Returns the size of the log on disk. */
     long logBytes();
 

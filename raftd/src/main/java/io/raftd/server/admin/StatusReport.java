@@ -23,7 +23,6 @@ import io.raftd.raft.model.Snapshot;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.housekeeping.Housekeeping;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +40,6 @@ public final class StatusReport {
     private final LongFunction<CoordinationStatus> store;
     private final Pools pools;
     private final List<Status.Warning> memoryWarnings;
-    private final long startedAt = System.nanoTime();
 
     /** Creates the report. {@code faults} is null if fault injection is off. */
     public StatusReport(
@@ -289,7 +287,7 @@ public final class StatusReport {
                 .setDiskFreeBytes(gauges.diskFreeBytes())
                 .setOpsPerSecond(gauges.opsPerSecond())
                 .setWallTimeMs(System.currentTimeMillis())
-                .setUptimeMs(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedAt))
+                .setUptimeMs(gauges.uptimeMs())
                 .setVersion(version)
                 .addAllProblems(gauges.problems())
                 .addAllJoiners(gauges.joiners());

@@ -1,5 +1,6 @@
 package io.raftd.server.call;
 
+import io.netty.util.concurrent.Ticker;
 import io.raftd.metrics.RequestMeter;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Inbox;
@@ -35,11 +36,7 @@ public final class ClientRequest<T> implements Reply<T> {
             Refusal.Reason.BUSY, "too many writes are waiting for the log; nothing changed");
 
     private final RequestOrigin connection;
-    private final long id;
-    private final int bytes;
-    private final long arrivedAt;
-    private final long deadline;
-    private final RequestMeter meter;
+    private final Arrival arrival;
     private final Kind kind;
     private final Function<T, ClientResponse> answer;
     /** Whether only this node's own work is left: the quorum has confirmed the read. */
@@ -51,18 +48,14 @@ public final class ClientRequest<T> implements Reply<T> {
     /** Creates a request. {@code answer} converts the node's result into the response. */
     public ClientRequest(Arrival arrival, Kind kind, Function<T, ClientResponse> answer) {
         this.connection = arrival.connection();
-        this.id = arrival.id();
-        this.bytes = arrival.bytes();
-        this.arrivedAt = arrival.time();
-        this.deadline = arrival.deadline();
-        this.meter = arrival.meter();
+        this.arrival = arrival;
         this.kind = kind;
         this.answer = answer;
     }
 
     /**
-     * The origin, size and deadline of an incoming request. The times are System.nanoTime values.
-     * {@code meter} records the response in the node's metrics.
+     * The origin, size and deadline of an incoming request. The times are readings of
+     * {@code clock}. {@code meter} records the response in the node's metrics.
      */
     public record Arrival(
             RequestOrigin connection,
@@ -70,11 +63,16 @@ public final class ClientRequest<T> implements Reply<T> {
             int bytes,
             long time,
             long deadline,
-            RequestMeter meter) {
+            RequestMeter meter,
+            Ticker clock) {
         /** Responds immediately, without involving the node. */
         public void answer(ClientResponse answer) {
-            meter.record(answer.header(), System.nanoTime() - time);
+            count(answer);
             connection.answer(id, answer);
+        }
+
+        private void count(ClientResponse response) {
+            meter.record(response.header(), clock.nanoTime() - time);
         }
     }
 
@@ -83,14 +81,14 @@ public final class ClientRequest<T> implements Reply<T> {
      * The charge lasts until the node has finished the request, even if the client has gone.
      */
     public boolean await() {
-        if (connection.account().take(bytes)) {
+        if (connection.account().take(bytes())) {
             connection.await(this);
             return true;
         }
         ClientResponse refused = ClientResponse.refused(
                 new Refusal(Refusal.Reason.BUSY, connection.account().refusal()));
         count(refused);
-        connection.answer(id, refused);
+        connection.answer(id(), refused);
         return false;
     }
 
@@ -108,15 +106,15 @@ public final class ClientRequest<T> implements Reply<T> {
     }
 
     public long id() {
-        return id;
+        return arrival.id;
     }
 
     public int bytes() {
-        return bytes;
+        return arrival.bytes;
     }
 
     public long deadline() {
-        return deadline;
+        return arrival.deadline;
     }
 
     /** Returns whether the client has been sent an answer, such as a timeout. */
@@ -135,7 +133,7 @@ public final class ClientRequest<T> implements Reply<T> {
     public void count(ClientResponse response) {
         if (!counted) {
             counted = true;
-            meter.record(response.header(), System.nanoTime() - arrivedAt);
+            arrival.count(response);
         }
     }
 
@@ -152,7 +150,7 @@ public final class ClientRequest<T> implements Reply<T> {
     private void end(ClientResponse outcome) {
         if (!ended) {
             ended = true;
-            connection.account().release(bytes);
+            connection.account().release(bytes());
             connection.settle(this, outcome);
             count(outcome);
         }

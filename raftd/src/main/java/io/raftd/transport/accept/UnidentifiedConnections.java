@@ -1,6 +1,7 @@
 package io.raftd.transport.accept;
 
 import io.netty.channel.Channel;
+import io.netty.util.concurrent.Ticker;
 import io.raftd.security.Caller;
 import java.util.Collections;
 import java.util.Comparator;
@@ -27,12 +28,15 @@ public final class UnidentifiedConnections {
     private static final int FLOOD = 16;
 
     private final int limit;
+    private final Ticker clock;
     private final Map<Channel, String> hosts = new HashMap<>();
     private final Map<String, Set<Channel>> byHost = new LinkedHashMap<>();
-    private long nextWarningAt = System.nanoTime();
+    private long nextWarningAt;
 
-    public UnidentifiedConnections(int limit) {
+    public UnidentifiedConnections(int limit, Ticker clock) {
+        this.clock = clock;
         this.limit = limit;
+        nextWarningAt = clock.nanoTime();
     }
 
     /** Adds a connection. Returns false if its host is flooding the node. */
@@ -58,7 +62,7 @@ public final class UnidentifiedConnections {
     }
 
     private void evict(Channel channel) {
-        long now = System.nanoTime();
+        long now = clock.nanoTime();
         if (now - nextWarningAt >= 0) {
             nextWarningAt = now + WARNING_INTERVAL;
             log.warn(

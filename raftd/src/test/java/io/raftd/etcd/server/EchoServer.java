@@ -128,8 +128,8 @@ final class EchoServer implements RpcApi, AutoCloseable {
      */
     void skip(int seconds) {
         onLoop(() -> {
-            rpc.sweep(System.nanoTime()).run(new Quota(Long.MAX_VALUE));
-            rpc.sweep(System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds))
+            rpc.sweep(rpc.ticker.nanoTime()).run(new Quota(Long.MAX_VALUE));
+            rpc.sweep(rpc.ticker.nanoTime() + TimeUnit.SECONDS.toNanos(seconds))
                     .run(new Quota(Long.MAX_VALUE));
         });
     }
@@ -137,7 +137,7 @@ final class EchoServer implements RpcApi, AutoCloseable {
     /** Runs the timeout check as if the server had stood still for {@code seconds}. */
     void pause(int seconds) {
         onLoop(() -> {
-            long resumed = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+            long resumed = rpc.ticker.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
             rpc.clock.advance(resumed);
             rpc.sweep(resumed).run(new Quota(Long.MAX_VALUE));
         });
