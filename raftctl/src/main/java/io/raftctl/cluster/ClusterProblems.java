@@ -1,7 +1,6 @@
 package io.raftctl.cluster;
 
 import io.raftd.client.Contact.Obstacle;
-import io.raftd.client.view.AlarmText;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.DiskHeadroom;
 import io.raftd.client.view.Health;
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * dashboard. The list is empty exactly when {@link ClusterSummary} says "healthy".
  */
 public final class ClusterProblems {
-    private record Alarm(AlarmText text, Remedy remedy) {}
 
     private ClusterProblems() {}
 
@@ -87,15 +85,14 @@ public final class ClusterProblems {
     private static ClusterProblem explain(ProblemAdvice advice, Reason reason) {
         ClusterView view = advice.view();
         String brief = capitalize(view, reason.message());
-        Alarm alarm = alarm(view, reason);
-        if (alarm != null) {
+        Remedy remedy = reason.remedy();
+        if (remedy != null) {
             // A monitoring system shows only the brief message. For a TLS warning, the brief
             // message therefore includes the warning's code and the remedy.
             String line = reason.code().isTlsWarning()
-                    ? reason.code() + ": " + reason.message() + "; "
-                            + alarm.remedy().firstStep()
+                    ? reason.code() + ": " + reason.message() + "; " + remedy.firstStep()
                     : brief;
-            return new ClusterProblem(alarm.text().critical(), line, brief, alarm.remedy());
+            return new ClusterProblem(reason.critical(), line, brief, remedy);
         }
         NodeView node = MemberLookup.subject(view, reason);
         String message = switch (reason.code()) {
@@ -107,20 +104,7 @@ public final class ClusterProblems {
                 brief + " (its log, plus " + Phrases.size(DiskHeadroom.SPARE_BYTES) + ")";
             default -> brief;
         };
-        boolean critical = reason.code().isFatal() || reason.code() == Reason.Code.DIVERGED;
-        return new ClusterProblem(critical, brief, message, advice.of(reason));
-    }
-
-    /** Returns the alarm that the reason reports, or null if the reason is not about an alarm. */
-    private static @Nullable Alarm alarm(ClusterView view, Reason reason) {
-        return view.nodes().stream()
-                .flatMap(node -> Stream.ofNullable(node.status()))
-                .flatMap(status -> status.getAlarmsList().stream()
-                        .map(code -> new Alarm(
-                                AlarmText.of(code, status), AlarmText.remedy(code, status))))
-                .filter(alarm -> alarm.text().message().equals(reason.message()))
-                .findFirst()
-                .orElse(null);
+        return new ClusterProblem(reason.critical(), brief, message, advice.of(reason));
     }
 
     /** Makes the first letter upper case, unless the message starts with a node's id. */

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 record ProblemAdvice(
         ClusterView view, boolean dashboard, Function<NodeView, @Nullable Long> silentMs) {
+    private static final Remedy REMEDY = new Remedy();
+
     /**
      * A node that has been silent for less than this time may just be restarting, so the advice
      * does not yet suggest replacing it.
@@ -46,12 +48,12 @@ record ProblemAdvice(
         return switch (reason.code()) {
             case NOT_FORMED -> notFormed();
             case NO_QUORUM, NO_LEADER -> unlessMoved(view.members(), noLeader());
-            case WRITES_REFUSED -> next("free disk space there, then:", "wait healthy");
-            case NOT_SERVING -> run("elections history --since 10m");
+            case WRITES_REFUSED -> REMEDY.thenWait("free disk space there", "healthy");
+            case NOT_SERVING -> REMEDY.run("elections history --since 10m");
             case UNREACHABLE ->
                 node == null ? new Remedy() : unlessMoved(List.of(node), unreachable(node));
             case CUT_OFF -> node == null ? new Remedy() : unlessMoved(List.of(node), cutOff(node));
-            case LAGGING, REBUILDING -> run("wait caught-up=" + reason.node());
+            case LAGGING, REBUILDING -> REMEDY.await("caught-up=" + reason.node());
             case ALARM,
                     CERTIFICATE_EXPIRES,
                     CERTIFICATE_UNUSABLE,
@@ -59,15 +61,16 @@ record ProblemAdvice(
                     CERTIFICATE_CONSTRAINT,
                     RELOAD_FAILED,
                     RULE_MATCHES_NOTHING -> new Remedy();
-            case DIVERGED -> run("log compare");
+            case DIVERGED -> REMEDY.run("log compare");
             case BACKUP_OVERDUE ->
-                next("find the cause: systemctl status raftd-backup.timer raftd-backup")
+                REMEDY.next("find the cause: systemctl status raftd-backup.timer raftd-backup")
                         .line("to make a backup now:", "snapshot save backups/");
-            case STATE_SIZE -> stateSize(reason, node);
+            case STATE_SIZE -> stateSize(node);
             case HISTORY_SHORT ->
-                next("give all nodes more heap or a larger --max-state")
+                REMEDY.next("give all nodes more heap or a larger --max-state")
                         .line("a history above 64 MiB also needs:", "feature-level raise");
-            case OTHER_CLUSTER -> next("stop that node, or remove its address from your endpoints");
+            case OTHER_CLUSTER ->
+                REMEDY.next("stop that node, or remove its address from your endpoints");
             case LOW_DISK -> node == null ? new Remedy() : lowDisk(node);
         };
     }
@@ -80,7 +83,7 @@ record ProblemAdvice(
         for (NodeView member : members) {
             String address = MemberLookup.newAddress(view, member);
             if (address != null) {
-                return run("member update " + member.name() + " " + address);
+                return REMEDY.run("member update " + member.name() + " " + address);
             }
         }
         return advice;
@@ -92,9 +95,9 @@ record ProblemAdvice(
                         && MemberState.WAITING.is(node.status().getState()))
                 .toList();
         if (waiting.isEmpty()) {
-            return next("start every node of the --bootstrap list, then:", "wait leader");
+            return REMEDY.thenWait("start every node of the --bootstrap list", "leader");
         }
-        Remedy remedy = line("It waits to be added. CLUSTER is the address of any member.");
+        Remedy remedy = REMEDY.line("It waits to be added. CLUSTER is the address of any member.");
         for (NodeView node : waiting) {
             remedy = remedy.run("-e CLUSTER member add " + ShellWord.of(node.name()) + " "
                     + ShellWord.of(node.address()));
@@ -105,16 +108,16 @@ record ProblemAdvice(
     private Remedy noLeader() {
         int votes = MemberLookup.missingVotes(view);
         if (votes == 0) {
-            return line("If this lasts, check the network between the voters.")
+            return REMEDY.line("If this lasts, check the network between the voters.")
                     .run("events --since 5m --type election_timeout,prevote,vote");
         }
         List<String> stopped = MemberLookup.voters(
                 view, node -> !node.isReachable() && MemberLookup.onEmptyDisk(view, node) == null);
         if (stopped.size() < votes && !MemberLookup.reportsNoLeader(view)) {
-            return run("status");
+            return REMEDY.run("status");
         }
         if (stopped.size() < votes) {
-            return line("Too few voters still have their logs to elect a leader.")
+            return REMEDY.line("Too few voters still have their logs to elect a leader.")
                     .next("if the logs are lost for good:", "recover survey --help");
         }
         String nodes = stopped.size() == votes
@@ -122,37 +125,37 @@ record ProblemAdvice(
                 : votes == 1
                         ? Phrases.or(stopped) + " (one is enough)"
                         : "any " + votes + " of " + Phrases.and(stopped);
-        return next("start raftd on " + nodes + ", then:", "wait leader");
+        return REMEDY.thenWait("start raftd on " + nodes, "leader");
     }
 
     private Remedy unreachable(NodeView node) {
         if (node.contact().obstacle() == Obstacle.DENIAL) {
-            return next("compare its certificate with yours:", "tls show " + node.address());
+            return REMEDY.next("compare its certificate with yours:", "tls show " + node.address());
         }
         if (node.witness() != null) {
-            return next("check your network path to it, or upgrade " + node.witness()
+            return REMEDY.next("check your network path to it, or upgrade " + node.witness()
                     + " so that it relays");
         }
         if (MemberLookup.missingVotes(view) > 0) {
             return new Remedy();
         }
         String id = node.name();
-        String wait = "wait caught-up=" + id;
+        String caughtUp = "caught-up=" + id;
         String replace = node.isVoter() ? "member replace " + id + " " + id : "member remove " + id;
         if (MemberLookup.onEmptyDisk(view, node) != null) {
-            return next("mount its old disk, or:", replace);
+            return REMEDY.next("mount its old disk, or:", replace);
         }
         if (answersLeader(node)) {
-            return line("It still answers the leader.")
-                    .next("check your network path to it, then:", wait);
+            return REMEDY.line("It still answers the leader.")
+                    .thenWait("check your network path to it", caughtUp);
         }
         NodeView learner = spareLearner(id);
         if (node.isVoter() && learner != null) {
-            return next(
+            return REMEDY.next(
                     "let " + learner.name() + " take its place:",
                     "member replace " + id + " " + learner.name());
         }
-        Remedy start = next("start raftd on that host, then:", wait);
+        Remedy start = REMEDY.thenWait("start raftd on that host", caughtUp);
         Long silent = silentMs.apply(node);
         return silent != null && silent < RESTART_MS
                 ? start
@@ -179,7 +182,7 @@ record ProblemAdvice(
     }
 
     private Remedy cutOff(NodeView node) {
-        return next("check the network between " + node.name() + " and " + view.leader())
+        return REMEDY.next("check the network between " + node.name() + " and " + view.leader())
                 .line("then:", "-e " + node.address() + " health --local")
                 .line("before you stop another voter:", "member can-stop ID");
     }
@@ -195,39 +198,34 @@ record ProblemAdvice(
         return withoutKeys * LEASE_BYTES > status.getStateSize() / 4;
     }
 
-    private Remedy stateSize(Reason reason, @Nullable NodeView node) {
-        if (node != null && node.status() != null) {
-            for (Status.Warning warning : node.status().getMemoryWarningsList()) {
-                if (warning.getProblem().equals(reason.message())) {
-                    return next(warning.getNext());
-                }
-            }
-        }
+    private Remedy stateSize(@Nullable NodeView node) {
         if (node == null && view.members().stream().anyMatch(ProblemAdvice::hasLeakedLeases)) {
-            return line("Leases without keys take much of it. A program may be leaking them.")
+            return REMEDY.line(
+                            "Leases without keys take much of it. A program may be leaking them.")
                     .run("leases")
                     .line("then:", "leases revoke --empty");
         }
         return node == null
-                ? next("delete keys, or give all nodes more heap or a larger --max-state")
-                : line("A snapshot or a restore may need that copy.")
+                ? REMEDY.next("delete keys, or give all nodes more heap or a larger --max-state")
+                : REMEDY.line("A snapshot or a restore may need that copy.")
                         .next("restart " + node.name() + " with a larger -Xmx in RAFTD_JAVA_OPTS");
     }
 
     private Remedy lowDisk(NodeView node) {
         String free = "free space on " + MemberLookup.host(node);
         if (!node.equals(view.leaderNode())) {
-            return next(free);
+            return REMEDY.next(free);
         }
         String risk = "It is the leader: when its disk is full, ";
         String successor = successor();
         if (successor == null) {
-            return line(risk + "writes fail.").next(free);
+            return REMEDY.line(risk + "writes fail.").next(free);
         }
         risk += "writes fail until it hands over.";
         return dashboard
-                ? line(risk).next("press T to hand leadership to " + successor + ", then " + free)
-                : line(risk).run("leader transfer " + successor).line("then: " + free);
+                ? REMEDY.line(risk)
+                        .next("press T to hand leadership to " + successor + ", then " + free)
+                : REMEDY.line(risk).run("leader transfer " + successor).line("then: " + free);
     }
 
     /**
@@ -252,7 +250,7 @@ record ProblemAdvice(
         } else if (spareLearner(failed.get(0)) != null) {
             until = (usable.size() == 2 ? "a third" : "another") + " voter is up";
         }
-        return next("do not stop " + Phrases.or(MemberLookup.voters(view, usable::contains))
+        return REMEDY.next("do not stop " + Phrases.or(MemberLookup.voters(view, usable::contains))
                 + " until " + until);
     }
 
@@ -269,21 +267,5 @@ record ProblemAdvice(
                 .map(node -> remedy.next(
                         "log in to a node and run:", "-e " + node.address() + " health --local"))
                 .orElse(remedy);
-    }
-
-    private static Remedy line(String text) {
-        return new Remedy().line(text);
-    }
-
-    private static Remedy next(String step) {
-        return new Remedy().next(step);
-    }
-
-    private static Remedy next(String lead, String arguments) {
-        return new Remedy().next(lead, arguments);
-    }
-
-    private static Remedy run(String arguments) {
-        return new Remedy().run(arguments);
     }
 }

@@ -11,6 +11,7 @@ import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
+import io.raftd.text.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -65,13 +66,14 @@ final class HealthCheck implements DoctorCheck {
      * under the key {@code next}, and scripts may run the command.
      */
     private static String command(Reason reason, ClusterProblem problem) {
-        String advised = Objects.requireNonNullElse(
-                problem.remedy().command(), "wait caught-up=" + reason.node());
+        Remedy remedy = problem.remedy().command() == null
+                ? new Remedy().await("caught-up=" + reason.node())
+                : problem.remedy();
         return switch (reason.code()) {
             case NOT_FORMED, STATE_SIZE, HISTORY_SHORT -> "status -o wide";
             case WRITES_REFUSED -> "log stats";
             case LOW_DISK -> "log stats --node " + reason.node();
-            default -> advised.startsWith("wait ") ? advised + " --timeout 10m" : advised;
+            default -> remedy.command() + (remedy.waits() ? " --timeout 10m" : "");
         };
     }
 

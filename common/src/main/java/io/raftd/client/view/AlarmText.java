@@ -81,7 +81,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
         String noRestart = "do not restart " + id + " before that: it would not start";
         Remedy remedy = new Remedy();
         return switch (AlarmCode.of(code)) {
-            case NO_SPACE -> remedy.next("free space on that disk, then:", "wait caught-up=" + id);
+            case NO_SPACE -> remedy.thenWait("free space on that disk", "caught-up=" + id);
             case DIVERGED ->
                 remedy.line("A data directory was probably restored from an old copy.")
                         .run("log compare")

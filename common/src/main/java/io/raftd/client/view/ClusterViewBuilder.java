@@ -15,6 +15,7 @@ import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.SnapshotTransfer;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
+import io.raftd.text.Remedy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -477,7 +478,9 @@ final class ClusterViewBuilder {
                 case NO_SPACE, UNKNOWN -> Code.ALARM;
                 default -> Code.valueOf(AlarmCode.of(alarm).name());
             };
-            add(code, node.getNode(), AlarmText.of(alarm, node).message());
+            AlarmText text = AlarmText.of(alarm, node);
+            Remedy remedy = AlarmText.remedy(alarm, node);
+            reasons.add(new Reason(code, node.getNode(), text.message(), text.critical(), remedy));
         }
     }
 

@@ -3,6 +3,7 @@ package io.raftd.client.view;
 import io.raftd.client.view.Reason.Code;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
+import io.raftd.text.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -60,7 +61,9 @@ public record StateSize(long bytes, long limit) {
         }
         for (Status node : nodes) {
             for (Status.Warning warning : node.getMemoryWarningsList()) {
-                reasons.add(new Reason(Code.STATE_SIZE, node.getNode(), warning.getProblem()));
+                Remedy remedy = new Remedy().next(warning.getNext());
+                reasons.add(new Reason(
+                        Code.STATE_SIZE, node.getNode(), warning.getProblem(), false, remedy));
             }
             if (node.getStateLimit() > 0 && node.getStateSize() > node.getStateTwice()) {
                 reasons.add(new Reason(
