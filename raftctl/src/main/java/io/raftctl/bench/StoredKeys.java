@@ -1,16 +1,15 @@
 package io.raftctl.bench;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cluster.KeyCursor;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.protocol.wire.Page;
+import io.raftd.protocol.wire.Item;
 import io.raftd.protocol.wire.Scan;
 import io.raftd.text.ShellWord;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -110,19 +109,17 @@ final class StoredKeys {
     private void scan(Predicate<ByteString> matches, Consumer<List<ByteString>> action) {
         Scan.Builder scan =
                 Scan.newBuilder().setPrefix(ByteString.copyFromUtf8("bench/0")).setLimit(PAGE_KEYS);
+        KeyCursor<Item> cursor = KeyCursor.scan(scan, next -> Failure.check(client.scan(next)));
         boolean more = true;
-        while (more) {
-            Page page = Failure.check(client.scan(scan.build())).response().getPage();
-            more = page.getMore();
+        while (more && cursor.hasNextPage()) {
             List<ByteString> keys = new ArrayList<>();
-            for (var item : page.getItemsList()) {
+            for (Item item : cursor.nextPage()) {
                 long number = KeyPicker.number(item.getKey());
                 if (number >= count) {
                     more = false;
                 } else if (number >= 0 && matches.test(item.getValue())) {
                     keys.add(item.getKey());
                 }
-                scan.setAfter(item.getKey());
             }
             if (!keys.isEmpty()) {
                 action.accept(keys);

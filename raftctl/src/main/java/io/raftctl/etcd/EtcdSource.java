@@ -1,8 +1,8 @@
 package io.raftctl.etcd;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
+import io.raftctl.cluster.KeyCursor;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.wire.KeyValuePair;
@@ -16,7 +16,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.KeyValue;
-
+import io.raftd.protocol.wire.TxnResult;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -53,8 +53,8 @@ final class EtcdSource {
         return countKeys(etcd, range).getHeader().getRevision();
     }
 
-    KeyCursor keys() {
-        return new KeyCursor(range, this::page);
+    KeyCursor<KeyValue> keys() {
+        return KeyCursor.over(range, this::page);
     }
 
     /**
@@ -93,7 +93,7 @@ final class EtcdSource {
      * limit from the size of the page that it has just read. If large values follow small ones, the
      * connection refuses the page, and reading starts again with one key.
      */
-    private KeyCursor.Page page(KeySpan span) {
+    private TxnResult.OpResult page(KeySpan span) {
         try {
             RangeResponse page = etcd.call(
                     "KV/Range",
@@ -102,8 +102,11 @@ final class EtcdSource {
             checkCluster(page.getHeader());
             long fitting = 1 + page.getKvsCount() * PAGE_BYTES / page.getSerializedSize();
             pageKeys = Math.min(fitting, Math.min(2 * pageKeys, MAX_PAGE_KEYS));
-            return new KeyCursor.Page(
-                    page.getKvsList().stream().map(EtcdSource::item).toList(), page.getMore());
+            return TxnResult.OpResult.newBuilder()
+                    .addAllItems(
+                            page.getKvsList().stream().map(EtcdSource::item).toList())
+                    .setMore(page.getMore())
+                    .build();
         } catch (GrpcException e) {
             if (e.status().code() != RpcCode.RESOURCE_EXHAUSTED || pageKeys == 1) {
                 throw refused(e);

@@ -1,8 +1,8 @@
 package io.raftctl.etcd;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
+import io.raftctl.cluster.KeyCursor;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.keys.KeyRange;
@@ -16,7 +16,6 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Phrases;
-
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -53,11 +52,9 @@ final class ImportTarget implements AutoCloseable {
                 .getRevision();
     }
 
-    KeyCursor keys() {
-        return new KeyCursor(range, span -> {
-            TxnResult.OpResult page = read(Txn.Range.newBuilder().setKeys(span)).getResults(0);
-            return new KeyCursor.Page(page.getItemsList(), page.getMore());
-        });
+    KeyCursor<KeyValue> keys() {
+        return KeyCursor.over(
+                range, span -> read(Txn.Range.newBuilder().setKeys(span)).getResults(0));
     }
 
     private TxnResult read(Txn.Range.Builder read) {

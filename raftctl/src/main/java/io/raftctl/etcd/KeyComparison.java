@@ -1,6 +1,7 @@
 package io.raftctl.etcd;
 
 import com.google.protobuf.ByteString;
+import io.raftctl.cluster.KeyCursor;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;
 import java.util.HashSet;
@@ -40,8 +41,8 @@ final class KeyComparison {
             Consumer<KeyValue> unequal,
             LongConsumer progress) {
         KeyComparison result = new KeyComparison();
-        KeyCursor etcd = source.keys();
-        KeyCursor raftd = target.keys();
+        KeyCursor<KeyValue> etcd = source.keys();
+        KeyCursor<KeyValue> raftd = target.keys();
         long done = 0;
         for (KeyValue item; (item = etcd.peek()) != null; etcd.advance()) {
             progress.accept(++done);
@@ -72,7 +73,7 @@ final class KeyComparison {
      * Advances the cursor over raftd's keys until it is past {@code key}. Returns raftd's copy of
      * that key, or null if raftd does not have the key.
      */
-    private @Nullable KeyValue seek(KeyCursor raftd, ByteString key) {
+    private @Nullable KeyValue seek(KeyCursor<KeyValue> raftd, ByteString key) {
         for (KeyValue item;
                 (item = raftd.peek()) != null
                         && ByteString.unsignedLexicographicalComparator()

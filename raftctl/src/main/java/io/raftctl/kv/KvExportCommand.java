@@ -1,11 +1,14 @@
 package io.raftctl.kv;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.cluster.KeyCursor;
 import io.raftctl.output.Json;
 import io.raftd.client.ClusterClient;
-import io.raftd.protocol.Txns;
+import io.raftd.keys.KeyRange;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Phrases;
@@ -47,20 +50,15 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
         KvCommand.checkStreamFormat(globals(), "kv export");
         globals().output().indivisible();
         Txn.Range.Builder range = Txn.Range.newBuilder()
-                .setKeys(KvRequests.prefix(prefix))
                 .setHold(true)
                 .setRevision(at == null ? 0 : KvCommand.revision("--at", at));
         try (ClusterClient client = globals().clients().create()) {
             KvRequests requests = new KvRequests(globals(), client);
-            TxnResult.OpResult page = requests.range(range, false);
-            range.setRevision(at == null ? page.getRevision() : at);
-            print(page, range.getRevision());
-            while (page.getMore()) {
-                byte[] last = page.getItems(page.getItemsCount() - 1).getKey().toByteArray();
-                page = nextPage(
-                        requests,
-                        range.setKeys(Txns.span(Txns.range(range.getKeys()).after(last))));
-                print(page, range.getRevision());
+            var keys = KeyCursor.over(
+                    KeyRange.prefix(prefix.getBytes(UTF_8)),
+                    span -> page(requests, range.setKeys(span)));
+            while (keys.hasNextPage()) {
+                print(keys.nextPage(), range.getRevision());
             }
         }
         if (exported + expiring == 0) {
@@ -78,7 +76,13 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
         return 0;
     }
 
-    private static TxnResult.OpResult nextPage(KvRequests requests, Txn.Range.Builder range) {
+    /** Reads a page. The first page fixes the revision for the others. */
+    private TxnResult.OpResult page(KvRequests requests, Txn.Range.Builder range) {
+        if (exported + expiring == 0) {
+            TxnResult.OpResult first = requests.range(range, false);
+            range.setRevision(at == null ? first.getRevision() : at);
+            return first;
+        }
         try {
             return requests.range(range, false);
         } catch (Failure e) {
@@ -88,8 +92,8 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private void print(TxnResult.OpResult page, long revision) {
-        for (var item : page.getItemsList()) {
+    private void print(List<io.raftd.protocol.wire.KeyValue> page, long revision) {
+        for (var item : page) {
             if (item.getLease() == 0) {
                 globals()
                         .output()

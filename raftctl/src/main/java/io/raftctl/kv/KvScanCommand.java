@@ -1,16 +1,16 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.cluster.KeyCursor;
 import io.raftctl.output.Column;
 import io.raftctl.output.Listing;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
-import io.raftd.protocol.wire.Page;
-
+import io.raftd.protocol.wire.Item;
+import io.raftd.protocol.wire.Scan;
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -69,18 +69,17 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
         }
         try (ClusterClient client = globals().clients().create()) {
             Listing<KeyValue> listing = globals().output().listing(SHAPE);
+            Scan.Builder scan = Scan.newBuilder()
+                    .setPrefix(ByteString.copyFromUtf8(prefix))
+                    .setStale(stale)
+                    .setHold(true);
+            KeyCursor<Item> keys = KeyCursor.scan(scan, next -> checked(client.scan(next)));
             long left = limit;
-            ByteString after = ByteString.EMPTY;
-            long revision = 0;
-            boolean more = true;
-            while (more && left > 0) {
-                Page page = page(client, after, revision, (int) Math.min(left, Integer.MAX_VALUE));
-                List<KeyValue> items = items(page);
-                listing.add(items);
-                revision = page.getRevision();
-                left -= items.size();
-                more = page.getMore() && !items.isEmpty();
-                after = more ? items.get(items.size() - 1).key() : after;
+            while (keys.hasNextPage() && left > 0) {
+                scan.setLimit((int) Math.min(left, Integer.MAX_VALUE));
+                List<Item> page = keys.nextPage();
+                listing.add(items(page, scan.getRevision()));
+                left -= page.size();
             }
             listing.end();
             if (left == limit) {
@@ -90,30 +89,22 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private Page page(ClusterClient client, ByteString after, long revision, int maxItems) {
-        Outcome outcome = client.scan(io.raftd.protocol.wire.Scan.newBuilder()
-                .setPrefix(ByteString.copyFromUtf8(prefix))
-                .setAfter(after)
-                .setLimit(maxItems)
-                .setStale(stale)
-                .setHold(true)
-                .setRevision(revision)
-                .build());
+    private Outcome checked(Outcome outcome) {
         if (!outcome.ok()) {
             throw KvFailures.ofRead(outcome, stale);
         }
-        return outcome.response().getPage();
+        return outcome;
     }
 
-    private static List<KeyValue> items(Page page) {
-        return page.getItemsList().stream()
+    private static List<KeyValue> items(List<Item> page, long revision) {
+        return page.stream()
                 .map(item -> new KeyValue(
                         item.getKey(),
                         item.getValue(),
                         item.getCreateRevision(),
                         item.getModRevision(),
                         item.getVersion(),
-                        page.getRevision()))
+                        revision))
                 .toList();
     }
 }

@@ -2,6 +2,7 @@ package io.raftctl.kv;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cluster.KeyCursor;
 import io.raftd.client.ChangeFeed;
 import io.raftd.client.api.CompactedException;
 import io.raftd.client.api.KeyEvent;
@@ -14,7 +15,6 @@ import io.raftd.client.api.RaftdException;
 import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.WatchBatch;
 import io.raftd.client.api.WatchOptions;
-
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -113,25 +113,25 @@ final class WatchReader {
     private void list() {
         long revision = place.revision();
         long skip = place.handled();
-        Keys rest = keys;
-        KeyListing page;
-        do {
-            TxnOp.Read read = TxnOp.get(rest).at(revision);
-            page = persistently(() -> client.page(read));
-            for (KeyItem item : page.items()) {
+        KeyCursor<KeyItem> cursor = new KeyCursor<>(last -> {
+            TxnOp.Read read =
+                    TxnOp.get(last == null ? keys : keys.after(last.key())).at(revision);
+            KeyListing page = persistently(() -> client.page(read));
+            return new KeyCursor.Page<>(page.items(), page.more());
+        });
+        while (cursor.hasNextPage()) {
+            for (KeyItem item : cursor.nextPage()) {
                 if (skip-- <= 0) {
                     pass(ChangeNotice.of(item), place.afterOneOf(revision));
                 }
             }
-            if (page.more()) {
-                rest = keys.after(page.items().get(page.items().size() - 1).key());
-            } else {
+            if (!cursor.hasNextPage()) {
                 pass(
                         ChangeNotice.mark(ChangeNotice.Type.SYNCED, revision),
                         place.afterAllOf(revision));
             }
             handler.flush(place);
-        } while (page.more());
+        }
     }
 
     private void follow() throws InterruptedException {

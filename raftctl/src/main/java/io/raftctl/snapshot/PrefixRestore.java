@@ -7,6 +7,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cluster.KeyCursor;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.RestoreSource;
 import io.raftctl.output.Document;
@@ -17,7 +18,6 @@ import io.raftd.client.Outcome;
 import io.raftd.client.view.UpgradeAdvice;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.protocol.wire.Request;
@@ -26,9 +26,7 @@ import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Phrases;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -193,11 +191,8 @@ final class PrefixRestore {
     /** One pass over the file and the cluster. It hands out the differences in batches. */
     private final class Comparison {
         private final Consumer<List<Txn.Op>> to;
-        private final Deque<KeyValue> page = new ArrayDeque<>();
+        private final KeyCursor<KeyValue> current = KeyCursor.over(range, this::read);
         private final List<Txn.Op> batch = new ArrayList<>();
-
-        /** The keys that have not been read from the cluster yet, or null at the end. */
-        private @Nullable KeyRange unread = range;
 
         private long batchBytes;
         private long batches;
@@ -221,8 +216,8 @@ final class PrefixRestore {
                     }
                 }
             });
-            while (peek() != null) {
-                delete(page.remove());
+            while (current.peek() != null) {
+                delete(current.advance());
             }
             flush();
             return this;
@@ -230,17 +225,17 @@ final class PrefixRestore {
 
         /** Like a whole restore, this leaves the cluster's expiring keys alone. */
         private void compare(ByteString key, ByteString value) {
-            KeyValue now = peek();
+            KeyValue now = current.peek();
             while (now != null
                     && ByteString.unsignedLexicographicalComparator().compare(now.getKey(), key)
                             < 0) {
-                delete(page.remove());
-                now = peek();
+                delete(current.advance());
+                now = current.peek();
             }
             restored++;
             if (now == null || !now.getKey().equals(key)) {
                 created++;
-            } else if (page.remove().getLease() == 0 && !now.getValue().equals(value)) {
+            } else if (current.advance().getLease() == 0 && !now.getValue().equals(value)) {
                 replaced++;
             } else {
                 return;
@@ -260,19 +255,12 @@ final class PrefixRestore {
             }
         }
 
-        /** Returns the cluster's next key, or null if there is none. */
-        private @Nullable KeyValue peek() {
-            if (page.isEmpty() && unread != null) {
-                Request.Builder read = Request.newBuilder();
-                read.getTxnBuilder().addThenBuilder().getRangeBuilder().setKeys(Txns.span(unread));
-                TxnResult.OpResult items =
-                        result(client.call(read.build(), ByteString.EMPTY)).getResults(0);
-                page.addAll(items.getItemsList());
-                found += page.size();
-                unread =
-                        items.getMore() ? range.after(page.getLast().getKey().toByteArray()) : null;
-            }
-            return page.peek();
+        private TxnResult.OpResult read(KeySpan span) {
+            Request.Builder read = Request.newBuilder();
+            read.getTxnBuilder().addThenBuilder().getRangeBuilder().setKeys(span);
+            var page = result(client.call(read.build(), ByteString.EMPTY)).getResults(0);
+            found += page.getItemsCount();
+            return page;
         }
 
         private void add(Txn.Op change) {
