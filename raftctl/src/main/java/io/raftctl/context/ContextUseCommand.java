@@ -2,8 +2,8 @@ package io.raftctl.context;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.raftctl.cli.AtomicFile;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.OutputFiles;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.config.ClusterContext;
@@ -42,10 +42,9 @@ final class ContextUseCommand extends Verb implements Callable<Integer> {
         ClusterContext context = file.get(name);
         boolean unchanged = file.current().equals(name);
         if (!unchanged) {
-            try (AtomicFile out = AtomicFile.create(AtomicFile.target(file.path(), true))) {
-                out.write(file.withCurrent(name).getBytes(UTF_8));
-                out.publish();
-            }
+            OutputFiles.write(
+                    OutputFiles.target(file.path(), true),
+                    file.withCurrent(name).getBytes(UTF_8));
             globals().invocation().changed();
         }
         String result = context == null

@@ -1,11 +1,11 @@
 package io.raftctl.debug;
 
-import io.raftctl.cli.AtomicFile;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.OutputFiles;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftd.files.AtomicFile;
 import io.raftd.text.Phrases;
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,7 +51,7 @@ final class DebugBundleCommand extends Verb implements Callable<Integer> {
             globals().output().flush();
             return 0;
         }
-        try (AtomicFile out = AtomicFile.create(AtomicFile.target(file, overwrite))) {
+        try (AtomicFile out = OutputFiles.create(OutputFiles.target(file, overwrite))) {
             SupportBundle bundle = collect();
             byte[] archive = bundle.archive();
             out.write(archive);

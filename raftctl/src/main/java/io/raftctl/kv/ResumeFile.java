@@ -3,22 +3,21 @@ package io.raftctl.kv;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.raftctl.cli.AtomicFile;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.OutputFiles;
 import io.raftctl.output.Json;
 import io.raftctl.output.JsonFields;
+import io.raftd.files.AtomicFile;
 import io.raftd.files.FileProblem;
 import io.raftd.files.TextFile;
 import io.raftd.protocol.ErrorCode;
 import java.io.Closeable;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +41,7 @@ final class ResumeFile implements Closeable {
 
     ResumeFile(Path name, String prefix) {
         this.prefix = prefix;
-        Path target = AtomicFile.target(name, true).toAbsolutePath();
+        Path target = OutputFiles.target(name, true).toAbsolutePath();
         try {
             path = requireNonNull(target.getParent()).toRealPath().resolve(target.getFileName());
             Path lockFile = Path.of(path + ".lock");
@@ -140,11 +139,11 @@ final class ResumeFile implements Closeable {
         }
         prepare(place);
         try {
-            Files.move(next(), path, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.move(next(), path);
         } catch (IOException e) {
             throw failed(path, e);
         }
-        renamed(place);
+        saved = place;
     }
 
     /** Writes a place to {@link #next}. */
@@ -166,9 +165,8 @@ final class ResumeFile implements Closeable {
      * Fsyncs the directory after {@link #next} has been renamed, so that the new place is durable.
      */
     void renamed(WatchPlace place) {
-        try (AsynchronousFileChannel directory =
-                AsynchronousFileChannel.open(requireNonNull(path.getParent()))) {
-            directory.force(true);
+        try {
+            AtomicFile.fsync(AtomicFile.directory(path));
         } catch (IOException e) {
             throw failed(path, e);
         }

@@ -11,7 +11,6 @@ import io.raftd.storage.offline.RestoredCluster;
 import io.raftd.storage.snapshot.SnapshotHeader;
 import io.raftd.storage.snapshot.SnapshotReader;
 import io.raftd.text.Phrases;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -138,10 +137,10 @@ public record NewCluster(String id, String disk) {
 
     private static void cleanUp(Path directory, boolean made) throws IOException {
         for (String name : List.of("snapshots", "log", "hardstate", "identity.tmp", "identity")) {
-            DurableMoves.remove(directory.resolve(name));
+            Directories.remove(directory.resolve(name));
         }
         if (made) {
-            DurableMoves.remove(directory);
+            Directories.remove(directory);
         }
     }
 }

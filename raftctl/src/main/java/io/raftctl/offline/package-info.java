@@ -4,7 +4,7 @@
  *
  * <p>Most classes only read. {@link io.raftctl.offline.LogMaintenance} repairs or drops a log,
  * {@link io.raftctl.offline.NewCluster} creates a data directory from a snapshot file, and
- * {@link io.raftctl.offline.DurableMoves} moves whole directories.
+ * {@link io.raftctl.offline.Directories} moves whole directories.
  */
 @NullMarked
 package io.raftctl.offline;

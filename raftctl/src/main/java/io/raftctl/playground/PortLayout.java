@@ -1,16 +1,13 @@
 package io.raftctl.playground;
 
+import io.raftd.files.AtomicFile;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
-
 import java.io.IOException;
 import java.io.Reader;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Collectors;
@@ -62,12 +59,7 @@ record PortLayout(List<Integer> ports) {
         String text = "# Marks a playground of raftctl: `raftctl playground destroy` deletes it.\n"
                 + "format=" + FORMAT + "\nports="
                 + ports.stream().map(String::valueOf).collect(Collectors.joining(",")) + "\n";
-        Path temporary = dir.resolve(FILE + ".tmp");
-        Files.writeString(temporary, text);
-        try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
-        Files.move(temporary, dir.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.replace(dir.resolve(FILE), text, null, true);
     }
 
     /** Returns the ports as "7001 to 7003", or as a list if they are not a range. */

@@ -1,10 +1,11 @@
 package io.raftctl.recover;
 
 import io.raftctl.offline.DamageException;
+import io.raftctl.offline.Directories;
 import io.raftctl.offline.DirectoryException;
-import io.raftctl.offline.DurableMoves;
 import io.raftctl.offline.StoppedDirectory;
 import io.raftctl.recover.Survivor.Position;
+import io.raftd.files.AtomicFile;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.node.port.StateMachine;
 import io.raftd.protocol.ErrorCode;
@@ -105,10 +106,9 @@ final class RecoverApply implements AutoCloseable {
     private RecoverApply(Instructions instructions, Path dataDir) {
         this.instructions = instructions;
         this.dataDir = dataDir;
-        this.staging =
-                DurableMoves.sibling(dataDir, ".new-" + instructions.cluster.substring(0, 8));
+        this.staging = Directories.sibling(dataDir, ".new-" + instructions.cluster.substring(0, 8));
         this.backup =
-                DurableMoves.sibling(dataDir, ".parent-" + instructions.parent.substring(0, 8));
+                Directories.sibling(dataDir, ".parent-" + instructions.parent.substring(0, 8));
         this.node = instructions.chosen.node;
     }
 
@@ -121,8 +121,7 @@ final class RecoverApply implements AutoCloseable {
      */
     static RecoverApply open(Instructions instructions, Path directory) {
         return StoppedDirectory.translated(directory, () -> {
-            RecoverApply recovery =
-                    new RecoverApply(instructions, DurableMoves.realPath(directory));
+            RecoverApply recovery = new RecoverApply(instructions, Directories.realPath(directory));
             try {
                 recovery.inspect();
                 return recovery;
@@ -134,7 +133,7 @@ final class RecoverApply implements AutoCloseable {
     }
 
     private void inspect() throws IOException {
-        if (!DurableMoves.isOccupied(dataDir)) {
+        if (!Directories.isOccupied(dataDir)) {
             inspectSiblings();
             return;
         }
@@ -161,7 +160,7 @@ final class RecoverApply implements AutoCloseable {
         }
         replica = checkUnchanged(survivor, OfflineReplica.read(files));
         step = survivor.equals(instructions.chosen) ? Step.FOUND : Step.LEAVE;
-        if (DurableMoves.isOccupied(backup)) {
+        if (Directories.isOccupied(backup)) {
             throw new DirectoryException(
                     ErrorCode.REFUSED,
                     "cannot move the old data: " + backup + " exists",
@@ -261,13 +260,13 @@ final class RecoverApply implements AutoCloseable {
         StoppedDirectory.translated(dataDir, () -> {
             switch (step) {
                 case FOUND -> {
-                    DurableMoves.checkMovable(dataDir);
+                    Directories.checkMovable(dataDir);
                     create();
                 }
-                case FINISH -> DurableMoves.move(staging, dataDir);
+                case FINISH -> AtomicFile.move(staging, dataDir);
                 case LEAVE -> {
-                    DurableMoves.checkMovable(dataDir);
-                    DurableMoves.move(dataDir, backup);
+                    Directories.checkMovable(dataDir);
+                    AtomicFile.move(dataDir, backup);
                 }
                 case NOTHING -> {}
             }
@@ -283,18 +282,18 @@ final class RecoverApply implements AutoCloseable {
         try (DiskFiles into = DiskFiles.open(staging, nanos -> {})) {
             try {
                 for (String left : RestoredCluster.contents(into)) {
-                    DurableMoves.remove(staging.resolve(left));
+                    Directories.remove(staging.resolve(left));
                 }
                 create(into);
-                DurableMoves.copyOwnership(dataDir, staging);
-                DurableMoves.move(dataDir, backup);
+                Directories.copyOwnership(dataDir, staging);
+                AtomicFile.move(dataDir, backup);
             } catch (IOException | RuntimeException e) {
-                if (DurableMoves.isOccupied(dataDir)) {
-                    DurableMoves.remove(staging);
+                if (Directories.isOccupied(dataDir)) {
+                    Directories.remove(staging);
                 }
                 throw e;
             }
-            DurableMoves.move(staging, dataDir);
+            AtomicFile.move(staging, dataDir);
         }
     }
 

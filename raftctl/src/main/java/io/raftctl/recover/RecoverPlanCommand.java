@@ -1,7 +1,7 @@
 package io.raftctl.recover;
 
-import io.raftctl.cli.AtomicFile;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.OutputFiles;
 import io.raftctl.cli.ParserSettings;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -124,7 +124,7 @@ final class RecoverPlanCommand extends Verb implements Callable<Integer>, Parser
     @Override
     public Integer call() {
         Path file = planFile();
-        Path target = InputFile.isStream(file) ? null : AtomicFile.target(file, overwrite);
+        Path target = InputFile.isStream(file) ? null : OutputFiles.target(file, overwrite);
         RecoveryPlan plan = RecoveryPlan.of(surveys());
         String cluster = plan.newClusterId();
         byte[] bytes = PlanFile.of(plan, cluster).getBytes(StandardCharsets.UTF_8);
@@ -137,10 +137,7 @@ final class RecoverPlanCommand extends Verb implements Callable<Integer>, Parser
             document.text(page);
             page.toString().lines().forEach(globals()::say);
         } else {
-            try (AtomicFile out = AtomicFile.create(target)) {
-                out.write(bytes);
-                out.publish();
-            }
+            OutputFiles.write(target, bytes);
             globals().invocation().changed();
             globals().output().print(document);
         }

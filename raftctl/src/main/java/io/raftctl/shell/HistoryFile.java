@@ -1,10 +1,11 @@
 package io.raftctl.shell;
 
+import io.raftd.files.AtomicFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
@@ -57,13 +58,12 @@ final class HistoryFile {
         List<String> all = text.lines().toList();
         List<String> newest = all.subList(Math.max(0, all.size() - KEPT), all.size());
         if (all.size() >= 2 * KEPT) {
-            Path temporary = Files.createTempFile(
-                    file.toAbsolutePath().getParent(),
-                    "history.tmp-",
-                    "",
-                    PosixFilePermissions.asFileAttribute(OWNER_ONLY));
-            Files.write(temporary, newest, StandardCharsets.UTF_8);
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            byte[] kept = (String.join("\n", newest) + "\n").getBytes(StandardCharsets.UTF_8);
+            try {
+                AtomicFile.save(file, kept, UncheckedIOException::new);
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
         }
         return newest.stream().map(HistoryFile::decoded).toList();
     }

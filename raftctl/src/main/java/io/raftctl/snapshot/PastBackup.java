@@ -1,8 +1,8 @@
 package io.raftctl.snapshot;
 
-import io.raftctl.cli.AtomicFile;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.OutputFiles;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.ArchiveSource;
@@ -10,6 +10,7 @@ import io.raftctl.offline.DamageException;
 import io.raftctl.offline.Replay;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.offline.StoppedArchive;
+import io.raftd.files.AtomicFile;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.protocol.wire.SnapshotInfo;
@@ -140,7 +141,7 @@ record PastBackup(
             globals.say("Saved to stdout: " + Phrases.size(written.bytes()) + asOf(written));
             return written.index();
         }
-        try (AtomicFile out = AtomicFile.create(target)) {
+        try (AtomicFile out = OutputFiles.create(target)) {
             Replay.Written written = replay.writeTo(out::write);
             Contents contents = SnapshotSaveCommand.verify(out, target, written.checksum());
             out.publish();

@@ -1,8 +1,8 @@
 package io.raftctl.snapshot;
 
-import io.raftctl.cli.AtomicFile;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.OutputFiles;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -16,6 +16,7 @@ import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.output.Output;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
+import io.raftd.files.AtomicFile;
 import io.raftd.files.TypedPath;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.BackupMade;
@@ -176,7 +177,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
         Path file = checkedDestination();
         Path target = toDirectory
                 ? file
-                : InputFile.isStream(file) ? null : AtomicFile.target(file, overwrite);
+                : InputFile.isStream(file) ? null : OutputFiles.target(file, overwrite);
         if (target == null && globals().console().isTerminal("STDOUT")) {
             throw Failure.usage("cannot write a snapshot to a terminal")
                     .withNext("raftctl snapshot save backup.snap");
@@ -277,7 +278,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 if (target == null) {
                     return stream(snapshots, taken, progress);
                 }
-                try (AtomicFile out = AtomicFile.create(target)) {
+                try (AtomicFile out = OutputFiles.create(target)) {
                     Contents contents = download(snapshots, taken, out::write, progress);
                     verify(out, target, contents.checksum());
                     out.publish();

@@ -3,8 +3,9 @@ package io.raftctl.tls;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import io.raftctl.cli.AtomicFile;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.OutputFiles;
+import io.raftd.files.AtomicFile;
 import io.raftd.files.TextFile;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
@@ -26,7 +27,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.X509Certificate;
@@ -365,7 +365,7 @@ public record CaDirectory(Path path, int days) {
      */
     void switchToNewCa() throws IOException {
         renew(NEXT_KEY, holders());
-        Files.move(path.resolve(NEXT_KEY), path.resolve(KEY), StandardCopyOption.ATOMIC_MOVE);
+        AtomicFile.move(path.resolve(NEXT_KEY), path.resolve(KEY));
     }
 
     /** Step 3: makes every holder trust only the new CA. */
@@ -383,10 +383,7 @@ public record CaDirectory(Path path, int days) {
     }
 
     private static void write(Path path, String text) {
-        try (AtomicFile file = AtomicFile.create(path)) {
-            file.write(text.getBytes(UTF_8));
-            file.publish();
-        }
+        OutputFiles.write(path, text.getBytes(UTF_8));
     }
 
     /** Returns the path as a word in a shell command. */

@@ -1,11 +1,11 @@
 package io.raftd.host;
 
 import io.raftd.config.ExitException;
+import io.raftd.files.AtomicFile;
 import io.raftd.files.FileProblem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import org.jspecify.annotations.Nullable;
 
 /** A file that exists only while the node runs, such as a pid file. It is written atomically. */
@@ -27,14 +27,8 @@ public final class MarkerFile {
         if (path == null) {
             return;
         }
-        Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
         try {
-            Files.writeString(temporary, text + "\n");
-            Files.move(
-                    temporary,
-                    path,
-                    StandardCopyOption.ATOMIC_MOVE,
-                    StandardCopyOption.REPLACE_EXISTING);
+            AtomicFile.replace(path, text + "\n", null, false);
         } catch (IOException e) {
             throw ExitException.usage("cannot write " + path + ": " + FileProblem.reason(e), NEXT);
         }

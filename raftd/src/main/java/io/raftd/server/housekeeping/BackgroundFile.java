@@ -1,12 +1,9 @@
 package io.raftd.server.housekeeping;
 
+import io.raftd.files.AtomicFile;
 import io.raftd.files.FileProblem;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,13 +42,8 @@ final class BackgroundFile {
 
     private void write() {
         scheduled.set(false);
-        Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
         try {
-            Files.deleteIfExists(temporary);
-            Files.writeString(
-                    temporary, Objects.requireNonNull(text), StandardOpenOption.CREATE_NEW);
-            Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString(permissions));
-            Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
+            AtomicFile.replace(path, Objects.requireNonNull(text), permissions, false);
         } catch (IOException e) {
             log.warn(
                     "cannot write {}: {}; next: check the directory's permissions and free space",

@@ -1,20 +1,19 @@
-package io.raftctl.cli;
-
-import io.raftd.files.FileProblem;
-import io.raftd.protocol.ErrorCode;
+package io.raftd.files;
 
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a file that appears under its final name only when it is complete and durable.
@@ -24,55 +23,29 @@ import java.nio.file.attribute.PosixFilePermissions;
  * owner can read the file.
  */
 public final class AtomicFile implements Closeable {
+    /** Turns an I/O error into the caller's kind of exception. */
+    public interface Errors extends Function<IOException, RuntimeException> {}
+
+    private final Errors failure;
     private final Path target;
     private final Path temporary;
     private final FileChannel channel;
     private final Thread atExit = new Thread(this::discard, "discard");
 
-    private AtomicFile(Path target, Path temporary, FileChannel channel) {
+    private AtomicFile(Path target, Path temporary, Errors failure) throws IOException {
+        this.failure = failure;
         this.target = target;
         this.temporary = temporary;
-        this.channel = channel;
+        channel = FileChannel.open(temporary, StandardOpenOption.WRITE);
+        Runtime.getRuntime().addShutdownHook(atExit);
     }
 
-    /**
-     * Checks that the file may be created or replaced, and returns the path to write to. Symbolic
-     * links to an existing file are resolved.
-     */
-    public static Path target(Path name, boolean overwrite) {
-        if (!Files.exists(name, LinkOption.NOFOLLOW_LINKS)) {
-            Path directory = directory(name);
-            if (!Files.isDirectory(directory)) {
-                throw new Failure(ErrorCode.NOT_FOUND, "directory " + directory + " does not exist")
-                        .withNext("create it, or choose another file name");
-            }
-            return name;
-        }
-        if (!Files.isRegularFile(name)) {
-            throw Failure.usage(name + " is not a regular file")
-                    .withNext("choose another file name");
-        }
-        if (!overwrite) {
-            throw new Failure(ErrorCode.REFUSED, name + " exists")
-                    .withNext("add --overwrite to replace it");
-        }
-        try {
-            return name.toRealPath();
-        } catch (IOException e) {
-            throw failed(name, e);
-        }
-    }
-
-    private static Path directory(Path file) {
-        Path parent = file.toAbsolutePath().getParent();
-        if (parent == null) {
-            throw Failure.usage(file + " is not a file name");
-        }
-        return parent;
+    public static Path directory(Path file) {
+        return Objects.requireNonNull(file.toAbsolutePath().getParent());
     }
 
     /** Creates the temporary file for {@code target}. */
-    public static AtomicFile create(Path target) {
+    public static AtomicFile create(Path target, Errors failure) {
         try {
             Path temporary = Files.createTempFile(
                     directory(target),
@@ -80,12 +53,48 @@ public final class AtomicFile implements Closeable {
                     "",
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString("rw-------")));
-            AtomicFile file = new AtomicFile(
-                    target, temporary, FileChannel.open(temporary, StandardOpenOption.WRITE));
-            Runtime.getRuntime().addShutdownHook(file.atExit);
-            return file;
+            return new AtomicFile(target, temporary, failure);
         } catch (IOException e) {
-            throw failed(target, e);
+            throw failure.apply(e);
+        }
+    }
+
+    /** Writes and publishes a whole file. */
+    public static void save(Path target, byte[] bytes, Errors failure) {
+        try (AtomicFile file = create(target, failure)) {
+            file.write(bytes);
+            file.publish();
+        }
+    }
+
+    /**
+     * Replaces a file that has only one writer, by way of NAME.tmp, so that crashes leave at most
+     * one such file. If {@code mode}, such as "rw-r--r--", is null, the umask decides.
+     */
+    public static void replace(Path target, String text, @Nullable String mode, boolean fsync)
+            throws IOException {
+        Path temporary = target.resolveSibling(target.getFileName() + ".tmp");
+        Files.deleteIfExists(temporary);
+        Files.writeString(temporary, text, StandardOpenOption.CREATE_NEW);
+        if (mode != null) {
+            Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString(mode));
+        }
+        if (fsync) {
+            fsync(temporary);
+        }
+        Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Renames a file or a directory atomically, and makes the new name durable. */
+    public static void move(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        fsync(directory(to));
+    }
+
+    /** Fsyncs a file or a directory, through a channel that an interrupt does not close. */
+    public static void fsync(Path path) throws IOException {
+        try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(path)) {
+            channel.force(true);
         }
     }
 
@@ -97,7 +106,7 @@ public final class AtomicFile implements Closeable {
                 channel.write(from);
             }
         } catch (IOException e) {
-            throw failed(target, e);
+            throw failure.apply(e);
         }
     }
 
@@ -110,7 +119,7 @@ public final class AtomicFile implements Closeable {
             channel.force(true);
             return Files.newInputStream(temporary);
         } catch (IOException e) {
-            throw failed(target, e);
+            throw failure.apply(e);
         }
     }
 
@@ -118,30 +127,17 @@ public final class AtomicFile implements Closeable {
     public void publish() {
         try {
             channel.force(true);
-            Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
-            try (FileChannel parent =
-                    FileChannel.open(directory(target), StandardOpenOption.READ)) {
-                parent.force(true);
-            }
+            move(temporary, target);
         } catch (IOException e) {
-            throw failed(target, e);
+            throw failure.apply(e);
         }
-    }
-
-    private static Failure failed(Path target, IOException e) {
-        return e instanceof ClosedByInterruptException
-                ? new Failure(ErrorCode.INTERRUPTED, "interrupted")
-                : new Failure(
-                                ErrorCode.FAILED,
-                                "cannot write " + target + ": " + FileProblem.reason(e))
-                        .withNext("check the directory's permissions and free space");
     }
 
     private void discard() {
         try {
             Files.deleteIfExists(temporary);
         } catch (IOException e) {
-            throw failed(target, e);
+            throw failure.apply(e);
         }
     }
 
@@ -150,7 +146,7 @@ public final class AtomicFile implements Closeable {
         try {
             channel.close();
         } catch (IOException e) {
-            throw failed(target, e);
+            throw failure.apply(e);
         } finally {
             discard();
             removeShutdownHook();

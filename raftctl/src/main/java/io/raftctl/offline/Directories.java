@@ -1,24 +1,20 @@
 package io.raftctl.offline;
 
 import io.raftd.protocol.ErrorCode;
-
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** File operations for replacing a whole data directory. Each move is atomic and fsynced. */
-public final class DurableMoves {
-    private DurableMoves() {}
+/** Checks and file operations for replacing a whole data directory. */
+public final class Directories {
+    private Directories() {}
 
     /** Resolves all symbolic links in the path of a directory, which need not exist yet. */
     public static Path realPath(Path directory) throws IOException {
@@ -61,16 +57,6 @@ public final class DurableMoves {
                     ErrorCode.REFUSED,
                     path + " is a mount point and cannot be renamed",
                     "move its files into a subdirectory, and give that as --data-dir");
-        }
-    }
-
-    public static void move(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        Path parent = to.getParent();
-        if (parent != null) {
-            try (FileChannel names = FileChannel.open(parent, StandardOpenOption.READ)) {
-                names.force(true);
-            }
         }
     }
 
