@@ -30,14 +30,13 @@ public final class AtomicFile implements Closeable {
     private final Path target;
     private final Path temporary;
     private final FileChannel channel;
-    private final Thread atExit = new Thread(this::discard, "discard");
 
     private AtomicFile(Path target, Path temporary, Errors failure) throws IOException {
         this.failure = failure;
         this.target = target;
         this.temporary = temporary;
         channel = FileChannel.open(temporary, StandardOpenOption.WRITE);
-        Runtime.getRuntime().addShutdownHook(atExit);
+        temporary.toFile().deleteOnExit();
     }
 
     public static Path directory(Path file) {
@@ -133,32 +132,12 @@ public final class AtomicFile implements Closeable {
         }
     }
 
-    private void discard() {
-        try {
+    @Override
+    public void close() {
+        try (channel) {
             Files.deleteIfExists(temporary);
         } catch (IOException e) {
             throw failure.apply(e);
-        }
-    }
-
-    @Override
-    public void close() {
-        try {
-            channel.close();
-        } catch (IOException e) {
-            throw failure.apply(e);
-        } finally {
-            discard();
-            removeShutdownHook();
-        }
-    }
-
-    private void removeShutdownHook() {
-        try {
-            Runtime.getRuntime().removeShutdownHook(atExit);
-        } catch (IllegalStateException shuttingDown) {
-            // The JVM is shutting down and has already started the hook.
-            return;
         }
     }
 }

@@ -1,4 +1,4 @@
-/** File error messages and digests, shared by the daemon and the command line. */
+/** Reading and replacing files, and their errors, shared by the daemon and the command line. */
 @NullMarked
 package io.raftd.files;
 

@@ -4,15 +4,27 @@ import org.jspecify.annotations.Nullable;
 
 /** A problem that a node reports about itself. */
 public enum AlarmCode implements Named {
-    NO_SPACE,
-    DIVERGED,
-    CERTIFICATE_EXPIRES,
-    CERTIFICATE_UNUSABLE,
-    ACCEPTS_PLAIN,
-    CERTIFICATE_CONSTRAINT,
-    RELOAD_FAILED,
-    RULE_MATCHES_NOTHING,
-    UNKNOWN;
+    NO_SPACE("disk full"),
+    DIVERGED("diverged"),
+    CERTIFICATE_EXPIRES("cert expires"),
+    CERTIFICATE_UNUSABLE("cert unusable"),
+    ACCEPTS_PLAIN("accepts plain"),
+    CERTIFICATE_CONSTRAINT("cert breaks CA"),
+    RELOAD_FAILED("reload failed"),
+    RULE_MATCHES_NOTHING("useless rule"),
+    UNKNOWN("alarm");
+
+    /** A few words for a table cell. */
+    public final String state;
+
+    AlarmCode(String state) {
+        this.state = state;
+    }
+
+    /** Returns whether the node has stopped doing its work. */
+    public boolean isCritical() {
+        return this == NO_SPACE || this == DIVERGED;
+    }
 
     @Override
     public String word() {

@@ -10,8 +10,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The text that explains one of a node's alarms to an operator. All alarm texts are defined in this
- * file.
+ * The text that explains one of a node's alarms to an operator.
  *
  * @param state a few words for a table cell, such as "disk full"
  * @param critical whether the node has stopped doing its work
@@ -26,53 +25,27 @@ public record AlarmText(String state, boolean critical, String message, List<Str
     /** Explains one alarm of the node. */
     public static AlarmText of(String code, Status node) {
         String id = node.getNode();
-        List<String> advice = remedy(code, node).lines();
-        return switch (AlarmCode.of(code)) {
-            case NO_SPACE ->
-                new AlarmText("disk full", true, "the disk of " + id + " is full", advice);
-            case DIVERGED ->
-                new AlarmText(
-                        "diverged",
-                        true,
-                        id + " ignores the leader, because their logs conflict",
-                        advice);
-            case CERTIFICATE_EXPIRES ->
-                new AlarmText(
-                        "cert expires", false, "the certificate of " + id + expiry(node), advice);
+        AlarmCode alarm = AlarmCode.of(code);
+        String message = switch (alarm) {
+            case NO_SPACE -> "the disk of " + id + " is full";
+            case DIVERGED -> id + " ignores the leader, because their logs conflict";
+            case CERTIFICATE_EXPIRES -> "the certificate of " + id + expiry(node);
             case CERTIFICATE_UNUSABLE ->
-                new AlarmText(
-                        "cert unusable",
-                        false,
-                        id + " cannot use its new TLS files and keeps the old ones: "
-                                + WireText.problem(node.getTls().getProblem()),
-                        advice);
-            case ACCEPTS_PLAIN ->
-                new AlarmText(
-                        "accepts plain", false, id + " accepts connections without TLS", advice);
+                id + " cannot use its new TLS files and keeps the old ones: "
+                        + WireText.problem(node.getTls().getProblem());
+            case ACCEPTS_PLAIN -> id + " accepts connections without TLS";
             case CERTIFICATE_CONSTRAINT ->
-                new AlarmText(
-                        "cert breaks CA",
-                        false,
-                        id + " accepts what a CA forbids: " + node.getTls().getViolation(),
-                        advice);
+                id + " accepts what a CA forbids: " + node.getTls().getViolation();
             case RELOAD_FAILED ->
-                new AlarmText(
-                        "reload failed",
-                        false,
-                        id
-                                + " could not reload its configuration, and keeps"
-                                + " the old deny and [roles]: "
-                                + node.getTls().getFailedReload(),
-                        advice);
-            case RULE_MATCHES_NOTHING ->
-                new AlarmText(
-                        "useless rule",
-                        false,
-                        "on " + id + ", " + node.getTls().getFlawedRule(),
-                        advice);
-            case UNKNOWN ->
-                new AlarmText("alarm", false, id + " reports the alarm " + code, advice);
+                id
+                        + " could not reload its configuration, and keeps"
+                        + " the old deny and [roles]: "
+                        + node.getTls().getFailedReload();
+            case RULE_MATCHES_NOTHING -> "on " + id + ", " + node.getTls().getFlawedRule();
+            case UNKNOWN -> id + " reports the alarm " + code;
         };
+        return new AlarmText(
+                alarm.state, alarm.isCritical(), message, remedy(code, node).lines());
     }
 
     /** Returns what to do about one alarm of the node. */

@@ -251,7 +251,7 @@ public record ClusterView(
 
     private boolean isUsable(NodeView node) {
         for (Alarm alarm : alarms) {
-            if ((alarm.isFull() || alarm.isDiverged()) && alarm.node().equals(node.id())) {
+            if (AlarmCode.of(alarm.code()).isCritical() && alarm.node().equals(node.id())) {
                 return false;
             }
         }
