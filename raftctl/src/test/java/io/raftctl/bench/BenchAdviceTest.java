@@ -3,7 +3,9 @@ package io.raftctl.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.raftctl.cli.Cli;
 import io.raftctl.cli.Failure;
+import io.raftctl.playground.LoopbackPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +23,16 @@ class BenchAdviceTest {
         assertAdvises(() -> BenchCluster.residentKiB(missing));
         assertAdvises(() -> BenchCluster.residentKiB(empty));
         assertAdvises(() -> BenchStartupCommand.micros(List.of(missing.toString())));
+    }
+
+    @Test
+    void warnsOfTheMissingCompilerOnlyInTheShell() {
+        Cli cli = new Cli()
+                .with("RAFTCTL_ENDPOINTS", "127.0.0.1:" + LoopbackPorts.free(1).get(0))
+                .with("RAFTCTL_TIMEOUT", "50ms");
+
+        assertThat(cli.run("bench", "put").err()).doesNotContain("optimizing compiler");
+        assertThat(cli.stdin("bench put\n").run("shell").err()).contains("optimizing compiler");
     }
 
     private static void assertAdvises(Runnable action) {
