@@ -13,9 +13,8 @@ import io.raftd.etcd.EtcdApi;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.server.LazyRpcServer;
 import io.raftd.host.OpenFiles;
-import io.raftd.kv.KeyValueStore;
-import io.raftd.kv.mvcc.HistoryPolicy;
 import io.raftd.logging.DaemonThreads;
+import io.raftd.memory.MemoryPlan;
 import io.raftd.metrics.DurationBuckets;
 import io.raftd.metrics.Histogram;
 import io.raftd.monitoring.MonitoringPages;
@@ -28,6 +27,7 @@ import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.node.port.Ports;
+import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.FrameLimits;
@@ -84,13 +84,6 @@ import org.slf4j.LoggerFactory;
 final class Daemon {
     private static final Logger log = LoggerFactory.getLogger(Daemon.class);
 
-    /**
-     * The limit on the total size of pending commands. The limit is lower on a small heap, to leave
-     * space for the replicated state.
-     */
-    private static final long INBOX_BYTES =
-            Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 12);
-
     private static final long CHECK_MS = 500;
 
     /** How long a stopping node waits for its event journal to be written. */
@@ -111,8 +104,9 @@ final class Daemon {
     private final EventJournal journal;
     private final Listener listener;
     private final OpenFiles files = OpenFiles.shared();
-    private final Pools pools = Pools.of(Runtime.getRuntime().maxMemory(), files.clients());
-    private final LazyRpcServer etcd = new LazyRpcServer(this::etcdApi, pools.requests());
+    private MemoryPlan memory = MemoryPlan.ofThisProcess();
+    private final Pools pools = Pools.of(() -> memory, files.clients());
+    private final LazyRpcServer etcd = new LazyRpcServer(this::etcdApi, pools);
     private final StatusReport report;
     private final DaemonMetrics metrics;
     private final RequestDispatcher requests;
@@ -141,10 +135,15 @@ final class Daemon {
      * The storage and the settings that the node starts with.
      *
      * @param opened the opened data directory
+     * @param state the state of its newest snapshot
      * @param events a second handle on the directory's files, used by the event journal's thread
      * @param settings the node's settings as text, one per line
      */
-    record Start(DataDirectory.Opened opened, DataFiles events, List<String> settings) {}
+    record Start(
+            DataDirectory.Opened opened,
+            StateMachine state,
+            DataFiles events,
+            List<String> settings) {}
 
     /**
      * The node's metrics and fault injection.
@@ -204,10 +203,11 @@ final class Daemon {
                 tracer.timed(storage),
                 new PacedSnapshots(opened.storage().snapshots(), snapshots::pause, disk::busy),
                 links,
-                ((KeyValueStore) opened.restore(new KeyValueStore()))
-                        .keeping(new HistoryPolicy(config.limits().history().toMillis())),
+                start.state,
                 disk,
                 snapshots,
+                new DiskThread("raftd-history", this.fatal),
+                new DiskThread("raftd-past", this.fatal),
                 this::complete,
                 UUID::randomUUID,
                 new EventLog().andThen(journal).andThen(metrics));
@@ -290,14 +290,8 @@ final class Daemon {
         return new StoreServices(
                 query -> node.query(query),
                 input -> nodeLoop.offer(input),
-                Runtime.getRuntime().maxMemory(),
-                this::unusedState,
+                () -> memory,
                 () -> nodeLoop.requestAfterSockets());
-    }
-
-    private long unusedState() {
-        NodeStatus.StateSize size = status().machine().size();
-        return size.maxBytes() - size.bytes();
     }
 
     private @Nullable NodeTls startTls(DaemonConfig config) {
@@ -392,15 +386,17 @@ final class Daemon {
         return config.address(member);
     }
 
-    private static NodeOptions options(DaemonConfig config, boolean member, UpgradeGrace grace) {
+    private NodeOptions options(DaemonConfig config, boolean member, UpgradeGrace grace) {
         Settings settings = Settings.of(
                 config.timing().electionTimeout().toNanos(),
-                config.timing().heartbeat().toNanos());
+                config.timing().heartbeat().toNanos(),
+                MemoryPlan.WINDOW,
+                memory.logCache());
         return new NodeOptions(
                 address(config, member).toString(),
                 config.seeds().bootstrap(),
                 settings,
-                INBOX_BYTES,
+                memory.pendingWrites(),
                 config.limits().snapshots(),
                 new PeerCapabilities(
                         PeerCapabilities.THIS_RELEASE.featureLevel(),
@@ -497,6 +493,7 @@ final class Daemon {
     }
 
     private void afterTurn() {
+        memory = new MemoryPlan(memory.heap(), node.reservedBytes());
         if (services.runTurn(clock.advance(loop.ticker().nanoTime()))) {
             nodeLoop.requestAfterSockets();
         }

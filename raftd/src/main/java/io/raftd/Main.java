@@ -9,6 +9,7 @@ import io.raftd.config.SettingValues;
 import io.raftd.files.Build;
 import io.raftd.files.Installation;
 import io.raftd.logging.LogWriter;
+import io.raftd.node.port.StateTooLarge;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.text.Advice;
 import java.io.FileDescriptor;
@@ -99,6 +100,8 @@ public final class Main {
                 log.error("{}", ExitException.of(failure, config.data()).advice());
             } else if (e instanceof ExitException exit) {
                 log.error("{}", exit.advice());
+            } else if (e instanceof StateTooLarge tooLarge) {
+                log.error("{}", tooLarge.advice());
             } else if (code == ExitCode.OUT_OF_MEMORY) {
                 log.error(
                         "{}",

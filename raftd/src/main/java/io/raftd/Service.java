@@ -13,8 +13,12 @@ import io.raftd.host.MarkerFile;
 import io.raftd.host.NativeLibraries;
 import io.raftd.host.PortProbe;
 import io.raftd.kv.KeyValueStore;
+import io.raftd.kv.StoreHeap;
+import io.raftd.kv.history.HistoryPolicy;
+import io.raftd.kv.history.HistorySpace;
 import io.raftd.logging.DaemonThreads;
 import io.raftd.logging.LogWriter;
+import io.raftd.memory.MemoryPlan;
 import io.raftd.metrics.DurationBuckets;
 import io.raftd.metrics.Histogram;
 import io.raftd.monitoring.MetricsServer;
@@ -33,6 +37,7 @@ import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.file.OwnerOnly;
 import io.raftd.storage.file.SlowFiles;
+import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import io.raftd.transport.Listener;
@@ -128,10 +133,7 @@ final class Service {
         try {
             Sockets sockets = openSockets();
             startMonitors(disk);
-            start(
-                    new Daemon.Start(recover(files), files.forAnotherThread(), options.describe()),
-                    sockets,
-                    ready);
+            start(recover(files), sockets, ready);
             return exit.get();
         } catch (ExecutionException e) {
             throw ExitException.unwrapped(e);
@@ -216,7 +218,13 @@ final class Service {
         log.info("serving /metrics, /livez and /readyz at http://{}", metrics);
     }
 
-    private DataDirectory.Opened recover(DataFiles files) {
+    private Daemon.Start recover(DataFiles files) {
+        MemoryPlan memory = MemoryPlan.ofThisProcess();
+        HistoryDirectory history = new HistoryDirectory(files);
+        KeyValueStore empty = new KeyValueStore(
+                        new HistorySpace(history, memory.historyBuffer(), log::warn),
+                        StoreHeap.of(memory))
+                .keeping(new HistoryPolicy(config.limits().history().toMillis()));
         DataDirectory.Opened opened = DataDirectory.open(
                 files,
                 config.id(),
@@ -224,13 +232,15 @@ final class Service {
                         config.limits().segmentSize(),
                         new Retention(config.keepLog().time(), config.keepLog().maxBytes())),
                 UUID::randomUUID,
-                new KeyValueStore());
+                history,
+                empty);
         Advice missingSeeds = opened.recovered().cluster() == null ? config.missingSeeds() : null;
         if (missingSeeds != null) {
             opened.storage().close();
             throw ExitException.usage(missingSeeds);
         }
-        return opened;
+        return new Daemon.Start(
+                opened, opened.restore(empty), files.forAnotherThread(), options.describe());
     }
 
     private void start(Daemon.Start found, Sockets sockets, MarkerFile ready)

@@ -8,6 +8,11 @@ import io.raftd.config.Setting;
 import io.raftd.files.FileProblem;
 import io.raftd.host.DataPathProblem;
 import io.raftd.host.PortProbe;
+import io.raftd.kv.KeyValueStore;
+import io.raftd.kv.StoreHeap;
+import io.raftd.kv.history.HistorySpace;
+import io.raftd.memory.MemoryPlan;
+import io.raftd.node.port.StateTooLarge;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Status;
@@ -17,14 +22,15 @@ import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DirectoryInspection;
 import io.raftd.storage.Identity;
 import io.raftd.storage.file.Defect;
+import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.log.FsyncMark;
 import io.raftd.storage.log.LogVisitor;
 import io.raftd.storage.log.SegmentHeader;
+import io.raftd.storage.offline.OfflineReplica;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import io.raftd.text.TerminalText;
-
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
@@ -41,7 +47,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Implements {@code raftd check}, which tests whether a node could start with its configuration. It
- * checks the data directory, port, clock and disk, and prints each result. The first problem
+ * checks the data directory, heap, port, clock and disk, and prints each result. The first problem
  * determines the exit code.
  */
 final class StartupCheck {
@@ -148,7 +154,7 @@ final class StartupCheck {
         }
     }
 
-    private void inspect(DiskFiles files) {
+    private void inspect(DiskFiles files) throws IOException {
         Identity identity = DirectoryInspection.of(files, new DefectReporter()).identity();
         if (identity != null && !identity.node().equals(config.id())) {
             String owner = identity.node();
@@ -164,6 +170,26 @@ final class StartupCheck {
             Identity.Parent parent = identity == null ? null : identity.parent();
             String lineage = parent == null ? "" : ", created from the state " + parent;
             good("data directory " + config.data() + lineage);
+            heap(files);
+        }
+    }
+
+    /** Rebuilds the state as a start would, unless its files are far smaller than the heap. */
+    private void heap(DiskFiles files) throws IOException {
+        MemoryPlan memory = MemoryPlan.ofThisProcess();
+        long stored = 0;
+        for (String folder : List.of(DirectoryLayout.LOG, DirectoryLayout.SNAPSHOTS)) {
+            for (String name : files.list(folder)) {
+                stored += Files.size(config.data().resolve(folder).resolve(name));
+            }
+        }
+        OfflineReplica replica = stored < memory.ceiling() / 8 ? null : OfflineReplica.read(files);
+        try {
+            if (replica != null && replica.end() != null) {
+                replica.replay(files, new KeyValueStore(HistorySpace.none(), StoreHeap.of(memory)));
+            }
+        } catch (StateTooLarge e) {
+            bad(ExitCode.OUT_OF_MEMORY, e.advice());
         }
     }
 

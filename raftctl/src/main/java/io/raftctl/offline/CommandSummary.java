@@ -130,6 +130,11 @@ final class CommandSummary implements Command.Handler<String> {
     }
 
     @Override
+    public String trimHistory(MvccCommand.TrimHistory t) {
+        return "trim the history to revision " + t.revision();
+    }
+
+    @Override
     public String begin(RestoreStep.Begin b) {
         return "restore begins: " + Phrases.count(b.items(), "key") + ", " + b.bytes() + " B, id "
                 + b.id();

@@ -86,6 +86,7 @@ class LayeringTest {
     private static final String IMPORT = "io.raftctl.etcd";
     private static final String WATCH = "io.raftd.watch";
     private static final String BUDGET = "io.raftd.budget";
+    private static final String MEMORY = "io.raftd.memory";
     private static final String WORK = "io.raftd.work";
     private static final String READ = "io.raftd.read";
     private static final String NAMES = "io.raftd.names";
@@ -120,8 +121,8 @@ class LayeringTest {
 
     /**
      * Maps each layer to the layers it may use. Verb packages are covered by the next two fields.
-     * Every layer except the Raft core may also use {@link #TEXT}, {@link #NAMES} and
-     * {@link #KEYS}.
+     * Every layer except the Raft core may also use {@link #TEXT}, {@link #NAMES}, {@link #MEMORY}
+     * and {@link #KEYS}.
      */
     private static final Map<String, Set<String>> LAYERS = Map.ofEntries(
             Map.entry(RAFT, Set.of()),
@@ -132,7 +133,7 @@ class LayeringTest {
             Map.entry(TRACE, Set.of(RAFT, NODE, PROTOCOL)),
             Map.entry(
                     TRANSPORT, Set.of(BUDGET, TRACE, SECURITY, TLS, RAFT, NODE, METRICS, PROTOCOL)),
-            Map.entry(KV, Set.of(RAFT, NODE, WORK)),
+            Map.entry(KV, Set.of(RAFT, NODE, WORK, FILES)),
             Map.entry(
                     SERVER,
                     Set.of(
@@ -175,6 +176,7 @@ class LayeringTest {
             Map.entry(NAMES, Set.of()),
             Map.entry(BUDGET, Set.of(SECURITY, TLS, PROTOCOL)),
             Map.entry(WORK, Set.of()),
+            Map.entry(MEMORY, Set.of()),
             Map.entry(READ, Set.of(KV, WORK, PROTOCOL)),
             Map.entry(WATCH, Set.of(KV, WORK)),
             Map.entry(
@@ -314,7 +316,7 @@ class LayeringTest {
                                 .dependOnClassesThat(in(layers())
                                         .as("are in this project")
                                         .and(not(in(layer)
-                                                .or(in(TEXT, KEYS, NAMES))
+                                                .or(in(TEXT, KEYS, NAMES, MEMORY))
                                                 .or(allowedFor(layer)))))));
     }
 

@@ -5,10 +5,10 @@ import io.raftd.security.Caller;
 import io.raftd.text.Phrases;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.Certificates;
-
 import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.LongSupplier;
 
 /**
  * A limited resource that the clients of a node share, so that none of them can take all of it.
@@ -26,7 +26,7 @@ public final class Pool {
     private static final int SMALL_BYTES = 16 << 10;
 
     private final String name;
-    private final long limit;
+    private final LongSupplier limits;
     private final boolean inBytes;
     private final Map<String, Client> clients = new HashMap<>();
     private long used;
@@ -37,23 +37,23 @@ public final class Pool {
         long used;
     }
 
-    private Pool(String name, long limit, boolean inBytes) {
+    private Pool(String name, LongSupplier limits, boolean inBytes) {
         this.name = name;
-        this.limit = limit;
+        this.limits = limits;
         this.inBytes = inBytes;
     }
 
     /** Returns a pool of memory. {@code name} says what the memory is for, such as "watches". */
-    public static Pool ofBytes(String name, long limit) {
+    public static Pool ofBytes(String name, LongSupplier limit) {
         return new Pool(name, limit, true);
     }
 
     public static Pool ofCount(String name, long limit) {
-        return new Pool(name, limit, false);
+        return new Pool(name, () -> limit, false);
     }
 
     public long limit() {
-        return limit;
+        return limits.getAsLong();
     }
 
     public long used() {
@@ -80,7 +80,7 @@ public final class Pool {
         PoolUsage.Builder usage = PoolUsage.newBuilder()
                 .setName(name)
                 .setUsed(used)
-                .setLimit(limit)
+                .setLimit(limit())
                 .setInBytes(inBytes)
                 .setRefusals(refusals);
         clients.forEach((who, client) -> {
@@ -111,6 +111,7 @@ public final class Pool {
         /** Takes the amount and returns true, or takes nothing and returns false. */
         public boolean take(long amount) {
             boolean small = inBytes && own + amount <= SMALL_BYTES;
+            long limit = limit();
             long reserve = privileged ? 0 : limit / (small ? 32 : 16);
             long free = limit - reserve - used - amount;
             Client client = clients.get(who);
@@ -144,7 +145,8 @@ public final class Pool {
         /** Says why {@link #take} has just failed. */
         public String refusal() {
             Client client = clients.get(who);
-            return "too many " + name + ": " + amount(used) + " of " + amount(limit) + " are in use"
+            return "too many " + name + ": " + amount(used) + " of " + amount(limit())
+                    + " are in use"
                     + (client == null ? "" : ", " + amount(client.used) + " by " + who)
                     + "; next: raftctl doctor";
         }

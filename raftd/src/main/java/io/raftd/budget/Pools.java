@@ -1,28 +1,30 @@
 package io.raftd.budget;
 
+import io.raftd.memory.MemoryPlan;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.PoolUsage;
-
 import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The pools of one node. All protocols draw on the same ones.
  *
  * @param requests the memory for unanswered requests and open streams
+ * @param answerBytes the limit for the unsent answers of each protocol
  */
-public record Pools(Pool connections, Pool requests, Pool watches) {
-    /** More requests than this would only wait longer. */
-    private static final long MAX_REQUEST_BYTES = 256 << 20;
+public record Pools(Pool connections, Pool requests, Pool watches, LongSupplier answerBytes) {
 
     /** The heap size of a watch without its keys. */
     private static final int WATCH_BYTES = 512;
 
-    /** Divides the quarter of the heap that the state leaves free. */
-    public static Pools of(long heapBytes, int connections) {
+    /** Returns pools whose limits follow the current plan. */
+    public static Pools of(Supplier<MemoryPlan> plan, int connections) {
         return new Pools(
                 Pool.ofCount("connections", connections),
-                Pool.ofBytes("requests", Math.min(MAX_REQUEST_BYTES, heapBytes / 7)),
-                Pool.ofBytes("watches", heapBytes / 16));
+                Pool.ofBytes("requests", () -> plan.get().requests()),
+                Pool.ofBytes("watches", () -> plan.get().watches()),
+                () -> plan.get().answers());
     }
 
     /** Returns what a watch on the keys costs. */

@@ -1,5 +1,6 @@
 package io.raftd.config;
 
+import io.raftd.node.port.StateTooLarge;
 import io.raftd.node.port.StorageFailure;
 
 /** The exit codes of the raftd process. */
@@ -49,6 +50,8 @@ public enum ExitCode {
         if (thrown instanceof ExitException exit) {
             return exit.code();
         }
-        return thrown instanceof OutOfMemoryError ? OUT_OF_MEMORY : FAILED;
+        return thrown instanceof OutOfMemoryError || thrown instanceof StateTooLarge
+                ? OUT_OF_MEMORY
+                : FAILED;
     }
 }

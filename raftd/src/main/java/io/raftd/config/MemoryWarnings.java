@@ -1,9 +1,9 @@
 package io.raftd.config;
 
+import io.raftd.memory.MemoryPlan;
 import io.raftd.node.StateBudget;
 import io.raftd.protocol.wire.Status.Warning;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,12 +26,11 @@ public final class MemoryWarnings {
     static List<Warning> of(String node, StateBudget state, long heap, long containerLimit) {
         List<Warning> warnings = new ArrayList<>();
         if (state.isLowered()) {
-            // Some collectors keep up to a thirtieth of -Xmx to themselves.
-            long needed = StateBudget.heapFor(state.requestedBytes()) / 29 * 30;
+
             warnings.add(warning(
                     node + " lowered --max-state from " + Phrases.size(state.requestedBytes())
                             + " to " + Phrases.size(state.maxBytes()) + " to fit its heap",
-                    "restart " + node + " with RAFTD_JAVA_OPTS=-Xmx" + ((needed >> 20) + 1) + "m"));
+                    "restart " + node + " with " + MemoryPlan.settingFor(state.requestedBytes())));
         }
         if (containerLimit > 0 && heap + JVM_BYTES > containerLimit) {
             warnings.add(warning(

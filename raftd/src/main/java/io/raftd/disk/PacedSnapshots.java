@@ -10,7 +10,6 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Throttles snapshot I/O so that it does not slow down writes to the Raft log.
@@ -116,8 +115,22 @@ public final class PacedSnapshots implements SnapshotStore {
     }
 
     @Override
-    public @Nullable StateMachine install(Snapshot snapshot, StateMachine reader)
-            throws IOException {
+    public byte[] readHistory(Snapshot snapshot, long back, int maxBytes) throws IOException {
+        return snapshots.readHistory(snapshot, back, maxBytes);
+    }
+
+    @Override
+    public boolean stageHistory(Snapshot snapshot, long back, byte[] bytes) throws IOException {
+        return snapshots.stageHistory(snapshot, back, bytes);
+    }
+
+    @Override
+    public StateMachine load(Snapshot snapshot, StateMachine reader) {
+        return snapshots.load(snapshot, reader);
+    }
+
+    @Override
+    public boolean install(Snapshot snapshot, StateMachine reader) throws IOException {
         return snapshots.install(snapshot, reader);
     }
 

@@ -31,7 +31,7 @@ final class LeaseLists {
 
     private static EtcdRead.Answer timeToLive(EtcdRead read, long id, boolean withKeys) {
         Backend backend = read.call.backend();
-        LeaseView view = backend.services().store().reader().leases();
+        LeaseView view = read.reader.leases();
         LeaseInfo lease = view.get(id, backend.status().machine().clusterTimeMs());
         LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder()
                 .setHeader(backend.header(read.reader.revision()))
@@ -70,7 +70,7 @@ final class LeaseLists {
     /** Lists the leases as etcd does: the one that expires first comes first. */
     private static EtcdRead.Answer leases(EtcdRead read) {
         Backend backend = read.call.backend();
-        LeaseView view = backend.services().store().reader().leases();
+        LeaseView view = read.reader.leases();
         long count = backend.services().store().totals().leases();
         long nowMs = backend.status().machine().clusterTimeMs();
         LeaseLeasesResponse.Builder response =

@@ -7,14 +7,12 @@ import io.raftd.etcd.wire.RangeRequest.SortOrder;
 import io.raftd.etcd.wire.RangeRequest.SortTarget;
 import io.raftd.etcd.wire.RangeResponse;
 import io.raftd.etcd.wire.ResponseHeader;
-import io.raftd.kv.command.Item;
 import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.read.KeySource;
 import io.raftd.read.SortedWalk;
 import io.raftd.read.Walk;
 import io.raftd.work.Quota;
 import java.util.Objects;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the filters, the sort order and the limit of a Range request to the keys of a source. */
@@ -86,26 +84,26 @@ final class RangeSelection {
 
     /** Walks the selected pairs. A walk that reaches its end has also found out {@link #more}. */
     private Walk<KeyValuePair> walk() {
-        return isSorted()
-                ? limited(
-                        new SortedWalk(
-                                () -> matching().map(this::entry),
-                                request.getSortOrder() == SortOrder.DESCEND,
-                                limit + 1,
-                                read.sortBytes()),
-                        (entry, quota) -> source.get(entry.key(), quota))
-                : limited(matching(), (key, quota) -> key.item());
+        if (!isSorted()) {
+            return limited(matching());
+        }
+        SortedWalk sorted = new SortedWalk(
+                () -> matching().map(this::entry),
+                request.getSortOrder() == SortOrder.DESCEND,
+                limit + 1,
+                read.sortBytes());
+        return limited(source.lookUp(sorted.map(SortedWalk.Entry::key)));
     }
 
-    private <T> Walk<KeyValuePair> limited(Walk<T> selected, BiFunction<T, Quota, Item> item) {
+    private Walk<KeyValuePair> limited(Walk<KeyCursor> selected) {
         long[] seen = {0};
-        return selected.limit(limit + 1).mapCharging((element, quota) -> {
+        return selected.limit(limit + 1).map(key -> {
             if (++seen[0] > limit) {
                 more = true;
                 return null;
             }
             count = Math.max(count, seen[0]);
-            KeyValuePair.Builder pair = KvTranslation.pair(item.apply(element, quota));
+            KeyValuePair.Builder pair = KvTranslation.pair(key.item());
             return (request.getKeysOnly() ? pair.clearValue() : pair).build();
         });
     }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.raftd.kv.apply.CommandRunner;
 import io.raftd.kv.apply.Queries;
 import io.raftd.kv.apply.Restores;
+import io.raftd.kv.apply.StagedRestore;
 import io.raftd.kv.apply.StateGrowth;
 import io.raftd.kv.apply.Task;
 import io.raftd.kv.command.Command;
@@ -16,17 +17,24 @@ import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.SessionStamp;
-import io.raftd.kv.mvcc.HistoryPolicy;
+import io.raftd.kv.history.History;
+import io.raftd.kv.history.HistoryPolicy;
+import io.raftd.kv.history.HistorySpace;
 import io.raftd.kv.mvcc.KeySpace;
+import io.raftd.kv.mvcc.KeyTable;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.kv.tree.StateHash;
 import io.raftd.node.port.StateMachine;
+import io.raftd.node.port.StateTooLarge;
+import io.raftd.node.port.Worker;
 import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
 import io.raftd.work.Quota;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,38 +48,92 @@ public final class KeyValueStore implements StateMachine {
     /** How many revisions a new cluster skips by default. See {@link #forNewCluster()}. */
     public static final long SKIPPED_REVISIONS = 1_000_000_000;
 
+    private static final KeyTable NO_KEYS = new KeyTable();
+
     private final KeySpace keys;
     private final Restores restores;
-    private final Sessions sessions;
+    private Sessions sessions;
     private final CommandRunner runner;
+    private final HistorySpace space;
+    private final StoreHeap heap;
+    private final List<StoreSnapshot> snapshots = new ArrayList<>(1);
     private HistoryPolicy policy = HistoryPolicy.DEFAULT;
 
     /** The entry that has paused, or null between two entries. */
     private @Nullable Task<CommandResult> applying;
 
-    /** Creates an empty store. */
+    /** What the store reports about itself once it is discarded. */
+    private @Nullable QueryResult lastTotals;
+
+    /** Creates an empty store that has no files and no limits. */
     public KeyValueStore() {
-        this(new KeySpace());
+        this(HistorySpace.inHeap(), StoreHeap.UNLIMITED);
     }
 
-    private KeyValueStore(KeySpace empty) {
-        this(empty, new Restores(empty, null, null), new Sessions());
+    /** Creates an empty store. One that {@link #read} returns takes over its files and its heap. */
+    public KeyValueStore(HistorySpace space, StoreHeap heap) {
+        this(space, heap, new KeySpace(new History(space)));
     }
 
-    KeyValueStore(KeySpace keys, Restores restores, Sessions sessions) {
+    private KeyValueStore(HistorySpace space, StoreHeap heap, KeySpace empty) {
+        this(space, heap, empty, new Restores(empty, null, null), new Sessions());
+    }
+
+    KeyValueStore(
+            HistorySpace space,
+            StoreHeap heap,
+            KeySpace keys,
+            Restores restores,
+            Sessions sessions) {
+        this.space = space;
+        this.heap = heap;
         this.keys = keys;
         this.restores = restores;
         this.sessions = sessions;
         runner = new CommandRunner(keys, restores);
+        keys.history().limitHeap(() -> heap.spare(usedBytes() + snapshotBytes()));
+        keys.pauseWhile(() -> !snapshots.isEmpty() && snapshotBytes() > heap.spare(usedBytes()));
     }
 
-    /** Returns an independent copy in O(1). The copy may be handed to another thread. */
-    public KeyValueStore fork() {
-        if (applying != null) {
-            throw new IllegalStateException("entry " + keys.index() + " is only partly applied");
+    /** Returns the memory that the store cannot give up. */
+    private long usedBytes() {
+        return heapBytes()
+                + staged().bytes()
+                + keys.hiddenBytes()
+                + keys.history().heapBytes();
+    }
+
+    private KeyTable staged() {
+        StagedRestore staging = restores.staging();
+        return staging == null ? NO_KEYS : staging.table();
+    }
+
+    private long snapshotBytes() {
+        long bytes = 0;
+        for (StoreSnapshot snapshot : snapshots) {
+            bytes += snapshot.retainedBytes();
         }
-        KeySpace forked = keys.fork();
-        return new KeyValueStore(forked, restores.fork(forked), sessions.fork());
+        return bytes;
+    }
+
+    /** Returns the memory for views. A snapshot that is being loaded may need all that is spare. */
+    private long viewBytes() {
+        return heap.spare(
+                lastTotals != null
+                        ? heap.bytes()
+                        : usedBytes()
+                                + snapshotBytes()
+                                + keys.history().tombstones().bytes());
+    }
+
+    @Override
+    public void runOn(Worker writes, Worker reads) {
+        keys.history().runOn(writes, reads);
+    }
+
+    @Override
+    public void checkFiles() {
+        keys.history().check();
     }
 
     /**
@@ -84,22 +146,21 @@ public final class KeyValueStore implements StateMachine {
     }
 
     /**
-     * Returns a copy of this store to serve as the initial state of a new cluster. The copy has no
+     * Turns this store into the initial state of a new cluster, and returns it. It then has no
      * history of changes, and each of its leases restarts with its full time to live.
      *
      * <p>The old cluster may have accepted more writes after it reached this state. Its clients may
-     * still use the revisions of those writes as fencing tokens or watch positions. The copy's
-     * revision therefore jumps ahead, so that the new cluster does not reuse those revisions.
+     * still use the revisions of those writes as fencing tokens or watch positions. The revision
+     * therefore jumps ahead, so that the new cluster does not reuse those revisions.
      */
     public KeyValueStore forNewCluster() {
         return forNewCluster(SKIPPED_REVISIONS);
     }
 
     KeyValueStore forNewCluster(long skippedRevisions) {
-        KeyValueStore copy = fork();
-        copy.keys.restart(skippedRevisions);
-        copy.restores.expire(Long.MAX_VALUE);
-        return copy;
+        keys.restart(skippedRevisions);
+        restores.expire(Long.MAX_VALUE);
+        return this;
     }
 
     KeySpace keys() {
@@ -139,6 +200,13 @@ public final class KeyValueStore implements StateMachine {
     public @Nullable CommandResult apply(Entry entry, Quota quota) {
         Task<CommandResult> task = applying;
         if (task == null) {
+            if (keys.mustPause(quota)) {
+                return null;
+            }
+            if (!heap.holds(
+                    heapBytes() + staged().bytes(), keys.table().size() + staged().size())) {
+                throw new StateTooLarge(heapBytes() + staged().bytes());
+            }
             quota.spend(Quota.KEY + entry.payloadLength());
             advanceTo(entry);
             task = entry.type() == EntryType.COMMAND
@@ -211,17 +279,18 @@ public final class KeyValueStore implements StateMachine {
     }
 
     /**
-     * Returns the command that adapts the history's limit to the {@link HistoryPolicy}, or the one
-     * that advances the leases' clock and removes expired leases. Returns null if neither is due.
+     * Returns the command that adapts the history to the {@link HistoryPolicy}, or the one that
+     * advances the leases' clock and removes expired leases. Returns null if neither is due.
      */
     @Override
     public @Nullable Chore upkeep(long nowMs, long maxStateBytes, int usableLevel) {
         if (!keys.keepsHistory()) {
             return null;
         }
-        long limit = policy.limit(keys.history(), nowMs, heapBytes(), maxStateBytes, usableLevel);
-        if (limit != keys.history().limit()) {
-            return chore(new MvccCommand.LimitHistory(limit));
+        MvccCommand due =
+                policy.command(keys.history(), nowMs, heapBytes(), maxStateBytes, usableLevel);
+        if (due != null) {
+            return chore(due);
         }
         return nowMs - clusterTimeMs() >= keys.leases().tickMs()
                 ? chore(new MvccCommand.Expire())
@@ -261,21 +330,33 @@ public final class KeyValueStore implements StateMachine {
     }
 
     public QueryResult query(io.raftd.kv.command.Query query) {
-        return new Queries(keys.visible(), policy).answer(query);
+        return lastTotals != null && query instanceof io.raftd.kv.command.Query.Totals
+                ? lastTotals
+                : new Queries(keys.visible(), policy).answer(query);
     }
 
     public StoreReader reader() {
-        return new StoreReader(keys);
+        return new StoreReader(keys, this::viewBytes);
     }
 
     @Override
-    public void discard() {
-        keys.discard();
+    public void discard(Runnable then) {
+        lastTotals = query(new io.raftd.kv.command.Query.Totals());
+        applying = null;
+        sessions = new Sessions();
+        restores.expire(Long.MAX_VALUE);
+        keys.discard(then);
     }
 
     @Override
     public long heapBytes() {
         return keys.table().bytes() + keys.leases().bytes() + sessions.bytes();
+    }
+
+    @Override
+    public long reservedBytes() {
+        StagedRestore staging = restores.staging();
+        return heapBytes() + (staging == null ? 0 : staging.begin().bytes());
     }
 
     @Override
@@ -310,13 +391,26 @@ public final class KeyValueStore implements StateMachine {
      */
     @Override
     public View view() {
-        KeyValueStore frozen = fork();
-        return out -> StateCodec.write(frozen, out);
+        return snapshot();
+    }
+
+    StoreSnapshot snapshot() {
+        if (applying != null) {
+            throw new IllegalStateException("entry " + keys.index() + " is only partly applied");
+        }
+        StoreSnapshot snapshot = new StoreSnapshot(this, snapshots::remove);
+        snapshots.add(snapshot);
+        return snapshot;
+    }
+
+    @Override
+    public void check(InputStream in) throws IOException {
+        new StateLoader(HistorySpace.none(), heap, StateLoader.Depth.NOTHING).read(in);
     }
 
     @Override
     public StateMachine read(InputStream in) throws IOException {
-        return StateCodec.read(in).keeping(policy);
+        return new StateLoader(space, heap, StateLoader.Depth.ALL).load(in).keeping(policy);
     }
 
     @Override

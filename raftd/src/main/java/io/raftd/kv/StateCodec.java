@@ -1,6 +1,5 @@
 package io.raftd.kv;
 
-import io.raftd.kv.apply.Restores;
 import io.raftd.kv.apply.Restores.Restored;
 import io.raftd.kv.apply.StagedRestore;
 import io.raftd.kv.command.CommandResult;
@@ -9,12 +8,11 @@ import io.raftd.kv.command.CommandResult.NotRestored;
 import io.raftd.kv.command.CommandResult.Rejected;
 import io.raftd.kv.command.CommandResult.Written;
 import io.raftd.kv.command.Declined;
-import io.raftd.kv.mvcc.History;
-import io.raftd.kv.mvcc.HistoryChunk;
+import io.raftd.kv.history.HistorySnapshot;
+import io.raftd.kv.history.HistorySpace;
 import io.raftd.kv.mvcc.KeySpace;
 import io.raftd.kv.mvcc.LeaseTable;
 import io.raftd.kv.tree.Cell;
-import io.raftd.kv.tree.PackedCell;
 import io.raftd.kv.tree.TreeCursor;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
@@ -46,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  *   leases   = term(8) clock in ms(8)
  *              count(8) (id(8) ttl in ms(8) deadline in ms(8) kind)*            by unsigned id
  *   kind     = 0 | 1 | 2 length(2) owner            granted, implicit, owned (feature level 3)
- *   history  = limit(8) oldest revision(8) count(8) change*
+ *   history  = limit(8) oldest revision(8) count(8) change*                 in version 3
+ *            | oldest revision(8) first changed revision(8)         in version 4
  *   change   = length(2) key revision(8) (0 | 1 cell) (0 | 1 cell)  before, after
  *   session  = id(16) expiry in ms(8) first incomplete(8)
  *              count(2) answer*                     in order of sequences
@@ -64,10 +63,11 @@ import org.jspecify.annotations.Nullable;
  *                    count(8) (length(2) key length(4) value)*        in order of keys, unsigned
  * </pre>
  *
- * The writer uses the oldest version that can hold the state. It uses version 3 if the store keeps
- * leases and a history of changes, which is the case from feature level 2 on. Otherwise it uses
- * version 2 if a restore has been committed or is in progress, and version 1 in all other cases. A
- * restore replaces the store's items with items that a client uploads.
+ * The writer uses the oldest version that can hold the state. It uses version 4 once the history
+ * has been trimmed (feature level 4), and version 3 if the store keeps leases and a history of
+ * changes, which is the case from feature level 2 on. Otherwise it uses version 2 if a restore has
+ * been committed or is in progress, and version 1 in all other cases. A restore replaces the
+ * store's items with items that a client uploads.
  *
  * <p>Writing and parsing are streamed, so their memory use does not depend on the size of the
  * state. {@link StateReader} validates all input.
@@ -76,6 +76,7 @@ public final class StateCodec {
     static final byte PLAIN = 1;
     static final byte WITH_RESTORES = 2;
     static final byte WITH_HISTORY = 3;
+    static final byte TRIMMED = 4;
     static final byte GRANTED_LEASE = 0;
     static final byte IMPLICIT_LEASE = 1;
     static final byte OWNED_LEASE = 2;
@@ -96,15 +97,13 @@ public final class StateCodec {
 
     private StateCodec() {}
 
-    /**
-     * Writes the store, which must not change meanwhile. Flushes the stream but does not close it.
-     */
-    static void write(KeyValueStore store, OutputStream to) throws IOException {
-        KeySpace keys = store.keys();
+    /** Writes the store. Flushes the stream but does not close it. */
+    static void write(StoreSnapshot store, OutputStream to) throws IOException {
+        KeySpace keys = store.keys;
         write(store, to, out -> {
             out.writeLong(keys.table().size());
             for (TreeCursor at = keys.table().tree().cursor(); at.isValid(); at.next()) {
-                write(at.key(), at.cell().unpack(), keys.keepsHistory(), out);
+                write(at.key(), at.cell().unpack(), store.history.isStarted(), out);
             }
         });
     }
@@ -114,24 +113,25 @@ public final class StateCodec {
         void writeTo(DataOutputStream out) throws IOException;
     }
 
-    private static void write(KeyValueStore store, OutputStream to, Section cells)
+    private static void write(StoreSnapshot store, OutputStream to, Section cells)
             throws IOException {
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(to, BUFFER_BYTES));
-        KeySpace keys = store.keys();
-        Restores restores = store.restores();
-        Sessions sessions = store.sessions();
+        KeySpace keys = store.keys;
+
+        Sessions sessions = store.sessions;
         boolean plain =
-                !keys.keepsHistory() && restores.last() == null && restores.staging() == null;
-        out.writeByte(plain ? PLAIN : keys.keepsHistory() ? WITH_HISTORY : WITH_RESTORES);
-        out.writeLong(store.appliedIndex());
-        out.writeLong(store.clusterTimeMs());
+                !store.history.isStarted() && store.restored == null && store.staging == null;
+        byte withHistory = store.history.isSelfContained() ? WITH_HISTORY : TRIMMED;
+        out.writeByte(plain ? PLAIN : store.history.isStarted() ? withHistory : WITH_RESTORES);
+        out.writeLong(keys.index());
+        out.writeLong(keys.nowMs());
         if (!plain) {
-            write(restores.last(), out);
+            write(store.restored, out);
         }
         out.writeLong(keys.revision() - keys.base());
-        if (keys.keepsHistory()) {
+        if (store.history.isStarted()) {
             write(keys.leases(), out);
-            write(keys.history(), out);
+            write(store.history, out);
         }
         cells.writeTo(out);
         out.writeLong(sessions.byId().size());
@@ -140,10 +140,10 @@ public final class StateCodec {
             return true;
         });
         if (!plain) {
-            write(restores.staging(), out);
+            write(store.staging, out);
         }
-        out.writeLong(store.digest());
-        out.writeLong(store.appliedIndex());
+        out.writeLong(store.digest);
+        out.writeLong(keys.index());
         out.flush();
     }
 
@@ -205,10 +205,10 @@ public final class StateCodec {
         }
     }
 
-    private static void write(@Nullable PackedCell cell, DataOutputStream out) throws IOException {
+    private static void write(@Nullable Cell cell, DataOutputStream out) throws IOException {
         out.writeBoolean(cell != null);
         if (cell != null) {
-            write(cell.unpack(), true, out);
+            write(cell, true, out);
         }
     }
 
@@ -231,19 +231,22 @@ public final class StateCodec {
         });
     }
 
-    private static void write(History history, DataOutputStream out) throws IOException {
+    private static void write(HistorySnapshot history, DataOutputStream out) throws IOException {
+        if (!history.isSelfContained()) {
+            out.writeLong(history.oldest());
+            out.writeLong(history.firstChanged());
+            return;
+        }
         out.writeLong(history.limit());
         out.writeLong(history.oldest());
-        out.writeLong(history.end() - history.first());
-        for (long position = history.first(); position < history.end(); position++) {
-            HistoryChunk chunk = history.chunk(position);
-            byte[] key = chunk.key(position);
-            out.writeShort(key.length);
-            out.write(key);
-            out.writeLong(history.revision(position));
-            write(chunk.before(position), out);
-            write(chunk.after(position), out);
-        }
+        out.writeLong(history.changes());
+        history.forEach(change -> {
+            out.writeShort(change.key().length);
+            out.write(change.key());
+            out.writeLong(change.revision());
+            write(change.before(), out);
+            write(change.after(), out);
+        });
     }
 
     private static void write(SessionState session, DataOutputStream out) throws IOException {
@@ -304,14 +307,13 @@ public final class StateCodec {
     }
 
     /**
-     * Reads a store.
+     * Reads a store that has no files and no limits.
      *
      * @throws IOException unless the stream holds exactly one valid state. The message gives the
      *     offset and the problem.
      */
     static KeyValueStore read(InputStream in) throws IOException {
-        StateLoader loader = new StateLoader(true);
-        return loader.store(new StateReader(in, loader).read());
+        return (KeyValueStore) new KeyValueStore().read(in);
     }
 
     /** Opens a serialized state at its start. */
@@ -327,10 +329,11 @@ public final class StateCodec {
      */
     public static void copyForNewCluster(StateSource source, long skippedRevisions, OutputStream to)
             throws IOException {
-        StateLoader loader = new StateLoader(false);
-        StateSummary summary = new StateReader(source.open(), loader).read();
+        StateLoader loader = new StateLoader(
+                HistorySpace.none(), StoreHeap.UNLIMITED, StateLoader.Depth.WITHOUT_DATA);
+        StateSummary summary = loader.read(source.open());
         KeyValueStore store = loader.store(summary).forNewCluster(skippedRevisions);
-        write(store, to, out -> {
+        write(store.snapshot(), to, out -> {
             out.writeLong(summary.items());
             StateReader.Sink copy =
                     (key, cell) -> write(key, cell, store.keys().keepsHistory(), out);

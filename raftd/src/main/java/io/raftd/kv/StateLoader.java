@@ -5,42 +5,79 @@ import io.raftd.kv.apply.Restores.Restored;
 import io.raftd.kv.apply.StagedRestore;
 import io.raftd.kv.apply.StagedRestore.Mark;
 import io.raftd.kv.command.RestoreStep.Begin;
-import io.raftd.kv.mvcc.History;
+import io.raftd.kv.command.RestoreStep.Pair;
+import io.raftd.kv.history.History;
+import io.raftd.kv.history.HistoryLoader;
+import io.raftd.kv.history.HistorySpace;
+import io.raftd.kv.history.Ledger;
 import io.raftd.kv.mvcc.KeySpace;
 import io.raftd.kv.mvcc.KeyTable;
 import io.raftd.kv.mvcc.LeaseTable;
 import io.raftd.kv.mvcc.LeaseTable.Granted;
 import io.raftd.kv.tree.Cell;
-import io.raftd.kv.tree.KeyTree;
-import io.raftd.kv.tree.PackedCell;
+import io.raftd.node.port.StateTooLarge;
 import java.io.IOException;
+import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a {@link KeyValueStore} from the parts that a {@link StateReader} finds in a snapshot. */
+/**
+ * Builds a {@link KeyValueStore} from the parts that a {@link StateReader} finds in a snapshot. A
+ * state that outgrows the heap is only measured from there on, so that the error can give its size.
+ */
 final class StateLoader implements StateReader.Sink {
-    private final boolean withData;
+    /** How much of a state to keep. */
+    enum Depth {
+        ALL,
+        /**
+         * Of the keys only their totals, and nothing of the history or of a restore in progress.
+         */
+        WITHOUT_DATA,
+        NOTHING
+    }
+
+    private final HistorySpace space;
+    private final StoreHeap heap;
+    private final HistoryLoader history;
     private final KeyTable table = new KeyTable();
     private final Sessions sessions = new Sessions();
     private final KeyTable staged = new KeyTable();
-
-    /** Points from each key to its last change so far. Snapshots do not store these links. */
-    private final KeyTree lastChanges = new KeyTree();
-
+    private Depth depth;
     private LeaseTable leases = new LeaseTable(0, 0);
-    private History history = new History(0, 0);
     private long clusterTimeMs;
     private @Nullable Restored restored;
     private @Nullable StagedRestore staging;
+    private @Nullable Trimmed trimmed;
+    private long lastChanged;
+    private long bytes;
+    private long keys;
 
-    /**
-     * Creates a loader.
-     *
-     * @param withData whether to load everything. If false, the loader saves memory by dropping the
-     *     items, the items of a restore in progress, and the history of changes. It still computes
-     *     the total size and digest of the store's items.
-     */
-    StateLoader(boolean withData) {
-        this.withData = withData;
+    private record Trimmed(long oldest, long firstChanged) {}
+
+    StateLoader(HistorySpace space, StoreHeap heap, Depth depth) {
+        this.space = space;
+        this.heap = heap;
+        this.depth = depth;
+        history = new HistoryLoader(space, () -> heap.spare(bytes));
+    }
+
+    KeyValueStore load(InputStream in) throws IOException {
+        return store(read(in));
+    }
+
+    StateSummary read(InputStream in) throws IOException {
+        StateSummary summary = new StateReader(in, this).read();
+        if (!heap.holds(bytes, keys)) {
+            throw new StateTooLarge(bytes);
+        }
+        return summary;
+    }
+
+    /** Counts a part, and returns how deep the loader still goes. */
+    private Depth count(long partBytes) {
+        bytes += partBytes;
+        history.fitHeap();
+        depth = heap.holds(bytes, keys) ? depth : Depth.NOTHING;
+        return depth;
     }
 
     @Override
@@ -59,36 +96,41 @@ final class StateLoader implements StateReader.Sink {
     }
 
     @Override
-    public void history(History empty) {
-        history = empty;
+    public void lease(Granted lease) {
+        if (count(LeaseTable.LEASE_BYTES + lease.owner().length) != Depth.NOTHING) {
+            leases.add(lease);
+        }
     }
 
     @Override
-    public void lease(Granted lease) {
-        leases.add(lease);
+    public void history(long limit, long oldest) {
+        history.beginCopy(limit, oldest);
+    }
+
+    @Override
+    public void trimmedHistory(long oldest, long firstChanged) {
+        trimmed = new Trimmed(oldest, firstChanged);
     }
 
     @Override
     public void change(byte[] key, long revision, @Nullable Cell before, @Nullable Cell after) {
-        if (withData) {
-            lastChanges.update(key, last -> {
-                Cell pointer = Cell.pointer(revision, history.end());
-                Cell linked = before == null || last == null ? before : before.at(last.position());
-                history.add(key, revision, clusterTimeMs, linked, after);
-                return after == null ? null : pointer;
-            });
+        if (count(revision == lastChanged ? 0 : Ledger.REVISION_BYTES) == Depth.ALL) {
+            history.copy(key, revision, clusterTimeMs, before, after);
         }
+        lastChanged = revision;
     }
 
     @Override
     public void item(byte[] key, Cell cell) throws IOException {
-        if (cell.lease() != 0 && leases.get(cell.lease()) == null) {
+        keys++;
+        count(Pair.bytes(key, cell.value())
+                + (cell.lease() == 0 ? 0 : LeaseTable.LINK_BYTES + key.length));
+        if (depth != Depth.NOTHING && cell.lease() != 0 && leases.get(cell.lease()) == null) {
             throw new IOException(
                     "state: a key has the unknown lease " + Long.toHexString(cell.lease()));
         }
-        if (withData) {
-            PackedCell last = lastChanges.find(key);
-            table.put(key, last == null ? cell : cell.at(last.position()));
+        if (depth == Depth.ALL) {
+            table.put(key, history.link(key, cell));
             leases.move(key, 0, cell.lease());
         } else {
             table.account(key, cell, 1);
@@ -97,12 +139,15 @@ final class StateLoader implements StateReader.Sink {
 
     @Override
     public void session(SessionState session) {
-        sessions.add(session);
+        if (depth != Depth.NOTHING) {
+            sessions.add(session);
+        }
     }
 
     @Override
     public void staged(byte[] key, Cell cell) {
-        if (withData) {
+        keys++;
+        if (count(Pair.bytes(key, cell.value())) == Depth.ALL) {
             staged.put(key, cell);
         }
     }
@@ -112,12 +157,20 @@ final class StateLoader implements StateReader.Sink {
         staging = new StagedRestore(begin, staged, mark);
     }
 
-    /** Returns the loaded store. {@code read} is the result of {@link StateReader#read}. */
+    /** Returns the store that {@link #read} has found. */
     KeyValueStore store(StateSummary read) {
-        history.loaded();
-        KeySpace keys = new KeySpace(
-                table, leases, history, restored == null ? 0 : restored.before(), read.revision());
-        keys.advance(read.appliedIndex(), read.clusterTimeMs());
-        return new KeyValueStore(keys, new Restores(keys, restored, staging), sessions);
+        History changes = trimmed == null
+                ? history.copied(read.revision())
+                : history.recover(
+                        read.appliedIndex(),
+                        trimmed.oldest,
+                        trimmed.firstChanged,
+                        table.tree(),
+                        read.revision());
+        KeySpace loaded = new KeySpace(
+                table, leases, changes, restored == null ? 0 : restored.before(), read.revision());
+        loaded.advance(read.appliedIndex(), read.clusterTimeMs());
+        return new KeyValueStore(
+                space, heap, loaded, new Restores(loaded, restored, staging), sessions);
     }
 }

@@ -16,7 +16,8 @@ import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Begin;
 import io.raftd.kv.command.RestoreStep.Pair;
 import io.raftd.kv.command.SessionStamp;
-import io.raftd.kv.mvcc.History;
+import io.raftd.kv.history.History;
+import io.raftd.kv.history.Ledger;
 import io.raftd.kv.mvcc.LeaseTable;
 import io.raftd.kv.tree.ByteWords;
 import io.raftd.kv.tree.Cell;
@@ -48,8 +49,11 @@ final class StateReader {
 
         default void lease(LeaseTable.Granted lease) {}
 
-        /** Receives an empty history. Its changes then arrive through {@link #change}. */
-        default void history(History empty) {}
+        /** Receives the bounds of a history whose changes then arrive through {@link #change}. */
+        default void history(long limit, long oldest) {}
+
+        /** Receives the bounds of a history whose changes are not in the snapshot. */
+        default void trimmedHistory(long oldest, long firstChanged) {}
 
         default void change(
                 byte[] key, long revision, @Nullable Cell before, @Nullable Cell after) {}
@@ -99,7 +103,7 @@ final class StateReader {
 
     StateSummary read() throws IOException {
         format = in.int8();
-        if (format < StateCodec.PLAIN || format > StateCodec.WITH_HISTORY) {
+        if (format < StateCodec.PLAIN || format > StateCodec.TRIMMED) {
             throw in.refusal("version " + format + " is not known to this version");
         }
         long appliedIndex = natural("applied index");
@@ -113,7 +117,11 @@ final class StateReader {
         fullRevision = before + revision;
         if (format >= StateCodec.WITH_HISTORY) {
             leases();
-            history();
+            if (format == StateCodec.TRIMMED) {
+                trimmedHistory();
+            } else {
+                history();
+            }
         }
         long items = natural("number of items");
         for (long i = 0; i < items; i++) {
@@ -182,19 +190,27 @@ final class StateReader {
         return in.bytes(length);
     }
 
+    private void trimmedHistory() throws IOException {
+        long oldest = within(0, fullRevision + 1, "oldest revision");
+        long firstChanged = within(oldest, fullRevision + 1, "first changed revision");
+        digest += History.hash(oldest, firstChanged);
+        sink.trimmedHistory(oldest, firstChanged);
+    }
+
     private void history() throws IOException {
-        History history = new History(
-                atLeastOne("history limit"), within(0, fullRevision + 1, "oldest revision"));
-        digest += history.digest();
-        sink.history(history);
-        long changed = history.oldest();
+        long limit = atLeastOne("history limit");
+        long changed = within(0, fullRevision + 1, "oldest revision");
+        long highest = fullRevision;
+        digest += Ledger.hash(limit, changed);
+        sink.history(limit, changed);
         for (long left = natural("number of changes"); left > 0; left--) {
             byte[] key = key();
             last = LEAST;
-            changed = within(changed, fullRevision, "revision of a change");
+            changed = within(changed, highest, "revision of a change");
+            highest = Math.min(changed + 1, fullRevision);
             Cell before = flag("before") ? cell(key) : null;
             Cell after = flag("after") ? cell(key) : null;
-            digest += History.hash(changed, before, after);
+            digest += Ledger.hash(changed, before, after);
             sink.change(key, changed, before, after);
         }
     }

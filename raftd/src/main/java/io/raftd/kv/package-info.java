@@ -112,11 +112,11 @@
  * supports only level 1.
  *
  * <p>All changes of one command share a revision. The exception is a command that expires leases:
- * it deletes the keys of each lease in a separate revision. {@link io.raftd.kv.mvcc.History}
+ * it deletes the keys of each lease in a separate revision. {@link io.raftd.kv.history.History}
  * records every change, for watches and for reads at an old revision. The history's size limit is
  * part of the replicated state, so every replica drops the same changes. The leader adapts that
- * limit to the time that the history should cover ({@link io.raftd.kv.mvcc.HistoryPolicy}). A node
- * may keep more for its own watches, but no result of a command depends on that.
+ * limit to the time that the history should cover ({@link io.raftd.kv.history.HistoryPolicy}). A
+ * node may keep more for its own watches, but no result of a command depends on that.
  *
  * <p>Feature level 3 adds a limit above 64 MiB, and leases that belong to a key prefix.
  *

@@ -21,6 +21,12 @@ final class AppliedState {
     /** Whether the machine has begun the first committed entry, and has not finished it. */
     private boolean withinEntry;
 
+    /** Whether the machine waits for its files or for memory. */
+    private boolean waiting;
+
+    /** Whether the machine is discarded, and the one that replaces it is being loaded. */
+    private boolean loading;
+
     private StateMachine machine;
     private long applied;
     private @Nullable Entry last;
@@ -69,6 +75,16 @@ final class AppliedState {
         return !committed.isEmpty();
     }
 
+    /** Returns whether nothing can be applied before another thread has finished a job. */
+    boolean isWaiting() {
+        return waiting || loading;
+    }
+
+    /** Returns whether a snapshot is being loaded. Until it is, there is no state to read. */
+    boolean isLoading() {
+        return loading;
+    }
+
     /** Returns whether an entry is partly applied. No snapshot can be taken until it ends. */
     boolean isWithinEntry() {
         return withinEntry;
@@ -77,7 +93,8 @@ final class AppliedState {
     /** Queues more committed entries, and applies the oldest ones as far as the quota goes. */
     void apply(List<Entry> more, Quota quota, BiConsumer<Entry, Result> finished) {
         committed.addAll(more);
-        while (!committed.isEmpty() && !quota.isUsedUp()) {
+        waiting = false;
+        while (!loading && !committed.isEmpty() && !quota.isUsedUp()) {
             Entry e = committed.element();
             if (e.index() != applied + 1) {
                 throw new IllegalStateException("cannot apply entry " + e
@@ -86,6 +103,7 @@ final class AppliedState {
             Result result = machine.apply(e, quota);
             withinEntry = result == null;
             if (result == null) {
+                waiting = quota.isWaiting();
                 return;
             }
             committed.remove();
@@ -100,14 +118,22 @@ final class AppliedState {
         return machine.query(query);
     }
 
-    /** Switches to a state machine that has applied all entries up to {@code index}. */
-    void replace(StateMachine replacement, long index) {
-        machine.discard();
+    /**
+     * Gives up the state for that of a snapshot at {@code index}, which {@code load} begins to
+     * load.
+     */
+    void discard(long index, Runnable load) {
         committed.clear();
         withinEntry = false;
-        machine = replacement;
+        loading = true;
         applied = index;
         last = null;
+        machine.discard(load);
+    }
+
+    void loaded(StateMachine replacement) {
+        machine = replacement;
+        loading = false;
         digest();
     }
 

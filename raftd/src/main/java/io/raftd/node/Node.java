@@ -66,6 +66,9 @@ public final class Node {
     /** The interval between a leader's invitations (see {@link #admit}), in ns. */
     private static final long ADMIT_INTERVAL = 100_000_000;
 
+    /** The interval between two calls of {@link StateMachine#checkFiles}, in ns. */
+    private static final long FILE_CHECK_INTERVAL = 1_000_000_000;
+
     private final ReplicaId self;
     private final InputHandler inputs = new Inputs();
     private final NodeOptions options;
@@ -83,6 +86,7 @@ public final class Node {
     private boolean forming;
     private boolean removed;
     private long diskBusyAt;
+    private long filesCheckedAt;
     private long now;
 
     /**
@@ -121,6 +125,8 @@ public final class Node {
         this.ports = ports;
         this.now = now;
         this.diskBusyAt = now;
+        this.filesCheckedAt = now;
+        ports.attach(ports.machine());
         this.disk = new DiskQueue(ports, this::persisted);
         this.bootstrap = new Bootstrap(self, options, ports.transport(), now);
         this.commitLag = new CommitLag(now);
@@ -227,6 +233,10 @@ public final class Node {
         if (removed) {
             return;
         }
+        if (now - filesCheckedAt >= FILE_CHECK_INTERVAL) {
+            filesCheckedAt = now;
+            c.machine.state().checkFiles();
+        }
         c.upkeep.addTo(c.requests);
         c.requests.submit();
         ports.storage().reserve(c.raft.undurableBytes(), 0);
@@ -291,8 +301,8 @@ public final class Node {
             return now + IDLE_TURN_INTERVAL;
         }
         if (cluster != null
-                && (cluster.raft.hasMoreToApply()
-                        || cluster.machine.hasBacklog()
+                && (!cluster.machine.isWaiting()
+                                && (cluster.raft.hasMoreToApply() || cluster.machine.hasBacklog())
                         || cluster.requests.hasMoreToSubmit())) {
             return now;
         }
@@ -505,6 +515,11 @@ public final class Node {
     /** Answers a query from this node's own state, which may be stale. */
     public StateMachine.Answer query(StateMachine.Query query) {
         return cluster == null ? ports.machine().query(query) : cluster.machine.query(query);
+    }
+
+    /** See {@link StateMachine#reservedBytes}. */
+    public long reservedBytes() {
+        return cluster == null ? 0 : cluster.machine.state().reservedBytes();
     }
 
     /** Returns the node's status after the last turn. */

@@ -102,6 +102,8 @@ final class PendingRequests {
         List<ReplicaId> full = raft.diskSpace().blocking();
         if (!raft.canPropose()) {
             request.reply().refused(notLeader());
+        } else if (machine.isLoading()) {
+            refuse(request, Reason.BUSY, "the leader is still loading a snapshot");
         } else if (!full.isEmpty()) {
             refuse(request, Reason.NO_SPACE, noSpace(full));
         } else if (raft.undurableBytes() > maxUndurableBytes) {
@@ -161,10 +163,14 @@ final class PendingRequests {
 
     void add(Input.Read request) {
         Runnable query = () -> request.reply().done(machine.query(request.query()));
-        if (request.stale()) {
-            request.executor().execute(query);
+        Waiting read = new Waiting(() -> request.executor().execute(query), request.reply());
+        if (!request.stale()) {
+            add(read);
+        } else if (machine.isLoading()) {
+            granted.add(new Granted(0, List.of(read)));
+            unanswered++;
         } else {
-            add(new Waiting(() -> request.executor().execute(query), request.reply()));
+            read.serve.run();
         }
     }
 
@@ -350,7 +356,7 @@ final class PendingRequests {
      */
     void settle() {
         long applied = machine.applied();
-        while (!granted.isEmpty() && granted.element().index <= applied) {
+        while (!machine.isLoading() && !granted.isEmpty() && granted.element().index <= applied) {
             List<Waiting> batch = granted.remove().reads;
             batch.forEach(r -> r.serve().run());
             unanswered -= batch.size();

@@ -1,7 +1,6 @@
 package io.raftd.node;
 
 import io.raftd.files.FileProblem;
-import io.raftd.node.port.Input;
 import io.raftd.node.port.Input.ReadSnapshot;
 import io.raftd.node.port.Input.TakeSnapshot;
 import io.raftd.node.port.Ports;
@@ -9,20 +8,17 @@ import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.Reply;
 import io.raftd.node.port.SnapshotPart;
-import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.StateMachine;
+import io.raftd.node.port.Worker;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Ready;
-import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,10 +43,10 @@ final class SnapshotCoordinator {
     private final Raft raft;
     private final AppliedState machine;
     private final SnapshotPolicy policy;
+    private final Worker worker;
+    private final SnapshotSender sender;
+    private final SnapshotReceiver receiver;
     private final SnapshotPins pins = new SnapshotPins();
-
-    /** For each peer, the snapshot from which it last got a chunk. */
-    private final Map<ReplicaId, Snapshot> sent = new HashMap<>();
 
     private List<TakeSnapshot> waiting = new ArrayList<>();
     private int reads;
@@ -63,32 +59,11 @@ final class SnapshotCoordinator {
 
     private long bytes;
     private long entries;
-    private @Nullable Incoming incoming;
 
     /** The time of the last call of {@link #execute}, in ns. */
     private long turnAt;
 
     private @Nullable String problem;
-
-    /**
-     * A snapshot that is being received.
-     *
-     * @param since when the rate measurement began, in ns
-     * @param before the number of bytes that had arrived at that time
-     * @param bytes the number of bytes that have arrived by now
-     */
-    private record Incoming(Snapshot snapshot, long since, long before, long bytes) {
-        Incoming with(long more) {
-            return new Incoming(snapshot, since, before, more);
-        }
-
-        NodeStatus.SnapshotProgress status(long now) {
-            long left = snapshot.bytes() - bytes;
-            double msPerByte = (now - since) / 1e6 / (bytes - before);
-            return new NodeStatus.SnapshotProgress(
-                    snapshot, bytes, bytes > before ? (Long) (long) (left * msPerByte) : null);
-        }
-    }
 
     /**
      * An immutable view of the state that will be written as a snapshot, and the requests that wait
@@ -101,11 +76,14 @@ final class SnapshotCoordinator {
         this.raft = raft;
         this.machine = machine;
         this.policy = policy;
+        worker = ports.worker(ports.background());
+        sender = new SnapshotSender(ports, raft, policy);
+        receiver = new SnapshotReceiver(ports, raft, this::install, why -> problem = why);
     }
 
     /** Returns the progress of the snapshot being received, or null if there is none. */
     NodeStatus.@Nullable SnapshotProgress incoming() {
-        return incoming == null ? null : incoming.status(turnAt);
+        return receiver.progress(turnAt);
     }
 
     /**
@@ -118,6 +96,7 @@ final class SnapshotCoordinator {
     }
 
     void applied(Entry e) {
+        sender.applied(e);
         entries++;
         bytes += e.length();
         if (postponed) {
@@ -147,25 +126,6 @@ final class SnapshotCoordinator {
         }
     }
 
-    /**
-     * Reads a chunk for a peer. A peer that asks for offset 0 again may have found the snapshot
-     * corrupt. In that case the local copy is verified first, so that a corrupt file is not resent
-     * forever.
-     */
-    private void read(Ready.ChunkRead wanted) {
-        Snapshot snapshot = wanted.snapshot();
-        boolean again = snapshot.equals(sent.put(wanted.peer(), snapshot)) && wanted.offset() == 0;
-        run(
-                () -> {
-                    if (again) {
-                        ports.snapshots().verify(snapshot);
-                    }
-                    return ports.snapshots().read(snapshot, wanted.offset(), wanted.maxBytes());
-                },
-                read -> raft.chunkRead(wanted, read),
-                failure -> raft.chunkRead(wanted, null));
-    }
-
     private @Nullable Snapshot find(long index, long term, long now) {
         return needed(now).stream()
                 .filter(s -> s.index() == index && s.term() == term)
@@ -181,7 +141,7 @@ final class SnapshotCoordinator {
 
     private void read(Snapshot snapshot, ReadSnapshot request) {
         reads++;
-        run(
+        worker.run(
                 () -> ports.snapshots().read(snapshot, request.offset(), request.maxBytes()),
                 bytes -> {
                     reads--;
@@ -202,14 +162,17 @@ final class SnapshotCoordinator {
 
     void execute(Ready ready, long now) {
         turnAt = now;
-        ready.chunkReads().forEach(this::read);
-        if (ready.chunk() != null) {
-            stage(ready.chunk());
+        ready.chunkReads().forEach(wanted -> sender.read(wanted, now));
+        if (ready.chunk() != null && machine.isLoading()) {
+            // The load rearranges the history's files. The leader sends the chunk again.
+            raft.staged(ready.chunk().snapshot(), -1);
+        } else if (ready.chunk() != null) {
+            receiver.stage(ready.chunk(), machine.state(), () -> turnAt);
         }
         List<Snapshot> needed = needed(now);
         if (!needed.equals(kept)) {
             kept = needed;
-            run(
+            worker.run(
                     () -> {
                         ports.snapshots().retain(needed);
                         return needed;
@@ -219,7 +182,7 @@ final class SnapshotCoordinator {
         }
         settle();
         captureIfDue();
-        if (next != null && next.point.index() <= raft.durableIndex()) {
+        if (next != null && next.point.index() <= raft.durableIndex() && next.state.isReady()) {
             write(next);
             next = null;
         }
@@ -283,10 +246,11 @@ final class SnapshotCoordinator {
 
     private void write(View view) {
         taking = true;
-        run(
+        worker.run(
                 () -> ports.snapshots().write(view.point, view.state),
                 taken -> {
                     taking = false;
+                    view.state.close();
                     problem = null;
                     long keptBytes = policy.keptBytes(taken.bytes());
                     raft.snapshotTaken(
@@ -295,6 +259,7 @@ final class SnapshotCoordinator {
                 },
                 failure -> {
                     taking = false;
+                    view.state.close();
                     failed("cannot take a snapshot", failure);
                     view.waiting.forEach(request ->
                             refuse(request.reply(), Reason.FAILED, String.valueOf(problem)));
@@ -309,82 +274,34 @@ final class SnapshotCoordinator {
         }
     }
 
-    private void stage(Ready.Chunk chunk) {
-        Snapshot snapshot = chunk.snapshot();
-        StateMachine reader = machine.state();
-        run(
-                () -> receive(chunk, reader),
-                staged -> {
-                    incoming = incoming != null && incoming.snapshot.equals(snapshot)
-                            ? incoming.with(staged.bytes)
-                            : new Incoming(snapshot, turnAt, staged.bytes, staged.bytes);
-                    if (staged.state == null) {
-                        raft.staged(snapshot, staged.bytes);
-                    } else {
-                        installed(snapshot, staged.state);
-                    }
-                },
-                failure -> {
-                    failed("cannot receive " + snapshot, failure);
-                    raft.staged(snapshot, -1);
-                });
-    }
-
-    /**
-     * The number of bytes received. {@code state} is set once the snapshot is complete and valid.
-     */
-    private record Staged(long bytes, @Nullable StateMachine state) {}
-
-    private Staged receive(Ready.Chunk chunk, StateMachine reader) throws IOException {
-        SnapshotStore snapshots = ports.snapshots();
-        Snapshot snapshot = chunk.snapshot();
-        long received = chunk.bytes().length == 0
-                ? snapshots.staged(snapshot)
-                : snapshots.stage(snapshot, chunk.offset(), chunk.bytes());
-        if (received < snapshot.bytes()) {
-            return new Staged(received, null);
-        }
-        StateMachine state = snapshots.install(snapshot, reader);
-        return new Staged(state == null ? 0 : received, state);
-    }
-
-    private void installed(Snapshot snapshot, StateMachine state) {
-        incoming = null;
+    /** Drops the old state before it loads the new one, so that the heap never holds both. */
+    private void install(Snapshot snapshot) {
         problem = null;
-        if (raft.install(snapshot)) {
-            machine.replace(state, snapshot.index());
-            entries = 0;
-            bytes = 0;
+        if (!raft.install(snapshot)) {
+            return;
         }
+        entries = 0;
+        bytes = 0;
+        if (next != null) {
+            waiting.addAll(next.waiting);
+            next.state.close();
+            next = null;
+        }
+        StateMachine reader = machine.state();
+        machine.discard(
+                snapshot.index(),
+                () -> worker.run(
+                        () -> ports.snapshots().load(snapshot, reader),
+                        loaded -> {
+                            ports.attach(loaded);
+                            machine.loaded(loaded);
+                        },
+                        failure -> {
+                            throw new UncheckedIOException(failure);
+                        }));
     }
 
     private void failed(String what, IOException failure) {
         problem = what + ": " + FileProblem.reason(failure);
-    }
-
-    private interface Work<T> {
-        T run() throws IOException;
-    }
-
-    /**
-     * Runs {@code work} in the background, and then calls {@code done} on the event loop. After an
-     * IOException, calls {@code failed} instead. Any other exception is rethrown on the event loop
-     * and stops the node.
-     */
-    private <T> void run(Work<T> work, Consumer<T> done, Consumer<IOException> failed) {
-        ports.background().execute(() -> {
-            Runnable effect;
-            try {
-                T value = work.run();
-                effect = () -> done.accept(value);
-            } catch (IOException e) {
-                effect = () -> failed.accept(e);
-            } catch (RuntimeException e) {
-                effect = () -> {
-                    throw e;
-                };
-            }
-            ports.completions().accept(new Input.Completed(effect));
-        });
     }
 }

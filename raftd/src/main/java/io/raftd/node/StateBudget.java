@@ -1,5 +1,6 @@
 package io.raftd.node;
 
+import io.raftd.memory.MemoryPlan;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -9,7 +10,7 @@ import java.util.function.BooleanSupplier;
  * @param maxBytes this node's limit on the size of the state
  * @param requestedBytes the limit that an operator has set, or 0
  * @param twiceBytes the largest size at which two copies of the state fit into the heap. A second
- *     copy exists while a snapshot is written, installed or restored.
+ *     copy exists while a backup is restored.
  * @param grace whether the default limit is currently doubled. An older version of raftd had no
  *     limit, so after an upgrade the state may already be too large. Doubling the limit leaves room
  *     for such a state.
@@ -38,22 +39,13 @@ public record StateBudget(
         return new StateBudget(maxBytes, requestedBytes, twiceBytes, active);
     }
 
-    /** Returns the heap size needed for two copies of a state of the given size. */
-    public static long heapFor(long twiceBytes) {
-        return twiceBytes / 3 * 8 + FIXED_BYTES;
-    }
-
-    /** The memory that the process always needs for code, buffers and the newest log entries. */
-    private static final long FIXED_BYTES = 24L << 20;
-
     /**
-     * Returns the budget for a heap of the given size. A quarter of the heap stays free for
-     * requests and for the garbage collector.
+     * Returns the budget for a heap of the given size.
      *
      * @param requested the configured limit, or 0. The limit is never above {@link #twiceBytes}.
      */
     public static StateBudget of(long requested, long heapBytes) {
-        long twice = Math.max(heapBytes / 16, (heapBytes - FIXED_BYTES) / 8 * 3);
+        long twice = new MemoryPlan(heapBytes).state();
         long max = requested == 0 ? twice : Math.min(requested, twice);
         return new StateBudget(max, requested, twice, () -> false);
     }

@@ -3,7 +3,6 @@ package io.raftd.raft;
 import io.raftd.raft.Progress.Installation;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +39,6 @@ public record PeerView(
                 p.isRebuilding(),
                 p.windowBytes(),
                 i == null ? null : i.snapshot(),
-                i == null ? 0 : i.offset());
+                i == null ? 0 : Math.min(i.offset(), i.snapshot().bytes()));
     }
 }

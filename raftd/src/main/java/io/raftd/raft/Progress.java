@@ -327,7 +327,8 @@ final class Progress {
         boolean reached(long bytes) {
             offset = bytes;
             moved = true;
-            boolean wanted = !reading && bytes < snapshot.bytes();
+            boolean wanted =
+                    !reading && (bytes < snapshot.bytes() || snapshot.isFollowedByHistory());
             reading |= wanted;
             return wanted;
         }

@@ -63,6 +63,12 @@ public record Settings(
 
     /** Returns settings with the given times and the default size limits. */
     public static Settings of(long electionTimeout, long heartbeat) {
-        return new Settings(electionTimeout, heartbeat, 1 << 20, 8 << 20, 4 << 20, 1 << 20);
+        return of(electionTimeout, heartbeat, 8 << 20, 4 << 20);
+    }
+
+    /** Returns settings with the given times and limits on memory. */
+    public static Settings of(
+            long electionTimeout, long heartbeat, int windowBytes, int tailBytes) {
+        return new Settings(electionTimeout, heartbeat, 1 << 20, windowBytes, tailBytes, 1 << 20);
     }
 }

@@ -3,7 +3,6 @@ package io.raftd.read;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.command.Item;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.mvcc.KeyCount;
 import io.raftd.kv.mvcc.KeyCursor;
@@ -48,15 +47,36 @@ public final class KeySource {
         this.writes = writes;
     }
 
-    /** Returns the item of a key that {@link #keys} has found. */
-    public Item get(byte[] key, Quota quota) {
-        reader.touch();
+    /** Returns a cursor on a key that {@link #keys} has found. It still has to be resolved. */
+    private KeyCursor find(byte[] key) {
         boolean put = writes.stream()
                 .anyMatch(op ->
                         op instanceof TransactionOp.Put write && Arrays.equals(write.key(), key));
         KeyCursor cursor = (put ? after : before).cursor(KeyRange.of(key));
-        cursor.advance(quota::spend);
-        return cursor.item();
+        cursor.advance();
+        return cursor;
+    }
+
+    /** Walks keys that {@link #keys} has found, in any order. */
+    public Walk<KeyCursor> lookUp(Walk<byte[]> keys) {
+        return new Walk<>() {
+            private @Nullable KeyCursor found;
+
+            @Override
+            public @Nullable KeyCursor next(Quota quota) {
+                reader.touch();
+                quota.spend(Quota.KEY);
+                byte[] key = found == null ? keys.next(quota) : null;
+                KeyCursor cursor = key == null ? found : find(key);
+                found = cursor == null || cursor.resolve(quota) ? null : cursor;
+                return found == null ? cursor : null;
+            }
+
+            @Override
+            public boolean isDone() {
+                return found == null && keys.isDone();
+            }
+        };
     }
 
     /** Walks the keys in ascending order. An element is valid until the next step. */
@@ -77,7 +97,7 @@ public final class KeySource {
                 if (quick != null) {
                     reader.touch();
                     quota.spend(Quota.KEY);
-                    done = !quick.advance(quota::spend);
+                    done = !quick.advance(quota);
                     seen = quick.value();
                 } else {
                     seen += requireNonNull(keys).next(quota) == null ? 0 : 1;
@@ -118,16 +138,24 @@ public final class KeySource {
             reader.touch();
             quota.spend(Quota.KEY + (long) deleted.size() * Quota.KEY / 8);
             if (!pending && !exhausted) {
-                pending = old.advance(quota::spend);
+                pending = old.advance();
                 exhausted = !pending;
             }
             int order = put.isEmpty()
                     ? 1
                     : pending ? Arrays.compareUnsigned(put.peek(), old.key()) : -1;
             if (order <= 0) {
+                KeyCursor written = after.cursor(KeyRange.of(put.element()));
+                written.advance();
+                if (!written.resolve(quota)) {
+                    return null;
+                }
                 pending &= order < 0;
-                KeyCursor written = after.cursor(KeyRange.of(put.remove()));
-                return written.advance(quota::spend) && written.exists() ? written : null;
+                put.remove();
+                return written.exists() ? written : null;
+            }
+            if (!old.resolve(quota)) {
+                return null;
             }
             boolean found = pending && old.exists() && !isDeleted();
             pending = false;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.mvcc.KeyView;
+import io.raftd.kv.mvcc.LeaseView;
 import io.raftd.kv.mvcc.StoreReader;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 /** One read, with the views that it holds. It must be closed. */
 public final class Reader implements AutoCloseable {
     private final Readers readers;
-    final Map<Long, KeyView> views = new HashMap<>(2);
+    private final Map<Long, KeyView> views = new HashMap<>(2);
     private Consumer<Readers.Loss> lost;
+    private @Nullable LeaseView leases;
     private boolean moved = true;
     private long movedAt;
     private boolean closed;
@@ -38,9 +40,10 @@ public final class Reader implements AutoCloseable {
     public boolean canShow(long revision) {
         StoreReader store = readers.store.reader();
         return views.containsKey(revision)
-                || revision == store.revision()
-                || revision < store.revision()
-                        && revision >= Math.max(1, store.oldestRetained() - 1);
+                || !store.isDiscarded()
+                        && (revision == store.revision()
+                                || revision < store.revision()
+                                        && revision >= Math.max(1, store.oldestViewable()));
     }
 
     /** Returns the keys at a revision that this reader {@link #canShow}. */
@@ -55,6 +58,24 @@ public final class Reader implements AutoCloseable {
             views.put(revision, view);
         }
         return view;
+    }
+
+    /** Returns the leases as they were at the first call. */
+    public LeaseView leases() {
+        leases = leases == null ? readers.store.reader().leases() : leases;
+        return leases;
+    }
+
+    long retainedBytes() {
+        long bytes = leases == null ? 0 : leases.retainedBytes();
+        for (KeyView view : views.values()) {
+            bytes += view.retainedBytes();
+        }
+        return bytes;
+    }
+
+    boolean hasLostView() {
+        return views.values().stream().anyMatch(KeyView::isLost);
     }
 
     /** Closes the views of all other revisions. */
@@ -98,6 +119,7 @@ public final class Reader implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        leases = null;
         readers.open.remove(this);
         views.values().forEach(KeyView::close);
         views.clear();

@@ -1,6 +1,5 @@
 package io.raftd.read;
 
-import io.raftd.kv.mvcc.KeyView;
 import io.raftd.kv.mvcc.LocalStore;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,6 +17,7 @@ public final class Readers {
     /** Why a read has lost its views. */
     public enum Loss {
         STALLED("the client read nothing for 60 s"),
+        HISTORY_GONE("this node has lost the history that the read needs"),
         OUTDATED("too much was written while the answer was being read, and the old values"
                 + " exceed the memory for open reads");
 
@@ -53,13 +53,15 @@ public final class Readers {
     }
 
     /**
-     * Ends the reads that stand still, and then the oldest ones until the views keep no more than
-     * {@code maxBytes} alive. Call this regularly.
+     * Ends the reads that stand still or cannot go on, and then the oldest ones until the views
+     * keep no more than {@code maxBytes} alive. Call this regularly.
      */
     public void review(long now, long maxBytes) {
         for (Reader reader : List.copyOf(open)) {
             if (reader.isStalled(now)) {
                 reader.lose(Loss.STALLED);
+            } else if (reader.hasLostView()) {
+                reader.lose(Loss.HISTORY_GONE);
             }
         }
         while (!open.isEmpty() && retainedBytes() > maxBytes) {
@@ -70,7 +72,6 @@ public final class Readers {
 
     /** Returns the memory that the reads keep alive, although the store has let it go. */
     public long retainedBytes() {
-        return KeyView.retainedBytes(
-                open.stream().flatMap(reader -> reader.views.values().stream()).toList());
+        return open.stream().mapToLong(Reader::retainedBytes).sum();
     }
 }

@@ -3,7 +3,6 @@ package io.raftd.read;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.work.Quota;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -20,16 +19,12 @@ public interface Walk<T> {
 
     /** Returns a walk over the results of a function, without those that are null. */
     default <R> Walk<R> map(Function<T, @Nullable R> function) {
-        return mapCharging((element, quota) -> function.apply(element));
-    }
 
-    /** Like {@link #map}, for a function that charges its own work to the quota. */
-    default <R> Walk<R> mapCharging(BiFunction<T, Quota, @Nullable R> function) {
         return new Walk<>() {
             @Override
             public @Nullable R next(Quota quota) {
                 T element = Walk.this.next(quota);
-                return element == null ? null : function.apply(element, quota);
+                return element == null ? null : function.apply(element);
             }
 
             @Override

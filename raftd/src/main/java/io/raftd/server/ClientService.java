@@ -44,12 +44,6 @@ public final class ClientService implements AutoCloseable {
     private static final long SWEEP_MS = 50;
     private static final int SMALL_RESPONSE_BYTES = 4 << 10;
 
-    /** The memory for unsent responses. */
-    private static final long SHARE = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 7);
-
-    private static final long MAX_UNSENT_PER_CLIENT = SHARE / 4;
-    private static final long MAX_UNSENT_TOTAL = SHARE;
-
     /** The memory that a pending request takes besides its bytes and fields. */
     static final int REQUEST_BYTES = 640;
 
@@ -67,7 +61,7 @@ public final class ClientService implements AutoCloseable {
     private final TreeSet<Check> checks = new TreeSet<>();
 
     private final Pools pools;
-    private final MemoryPool answers = new MemoryPool(MAX_UNSENT_TOTAL);
+    private final MemoryPool answers;
     private final LocalRequests local;
     private final Future<?> sweeping;
     private List<ClientConnection> dirty = new ArrayList<>();
@@ -108,6 +102,7 @@ public final class ClientService implements AutoCloseable {
         this.pools = pools;
         ticker = loop.ticker();
         clock = new RunningClock(ticker.nanoTime());
+        answers = new MemoryPool(pools.answerBytes());
         local = new LocalRequests(this, output(), pools.requests().nodeAccount("the etcd API"));
         this.sweeping = loop.scheduleWithFixedDelay(
                         this::tick, SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS)
@@ -232,8 +227,8 @@ public final class ClientService implements AutoCloseable {
      */
     boolean hasRoom(long unsent, int bytes) {
         return bytes <= SMALL_RESPONSE_BYTES
-                || ((unsent == 0 || unsent + bytes <= MAX_UNSENT_PER_CLIENT)
-                        && answers.used() + bytes <= MAX_UNSENT_TOTAL);
+                || ((unsent == 0 || unsent + bytes <= answers.limit() / 4)
+                        && (answers.used() == 0 || answers.used() + bytes <= answers.limit()));
     }
 
     ClientOutput output() {

@@ -1,6 +1,8 @@
 package io.raftd.storage;
 
+import io.raftd.files.FileProblem;
 import io.raftd.node.port.Archive;
+import io.raftd.node.port.HistoryFiles;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.StateMachine;
@@ -23,6 +25,7 @@ import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskRoom;
 import io.raftd.storage.file.FailStopFiles;
+import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.storage.log.CommitHint;
 import io.raftd.storage.log.FsyncMark;
 import io.raftd.storage.log.LogRecovery;
@@ -30,6 +33,7 @@ import io.raftd.storage.log.LogUsage;
 import io.raftd.storage.log.SegmentedLog;
 import io.raftd.storage.snapshot.SnapshotDirectory;
 import io.raftd.storage.snapshot.SnapshotScan;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,12 +121,14 @@ public final class DataDirectory implements Storage {
     private DataDirectory(
             DataFiles files,
             FailStopFiles disk,
+            HistoryDirectory history,
             Options options,
             Supplier<UUID> uuids,
             IdentityFile identity) {
         this.disk = disk;
         this.room = new DiskRoom(SegmentedLog.aheadBytes(options.segmentSize));
-        this.snapshots = new SnapshotDirectory(files.forAnotherThread(), identity, room);
+        this.snapshots = new SnapshotDirectory(files.forAnotherThread(), identity, room, history);
+        history.yieldTo(room);
         this.options = options;
         this.uuids = uuids;
         this.hint = CommitHint.open(disk);
@@ -141,7 +147,7 @@ public final class DataDirectory implements Storage {
      *     removed replica
      */
     public static Opened open(DataFiles files, String node, Options options, Supplier<UUID> uuids) {
-        return open(files, node, options, uuids, null);
+        return open(files, node, options, uuids, new HistoryDirectory(files), null);
     }
 
     /**
@@ -153,13 +159,15 @@ public final class DataDirectory implements Storage {
             String node,
             Options options,
             Supplier<UUID> uuids,
+            HistoryDirectory history,
             @Nullable StateMachine reader) {
         FailStopFiles disk = new FailStopFiles(files);
         List<String> notes = new ArrayList<>();
         Identity identity = identify(disk, node, uuids);
         IdentityFile identityFile = new IdentityFile(identity);
 
-        DataDirectory directory = new DataDirectory(files, disk, options, uuids, identityFile);
+        DataDirectory directory =
+                new DataDirectory(files, disk, history, options, uuids, identityFile);
         UUID cluster = identity.cluster();
         directory.removeUnfinishedSnapshots(notes);
         Snapshot snapshot;
@@ -171,6 +179,9 @@ public final class DataDirectory implements Storage {
                     new SnapshotScan(disk, cluster).newest(cluster == null ? null : reader);
             snapshot = newest == null ? null : newest.snapshot();
             state = newest == null ? null : newest.state();
+        }
+        if (snapshot == null) {
+            clearHistory(history, notes);
         }
         LogSummary summary;
         if (cluster == null) {
@@ -191,6 +202,15 @@ public final class DataDirectory implements Storage {
                 summary,
                 directory.identity.get().rebuilding());
         return new Opened(directory, recovered, List.copyOf(notes), state);
+    }
+
+    /** Without a snapshot, the log's entries write the whole history again. */
+    private static void clearHistory(HistoryDirectory history, List<String> notes) {
+        try {
+            history.rewind(HistoryFiles.NO_SNAPSHOT);
+        } catch (IOException e) {
+            notes.add(DirectoryLayout.HISTORY + ": cannot be cleared: " + FileProblem.reason(e));
+        }
     }
 
     /** Returns whether the directory holds no node data, so that a new node can use it. */

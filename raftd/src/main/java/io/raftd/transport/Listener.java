@@ -9,6 +9,7 @@ import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.unix.Errors;
 import io.raftd.budget.Pool;
+import io.raftd.memory.MemoryPlan;
 import io.raftd.node.port.Inbox;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.FrameLimits;
@@ -50,8 +51,6 @@ public final class Listener {
      */
     private static final int CLIENT_READS = 1;
 
-    private static final long CLIENT_BYTES = 64 << 20;
-    private static final long PEER_BYTES = 256 << 20;
     private static final WriteBufferWaterMark MARKS = new WriteBufferWaterMark(16 << 10, 64 << 10);
 
     /**
@@ -77,8 +76,8 @@ public final class Listener {
     final Admission admission;
     final AddressClaim claim;
     final RejectHandler rejectHandler = new RejectHandler();
-    final ByteBudget clientBudget = new ByteBudget(CLIENT_BYTES);
-    final ByteBudget peerBudget = new ByteBudget(PEER_BYTES);
+    final ByteBudget clientBudget = new ByteBudget(MemoryPlan.ofThisProcess().clientFrames());
+    final ByteBudget peerBudget = new ByteBudget(MemoryPlan.ofThisProcess().peerFrames());
 
     final Relays relays;
     private final Sockets sockets;

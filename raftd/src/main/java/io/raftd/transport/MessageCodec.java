@@ -405,7 +405,8 @@ final class MessageCodec {
         private Message installSnapshot(InstallSnapshot m, byte[] body) {
             Snapshot snapshot = SnapshotCodec.decode(m);
             long offset = number("offset", m.getOffset());
-            if (offset > snapshot.bytes() - body.length) {
+            boolean isHistory = offset >= snapshot.bytes() && snapshot.isFollowedByHistory();
+            if (!isHistory && offset > snapshot.bytes() - body.length) {
                 throw new IllegalArgumentException("a chunk of " + body.length + " bytes at offset "
                         + offset + " does not fit into a snapshot of " + snapshot.bytes()
                         + " bytes");

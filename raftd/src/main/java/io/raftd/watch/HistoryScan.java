@@ -1,7 +1,7 @@
 package io.raftd.watch;
 
-import io.raftd.kv.mvcc.ChangeCursor;
-import io.raftd.kv.mvcc.HistoryView;
+import io.raftd.kv.history.ChangeCursor;
+import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.work.Quota;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -29,25 +29,26 @@ final class HistoryScan {
     }
 
     /** Continues until the quota is used up. Returns whether the scan is complete. */
-    boolean advance(HistoryView history, Quota quota) {
-        if (next.revision() < history.oldestRevision()) {
+    boolean advance(StoreReader history, Quota quota) {
+        if (next.revision() < history.oldestRetained()) {
             // These revisions are gone, so any range may have changed in them.
             Position lost = next;
-            Position end = Position.endOf(Math.min(through, history.oldestRevision() - 1));
+            Position end = Position.endOf(Math.min(through, history.oldestRetained() - 1));
             index.forAll(range -> found(range, lost, end));
-            next = Position.startOf(history.oldestRevision());
+            next = Position.startOf(history.oldestRetained());
         }
-        ChangeCursor cursor = history.cursor(next.revision(), next.index());
-        while (cursor.advance() && cursor.revision() <= through) {
+        ChangeCursor cursor = history.changes(next.revision(), next.index());
+        while (cursor.advance(quota) && cursor.revision() <= through) {
             Position at = Position.of(cursor);
             if (quota.isUsedUp()) {
-                next = at;
+
                 return false;
             }
             int steps = index.forEach(cursor.key(), range -> found(range, at, at));
             quota.spend(Quota.KEY + (long) steps * Quota.KEY / 4);
+            next = Position.behind(cursor);
         }
-        return true;
+        return !cursor.isInterrupted() || next.revision() > through;
     }
 
     private void found(WatchedRange range, Position first, Position last) {

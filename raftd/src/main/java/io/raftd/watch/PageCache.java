@@ -1,6 +1,5 @@
 package io.raftd.watch;
 
-import io.raftd.kv.mvcc.HistoryView;
 import io.raftd.kv.mvcc.LocalStore;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.work.Quota;
@@ -11,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads pages from the history, and keeps the latest ones for other watches on the same range. */
 final class PageCache {
-    /** The limit for the changes in the cache. Their encodings take a few times as much. */
-    private static final long MAX_BYTES = 2 << 20;
+    /** The limit for the changes in the cache. Their encodings take the rest of its heap. */
+    private final long maxBytes;
 
     private final LocalStore store;
     private final Map<Key, WatchPage> pages = new LinkedHashMap<>(16, 0.75f, true);
@@ -21,7 +20,8 @@ final class PageCache {
     /** A page that starts at the same place serves any watch, wherever that one would stop. */
     private record Key(WatchedRange range, Position from, boolean previous, boolean oneRevision) {}
 
-    PageCache(LocalStore store) {
+    PageCache(LocalStore store, long heapBytes) {
+        maxBytes = heapBytes / 2;
         this.store = store;
     }
 
@@ -38,10 +38,8 @@ final class PageCache {
             quota.spend(page.bytes());
             return page;
         }
-        try (HistoryView history = reader.history()) {
-            page = WatchPage.read(history, watch.range.keys, from, last, watch.previous, quota);
-        }
-        if (watch.range.watches > 1) {
+        page = WatchPage.read(reader, watch.range.keys, from, last, watch.previous, quota);
+        if (watch.range.watches > 1 && page.next.isAfter(from)) {
             keep(key, page);
         }
         return page;
@@ -49,7 +47,7 @@ final class PageCache {
 
     private void keep(Key key, WatchPage page) {
         for (Iterator<WatchPage> oldest = pages.values().iterator();
-                bytes > MAX_BYTES;
+                bytes > maxBytes;
                 oldest.remove()) {
             bytes -= size(oldest.next());
         }

@@ -1,6 +1,6 @@
 package io.raftd.watch;
 
-import io.raftd.kv.mvcc.ChangeCursor;
+import io.raftd.kv.history.ChangeCursor;
 
 /** A place in the history: the change with this index among the changes of a revision. */
 record Position(long revision, long index) implements Comparable<Position> {
@@ -14,6 +14,13 @@ record Position(long revision, long index) implements Comparable<Position> {
 
     static Position of(ChangeCursor cursor) {
         return new Position(cursor.revision(), cursor.index());
+    }
+
+    /** Returns the place of the change that follows the cursor's. */
+    static Position behind(ChangeCursor cursor) {
+        return cursor.endsRevision()
+                ? startOf(cursor.revision() + 1)
+                : new Position(cursor.revision(), cursor.index() + 1);
     }
 
     boolean isAfter(Position other) {

@@ -80,8 +80,12 @@ public final class WatchFeed {
             }
             Watch first = holder == null ? behind.iterator().next() : holder;
             behind.remove(first);
+            Position from = first.next;
             watches.deliverPage(first, quota);
-            holder = first.watcher.holdsFeed() && behind.contains(first) ? first : null;
+            // What a watch waits for may have left the cache before the others have had their
+            // turns.
+            boolean waits = quota.isWaiting() && first.next.equals(from);
+            holder = (waits || first.watcher.holdsFeed()) && behind.contains(first) ? first : null;
             quota.spend(4L * Quota.KEY);
         }
         submitted = false;

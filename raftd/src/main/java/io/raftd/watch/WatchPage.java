@@ -2,8 +2,8 @@ package io.raftd.watch;
 
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
-import io.raftd.kv.mvcc.ChangeCursor;
-import io.raftd.kv.mvcc.HistoryView;
+import io.raftd.kv.history.ChangeCursor;
+import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.work.Quota;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,9 +27,11 @@ public final class WatchPage {
 
     private final List<Change> changes;
     private final long bytes;
+    private final boolean fragment;
     private final Map<Object, Object> encodings = new HashMap<>(2);
 
-    private WatchPage(List<Change> changes, Position next) {
+    private WatchPage(List<Change> changes, Position next, boolean fragment) {
+        this.fragment = fragment;
         this.changes = changes;
         this.next = next;
         long sum = 0;
@@ -40,24 +42,31 @@ public final class WatchPage {
     }
 
     /**
-     * Reads a page.
+     * Reads a page. It ends early where the history has to read its files, and may then be a
+     * fragment without changes.
      *
      * @param last the last change to examine. The rest of its revision must be outside the range.
      * @param previous whether the keys' previous items count towards the size
      */
     static WatchPage read(
-            HistoryView history,
+            StoreReader history,
             KeyRange keys,
             Position from,
             Position last,
             boolean previous,
             Quota quota) {
-        ChangeCursor cursor = history.cursor(from.revision(), from.index());
+        ChangeCursor cursor = history.changes(from.revision(), from.index());
         List<Change> changes = new ArrayList<>();
+        Position end = Position.startOf(last.revision() + 1);
+        Position next = from;
         long bytes = 0;
-        for (int examined = 1;
-                cursor.advance() && cursor.revision() <= last.revision();
+        for (int examined = 0;
+                bytes < BYTES && examined < EXAMINED && !next.isAfter(last);
                 examined++) {
+            if (!cursor.advance(quota) || cursor.revision() > last.revision()) {
+                next = cursor.isInterrupted() ? next : end;
+                break;
+            }
             quota.spend(Quota.KEY / 4);
             if (cursor.isIn(keys)) {
                 Change change = previous ? cursor.change() : withoutPrevious(cursor.change());
@@ -65,23 +74,17 @@ public final class WatchPage {
                 bytes += change.bytes(previous);
                 quota.spend(Quota.KEY + change.bytes(previous));
             }
-            long revision = cursor.revision();
-            if (revision == last.revision() && cursor.index() == last.index()) {
-                break;
-            }
-            if (bytes < BYTES && examined < EXAMINED) {
-                continue;
-            }
-            if (cursor.endsRevision()) {
-                return new WatchPage(changes, Position.startOf(revision + 1));
-            }
-            if (revision == from.revision()) {
-                return new WatchPage(changes, new Position(revision, cursor.index() + 1));
-            }
-            changes.removeIf(change -> change.revision() == revision);
-            return new WatchPage(changes, Position.startOf(revision));
+            next = Position.behind(cursor);
         }
-        return new WatchPage(changes, Position.startOf(last.revision() + 1));
+        if (next.isAfter(last)) {
+            return new WatchPage(changes, end, false);
+        }
+        long unfinished = next.revision();
+        if (unfinished == from.revision()) {
+            return new WatchPage(changes, next, true);
+        }
+        changes.removeIf(change -> change.revision() == unfinished);
+        return new WatchPage(changes, Position.startOf(unfinished), false);
     }
 
     private static Change withoutPrevious(Change change) {
@@ -95,7 +98,7 @@ public final class WatchPage {
 
     /** Returns whether the next page continues the revision of this one. */
     public boolean isFragment() {
-        return next.index() > 0;
+        return fragment;
     }
 
     /** Returns the last revision that is complete with this page. */

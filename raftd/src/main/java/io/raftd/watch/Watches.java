@@ -1,7 +1,6 @@
 package io.raftd.watch;
 
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.mvcc.HistoryView;
 import io.raftd.kv.mvcc.LocalStore;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.watch.Watch.State;
@@ -59,9 +58,9 @@ public final class Watches {
     private int size;
     private long cancelled;
 
-    public Watches(LocalStore store, Scheduler scheduler) {
+    public Watches(LocalStore store, Scheduler scheduler, long cacheBytes) {
         this.store = store;
-        pages = new PageCache(store);
+        pages = new PageCache(store, cacheBytes);
         lane = scheduler.lane();
         reviews = scheduler.lane();
         internal = feed(scheduler.lane()::submit, () -> true);
@@ -161,7 +160,8 @@ public final class Watches {
         HistoryScan current =
                 scan == null ? new HistoryScan(index, scanned + 1, reader.revision()) : scan;
         scan = current;
-        if (waking == null && advance(current, new Quota(SCAN_WORK))) {
+        Quota quota = new Quota(SCAN_WORK);
+        if (waking == null && current.advance(reader, quota)) {
             waking = new Waking(current);
         }
         if (waking != null && waking.advance(new Quota(SCAN_WORK))) {
@@ -169,13 +169,7 @@ public final class Watches {
             waking = null;
             scanned = current.through;
         }
-        return scanned < reader.revision();
-    }
-
-    private boolean advance(HistoryScan unfinished, Quota quota) {
-        try (HistoryView history = store.reader().history()) {
-            return unfinished.advance(history, quota);
-        }
+        return scanned < reader.revision() && !quota.isWaiting();
     }
 
     /** Wakes the idle watches of the ranges in which a finished scan has found changes. */
@@ -227,7 +221,7 @@ public final class Watches {
                 from = Math.min(from, watch.next.revision());
             }
             HistoryScan past = new HistoryScan(ranges, from, horizon());
-            lane.continueWith(quota -> !advance(past, quota) || finish(past, group));
+            lane.continueWith(quota -> !past.advance(store.reader(), quota) || finish(past, group));
         });
     }
 
@@ -302,14 +296,10 @@ public final class Watches {
         return size == 0 ? Long.MAX_VALUE : Math.min(held, scanned + 1);
     }
 
-    /**
-     * Decides anew which watches hold the history back. Call this regularly.
-     *
-     * @param memoryIsShort whether to give up all that the node keeps only for watches
-     */
-    public void review(long now, boolean memoryIsShort) {
+    /** Decides anew which watches hold the history back. Call this regularly. */
+    public void review(long now) {
         if (review == null) {
-            Review started = new Review(now, memoryIsShort);
+            Review started = new Review(now);
             review = started;
             if (started.run(new Quota(SCAN_WORK))) {
                 reviews.submit(started);
@@ -325,9 +315,9 @@ public final class Watches {
         private final long oldest;
         private long oldestHeld = Long.MAX_VALUE;
 
-        Review(long now, boolean memoryIsShort) {
+        Review(long now) {
             this.now = now;
-            oldest = memoryIsShort ? compacted : store.reader().oldestRetained();
+            oldest = store.reader().oldestRetained();
         }
 
         @Override

@@ -71,7 +71,11 @@ public final class Lane implements Executor {
         quota = new Quota(work);
         while (!quota.isUsedUp() && canRun()) {
             Job job = jobs.remove();
-            if (job.run(quota)) {
+            boolean again = job.run(quota);
+            Signal awaited = quota.takeSignal();
+            if (again && awaited != null) {
+                awaited.then(() -> submit(job));
+            } else if (again) {
                 jobs.add(job);
             }
             quota.spend(SLICE_COST);

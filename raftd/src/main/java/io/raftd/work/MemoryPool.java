@@ -1,21 +1,22 @@
 package io.raftd.work;
 
 import java.util.ArrayDeque;
+import java.util.function.LongSupplier;
 
 /** Memory for which jobs wait in the order of their arrival, instead of failing. */
 public final class MemoryPool {
-    private final long limit;
+    private final LongSupplier limit;
     private final ArrayDeque<Waiter> waiters = new ArrayDeque<>();
     private long used;
 
     private record Waiter(long bytes, Runnable granted) {}
 
-    public MemoryPool(long limit) {
+    public MemoryPool(LongSupplier limit) {
         this.limit = limit;
     }
 
     public long limit() {
-        return limit;
+        return limit.getAsLong();
     }
 
     public long used() {
@@ -24,7 +25,7 @@ public final class MemoryPool {
 
     /** Returns whether somebody waits, or would have to. */
     public boolean isShort() {
-        return used >= limit || !waiters.isEmpty();
+        return used >= limit() || !waiters.isEmpty();
     }
 
     /**
@@ -47,7 +48,7 @@ public final class MemoryPool {
     }
 
     private void grant() {
-        while (!waiters.isEmpty() && (used == 0 || used + waiters.element().bytes < limit)) {
+        while (!waiters.isEmpty() && (used == 0 || used + waiters.element().bytes < limit())) {
             Waiter first = waiters.remove();
             used += first.bytes;
             first.granted.run();

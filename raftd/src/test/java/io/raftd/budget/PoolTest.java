@@ -70,7 +70,7 @@ class PoolTest {
 
     @Test
     void aSmallCallFitsWhenLargeOnesDoNot() {
-        Pool memory = Pool.ofBytes("requests", 16 << 20);
+        Pool memory = Pool.ofBytes("requests", () -> 16 << 20);
         assertThat(memory.account(Caller.ANYONE).take(15 << 20)).isTrue();
         assertThat(memory.account(Caller.ANYONE).take(20_000)).isFalse();
         assertThat(memory.account(Caller.ANYONE).take(2000)).isTrue();

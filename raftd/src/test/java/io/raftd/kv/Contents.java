@@ -1,17 +1,19 @@
 package io.raftd.kv;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.QueryResult.LeaseInfo;
-import io.raftd.kv.mvcc.ChangeCursor;
-import io.raftd.kv.mvcc.HistoryView;
+import io.raftd.kv.history.ChangeCursor;
 import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.kv.mvcc.KeyView;
 import io.raftd.kv.mvcc.LeaseView;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.raft.model.Entry;
+import io.raftd.work.Quota;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -62,13 +64,13 @@ public record Contents(List<Item> items, long revision) {
     /** Returns the changes in a range of keys, from a revision on that the history has. */
     public static List<Change> changes(StoreReader store, KeyRange keys, long from) {
         List<Change> changes = new ArrayList<>();
-        try (HistoryView history = store.history()) {
-            for (ChangeCursor cursor = history.cursor(from, 0); cursor.advance(); ) {
-                if (cursor.isIn(keys)) {
-                    changes.add(cursor.change());
-                }
+        ChangeCursor cursor = store.changes(from == 0 ? store.oldestRetained() : from, 0);
+        while (cursor.advance(new Quota(0))) {
+            if (cursor.isIn(keys)) {
+                changes.add(cursor.change());
             }
         }
+        assertThat(cursor.isInterrupted()).isFalse();
         return changes;
     }
 }

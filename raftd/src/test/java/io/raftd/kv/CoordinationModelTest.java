@@ -179,7 +179,7 @@ class CoordinationModelTest {
         }
         takeSnapshot(true);
         assertThat(streamedNewCluster())
-                .isEqualTo(snapshot(store.forNewCluster().view()));
+                .isEqualTo(snapshot(TestLog.load(store.view()).forNewCluster().view()));
         applyInSession(new RestoreStep.Commit(id));
         model.restore(backup);
     }

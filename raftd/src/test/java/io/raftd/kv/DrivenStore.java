@@ -63,7 +63,7 @@ public final class DrivenStore {
     /** Runs the writes on another replica, and then installs that replica's snapshot. */
     public void installAfter(Runnable writes) throws IOException {
         KeyValueStore own = store;
-        store = own.fork();
+        store = TestLog.load(own.view());
         writes.run();
         ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
         store.view().writeTo(snapshot);

@@ -9,10 +9,17 @@ import io.raftd.kv.command.SessionStamp;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionOp.Expiry;
-import io.raftd.kv.mvcc.HistoryPolicy;
+import io.raftd.kv.history.HistoryPolicy;
+import io.raftd.kv.history.HistorySpace;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.EntryType;
+import io.raftd.storage.CrashableFiles;
+import io.raftd.storage.history.HistoryDirectory;
+import java.io.IOException;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs a store the way a leader does: after each write, it applies the upkeep that is due. */
 class HistoryPolicyTest {
@@ -20,7 +27,10 @@ class HistoryPolicyTest {
     private static final long MINUTE = 60_000;
 
     private final TestLog log = new TestLog();
-    private final KeyValueStore store = new KeyValueStore();
+    private final CrashableFiles disk = new CrashableFiles();
+    private final KeyValueStore store = new KeyValueStore(
+            new HistorySpace(new HistoryDirectory(disk, 64 << 10), MIB, Assertions::fail),
+            StoreHeap.UNLIMITED);
     private long maxState = 8 * MIB;
     private int level = 3;
     private int chores;
@@ -125,5 +135,32 @@ class HistoryPolicyTest {
         upkeep();
         assertThat(totals().historyLimit()).isGreaterThan(64 * MIB);
         assertThat(neededLevel).isEqualTo(3);
+    }
+
+    @Test
+    void atLevelFourTheWindowDoesNotDependOnTheHeap() throws IOException {
+        level = 4;
+        write(MINUTE, 10);
+        assertThat(neededLevel).isEqualTo(2);
+        write(15 * MINUTE, 10_000);
+        assertThat(neededLevel).isEqualTo(4);
+        assertThat(reachMs()).isBetween(10 * MINUTE - 1000, 11 * MINUTE);
+        assertThat(totals().historyBytes()).isGreaterThan(maxState);
+        assertThat(TestLog.snapshot(store.view())).hasSizeLessThan(11_000);
+        assertThat(isShort()).isFalse();
+        log.timeMs += 10 * MINUTE;
+        upkeep();
+        assertThat(disk.used()).isBetween(MIB - MIB / 8, MIB + MIB / 4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void smallDiskShortensTheHistory(int usable) {
+        level = usable;
+        maxState = 1024 * MIB;
+        disk.limit(8 * MIB);
+        write(3 * MINUTE, 50_000);
+        assertThat(disk.used()).isBetween(MIB, 2 * MIB + MIB / 4);
+        assertThat(isShort()).isTrue();
     }
 }

@@ -9,7 +9,9 @@ import io.raftd.kv.command.Item;
 import io.raftd.kv.command.Query.Get;
 import io.raftd.kv.command.QueryResult.Got;
 import io.raftd.kv.command.SessionStamp;
+import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Entry;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -85,14 +87,14 @@ class KeyValueStoreModelTest {
     @ParameterizedTest
     @ValueSource(longs = {11, 12})
     @Tag(Sample.TAG)
-    void forkMatchesReplayOfSameEntries(long seed) {
+    void forkMatchesReplayOfSameEntries(long seed) throws IOException {
         RandomCommands commands = new RandomCommands(new SplittableRandom(seed), log, model);
         List<Entry> entries = new ArrayList<>();
         for (int i = 0; i < Sample.of(1_000, 5_000); i++) {
             Sent next = commands.fresh();
             entries.add(log.command(next.stamp(), next.command()));
         }
-        List<KeyValueStore> forks = new ArrayList<>();
+        List<StateMachine.View> views = new ArrayList<>();
         Set<Long> digests = new HashSet<>();
         for (Entry entry : entries) {
             if (store.apply(entry) instanceof CommandResult.Written) {
@@ -101,11 +103,11 @@ class KeyValueStoreModelTest {
                         .isTrue();
             }
             if (entry.index() % 500 == 0) {
-                forks.add(store.fork());
+                views.add(store.view());
             }
         }
-        for (int i = 0; i < forks.size(); i++) {
-            KeyValueStore fork = forks.get(i);
+        for (int i = 0; i < views.size(); i++) {
+            KeyValueStore fork = TestLog.load(views.get(i));
             int taken = (i + 1) * 500;
             KeyValueStore replayed = new KeyValueStore();
             entries.subList(0, taken).forEach(replayed::apply);

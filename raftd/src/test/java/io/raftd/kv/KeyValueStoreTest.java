@@ -25,6 +25,7 @@ import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -239,14 +240,14 @@ class KeyValueStoreTest {
     }
 
     @Test
-    void forkIsUnaffectedByLaterWrites() {
+    void viewIsUnaffectedByLaterWrites() throws IOException {
         put("a", "1");
         put("b", "2");
-        KeyValueStore fork = store.fork();
+        StateMachine.View view = store.view();
         put("a", "3");
         apply(new Delete(bytes("b")));
         put("c", "4");
-        Contents page = Contents.of(fork.reader());
+        Contents page = Contents.of(TestLog.load(view).reader());
         assertThat(page)
                 .usingRecursiveComparison()
                 .isEqualTo(new Contents(

@@ -26,7 +26,10 @@ import io.raftd.kv.command.RestoreStep.Begin;
 import io.raftd.kv.command.RestoreStep.Commit;
 import io.raftd.kv.command.RestoreStep.Pair;
 import io.raftd.kv.command.SessionStamp;
+import io.raftd.kv.history.History;
+import io.raftd.kv.history.HistorySpace;
 import io.raftd.kv.mvcc.KeySpace;
+import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Entry;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -149,7 +152,7 @@ class RestoreTest {
         apply(new Commit(ID));
         long sum = 0;
         for (Pair pair : PAIRS) {
-            KeySpace one = new KeySpace();
+            KeySpace one = new KeySpace(new History(HistorySpace.none()));
             one.put(pair.key(), pair.value(), 0);
             sum += one.digest();
         }
@@ -304,11 +307,12 @@ class RestoreTest {
     void forkIsUnaffectedByCommit() throws IOException {
         put("a", "old");
         stage();
-        KeyValueStore fork = store.fork();
-        long digest = fork.digest();
-        byte[] written = StateCodecTest.written(fork.view());
+        StateMachine.View view = store.view();
+        long digest = store.digest();
+        byte[] written = StateCodecTest.written(view);
         apply(new Commit(ID));
         put("b", "new");
+        KeyValueStore fork = TestLog.load(view);
         assertThat(fork.digest()).isEqualTo(digest);
         assertThat(StateCodecTest.written(fork.view())).isEqualTo(written);
         SessionStamp next = new SessionStamp(session(1), sequence + 1, 1, 0);

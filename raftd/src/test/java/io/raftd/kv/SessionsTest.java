@@ -19,6 +19,8 @@ import io.raftd.kv.command.CommandResult.Rejected;
 import io.raftd.kv.command.CommandResult.Written;
 import io.raftd.kv.command.Query.Get;
 import io.raftd.kv.command.SessionStamp;
+import io.raftd.node.port.StateMachine;
+import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -235,11 +237,12 @@ class SessionsTest {
     }
 
     @Test
-    void aForkKeepsItsOwnAnswers() {
+    void aForkKeepsItsOwnAnswers() throws IOException {
         increment(1, 1, 1);
-        KeyValueStore fork = store.fork();
-        long digest = fork.digest();
+        StateMachine.View view = store.view();
+        long digest = store.digest();
         increment(1, 2, 2);
+        KeyValueStore fork = TestLog.load(view);
         assertThat(fork.digest()).isEqualTo(digest);
         TestLog other = new TestLog();
         other.timeMs = START;

@@ -1,6 +1,6 @@
 package io.raftd.kv;
 
-import io.raftd.kv.mvcc.History;
+import io.raftd.kv.history.History;
 import java.util.function.LongSupplier;
 
 /** Lets tests in other packages see how far a store has got within an entry. */
@@ -9,14 +9,11 @@ public final class StoreProbe {
 
     /**
      * Returns a count of the keys that one entry changes from here on, even before readers see the
-     * changes. A new history skips some positions, which are not changes.
+     * changes.
      */
     public static LongSupplier countChanges(KeyValueStore store) {
-        History before = store.keys().history();
-        long start = before.end();
-        return () -> {
-            History after = store.keys().history();
-            return before.end() - start + (after.equals(before) ? 0 : after.end() - after.first());
-        };
+        History history = store.keys().history();
+        long before = history.added();
+        return () -> history.added() - before;
     }
 }

@@ -6,7 +6,6 @@ import io.raftd.fixture.Sample;
 import io.raftd.keys.KeyRange;
 import io.raftd.keys.LockKeys;
 import io.raftd.kv.apply.RestoreTotals;
-import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Comparison;
@@ -25,8 +24,7 @@ import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionOp.Detail;
 import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.kv.command.TransactionOp.Range;
-import io.raftd.kv.mvcc.ChangeCursor;
-import io.raftd.kv.mvcc.HistoryView;
+import io.raftd.kv.history.ChangeCursor;
 import io.raftd.kv.mvcc.KeyCount;
 import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.kv.mvcc.KeyTable;
@@ -64,24 +62,17 @@ class StoreReaderTest {
         StateHash hash = new StateHash(0);
         long keys = 0;
         for (KeyCursor cursor = view.cursor(ALL); cursor.advance(); ) {
+            while (!cursor.resolve(new Quota(SLICE))) {
+                assertThat(view.isLost()).isFalse();
+            }
             if (cursor.exists()) {
                 keys++;
                 add(hash, cursor.item());
             }
         }
         KeyCount count = view.count(ALL);
-        while (count.advance(work -> {})) {}
+        while (count.advance(new Quota(SLICE))) {}
         assertThat(count.value()).isEqualTo(keys);
-        return hash.end();
-    }
-
-    private static long contents(HistoryView view) {
-        StateHash hash = new StateHash(0);
-        for (ChangeCursor cursor = view.cursor(0, 0); cursor.advance(); ) {
-            Change change = cursor.change();
-            add(hash.add(change.revision()).add(cursor.index()), change.item());
-            add(hash, change.previous());
-        }
         return hash.end();
     }
 
@@ -117,17 +108,12 @@ class StoreReaderTest {
                                 Math.max(0, reader.oldestRetained() - 1), reader.revision() + 1);
                 KeyView keys = reader.keys(revision);
                 long expected = seen.computeIfAbsent(keys.revision(), unused -> contents(keys));
-                HistoryView history = random.nextInt(20) == 0 ? reader.history() : null;
-                long changes = history == null ? 0 : contents(history);
+
                 later.add(() -> {
                     assertThat(contents(keys))
                             .as("revision %d", keys.revision())
                             .isEqualTo(expected);
                     keys.close();
-                    if (history != null) {
-                        assertThat(contents(history)).isEqualTo(changes);
-                        history.close();
-                    }
                 });
                 while (later.size() > (i / 100 % 2 == 0 ? 0 : 30)) {
                     later.remove().run();
@@ -219,14 +205,12 @@ class StoreReaderTest {
         assertThat(totals().historyBytes()).isZero();
         assertThat(store.reader().oldestRevision()).isEqualTo(revision);
         assertThat(contents(revision - 1)).isEqualTo(before);
-        try (HistoryView history = store.reader().history()) {
-            apply(Transaction.of(put("new", 0)));
-            assertThat(store.reader().overflowBytes()).isZero();
-            assertThat(store.keys().history().tombstones().size()).isZero();
-            ChangeCursor last = history.cursor(revision, KEYS - 1);
-            assertThat(last.advance() && last.endsRevision()).isTrue();
-            assertThat(last.key()).isEqualTo(TestLog.bytes("key999"));
-        }
+        ChangeCursor last = store.reader().changes(revision, KEYS - 1);
+        assertThat(last.advance(new Quota(0)) && last.endsRevision()).isTrue();
+        assertThat(last.key()).isEqualTo(TestLog.bytes("key999"));
+        apply(Transaction.of(put("new", 0)));
+        assertThat(store.reader().oldestRetained()).isEqualTo(revision + 1);
+        assertThat(store.keys().history().tombstones().bytes()).isZero();
     }
 
     @Test
@@ -252,7 +236,7 @@ class StoreReaderTest {
         try (KeyView view = store.reader().keys(revision)) {
             KeyCount count = view.count(ALL);
             int steps = 0;
-            while (count.advance(work -> {})) {
+            while (count.advance(new Quota(SLICE))) {
                 steps++;
             }
             assertThat(count.value()).isEqualTo(KEYS);

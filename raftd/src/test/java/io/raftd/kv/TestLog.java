@@ -10,6 +10,7 @@ import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -61,6 +62,11 @@ public final class TestLog {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         view.writeTo(out);
         return out.toByteArray();
+    }
+
+    /** Returns the store that a view's snapshot gives, without files. */
+    static KeyValueStore load(StateMachine.View view) throws IOException {
+        return StateCodec.read(new ByteArrayInputStream(snapshot(view)));
     }
 
     static UUID session(long n) {

@@ -41,6 +41,8 @@ final class ManualPorts {
                 machine,
                 disk::add,
                 background::add,
+                background::add,
+                background::add,
                 input -> effects.add(((Input.Completed) input).effect()),
                 UUID::randomUUID,
                 event -> {});

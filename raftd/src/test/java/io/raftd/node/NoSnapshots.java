@@ -4,8 +4,8 @@ import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
-
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 
 /** A snapshot store for tests that need no snapshots. Every read and write throws IOException. */
@@ -40,7 +40,22 @@ public class NoSnapshots implements SnapshotStore {
     }
 
     @Override
-    public StateMachine install(Snapshot snapshot, StateMachine reader) throws IOException {
+    public byte[] readHistory(Snapshot snapshot, long back, int maxBytes) {
+        return new byte[0];
+    }
+
+    @Override
+    public boolean stageHistory(Snapshot snapshot, long back, byte[] bytes) {
+        return false;
+    }
+
+    @Override
+    public StateMachine load(Snapshot snapshot, StateMachine reader) {
+        throw new UncheckedIOException(none());
+    }
+
+    @Override
+    public boolean install(Snapshot snapshot, StateMachine reader) throws IOException {
         throw none();
     }
 

@@ -75,6 +75,8 @@ class NodeTest {
                     new KeyValueStore(),
                     disk::add,
                     disk::add,
+                    disk::add,
+                    disk::add,
                     completed::add,
                     UUID::randomUUID,
                     event -> {}),

@@ -119,9 +119,24 @@ class SnapshotCoordinatorTest {
         }
 
         @Override
-        public StateMachine install(Snapshot snapshot, StateMachine reader) throws IOException {
-            mayFail();
+        public byte[] readHistory(Snapshot snapshot, long back, int maxBytes) {
+            return new byte[0];
+        }
+
+        @Override
+        public boolean stageHistory(Snapshot snapshot, long back, byte[] bytes) {
+            return false;
+        }
+
+        @Override
+        public StateMachine load(Snapshot snapshot, StateMachine reader) {
             return installed;
+        }
+
+        @Override
+        public boolean install(Snapshot snapshot, StateMachine reader) throws IOException {
+            mayFail();
+            return true;
         }
 
         @Override
@@ -254,6 +269,9 @@ class SnapshotCoordinatorTest {
     void installsStateOfReceivedSnapshot() {
         receive(snapshotAt(second()));
         ports.deliverResults();
+        assertThat(machine.isLoading()).isTrue();
+        ports.runJobs();
+        ports.deliverResults();
         assertThat(machine.state()).isSameAs(snapshots.installed);
         assertThat(machine.applied()).isEqualTo(2);
         assertThat(machine.last()).isNull();
@@ -280,6 +298,9 @@ class SnapshotCoordinatorTest {
         assertThat(coordinator.problem()).contains("Input/output error");
         snapshots.failing = false;
         receive(snapshotAt(second()));
+        ports.deliverResults();
+        assertThat(machine.isLoading()).isTrue();
+        ports.runJobs();
         ports.deliverResults();
         assertThat(machine.state()).isSameAs(snapshots.installed);
         assertThat(coordinator.problem()).isNull();

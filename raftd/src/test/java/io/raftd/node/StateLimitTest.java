@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
 import io.raftd.kv.command.Query;
+import io.raftd.memory.MemoryPlan;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
@@ -239,7 +240,7 @@ class StateLimitTest {
             StateBudget budget = StateBudget.of(0, heap);
             assertThat(budget.maxBytes()).isEqualTo(budget.twiceBytes()).isPositive();
             assertThat(budget.twiceBytes() * 2).isLessThan(heap * 3 / 4);
-            assertThat(StateBudget.of(0, StateBudget.heapFor(heap)).twiceBytes())
+            assertThat(StateBudget.of(0, MemoryPlan.heapFor(heap)).twiceBytes())
                     .isBetween(heap - 8, heap + 8);
         }
         assertThat(StateBudget.of(5, 128 * MIB).maxBytes()).isEqualTo(5);

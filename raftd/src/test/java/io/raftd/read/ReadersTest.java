@@ -80,12 +80,16 @@ class ReadersTest {
         }
         byte[] key = "busy".getBytes(UTF_8);
         KeySource source = KeySource.at(open("past"), revision, KeyRange.of(key));
-        Quota walking = new Quota(100 * Quota.KEY);
-        assertThat(requireNonNull(source.keys().next(walking)).valueLength()).isOne();
-        assertThat(walking.isUsedUp()).isTrue();
-        Quota getting = new Quota(100 * Quota.KEY);
-        assertThat(source.get(key, getting).value()).hasSize(1);
-        assertThat(getting.isUsedUp()).isTrue();
+        for (Walk<KeyCursor> walk : List.of(
+                source.keys(),
+                KeySource.at(open("other"), revision, KeyRange.of(key))
+                        .lookUp(Walk.iterate(key, last -> null)))) {
+            Quota slice = new Quota(100 * Quota.KEY);
+            assertThat(walk.next(slice)).isNull();
+            assertThat(slice.isUsedUp()).isTrue();
+            assertThat(requireNonNull(walk.next(new Quota(Long.MAX_VALUE))).valueLength())
+                    .isOne();
+        }
     }
 
     /** The oracle is the store, which collects the keys while it runs the transaction. */
@@ -162,7 +166,10 @@ class ReadersTest {
             KeyCursor key = keys.next(new Quota(1));
             if (key != null) {
                 items.add(text(key.item()));
-                assertThat(text(source.get(key.key(), new Quota(1)))).isEqualTo(text(key.item()));
+                Walk<KeyCursor> again = source.lookUp(Walk.iterate(key.key(), last -> null));
+                assertThat(text(requireNonNull(again.next(new Quota(Long.MAX_VALUE)))
+                                .item()))
+                        .isEqualTo(text(key.item()));
             }
         }
         Walk<Long> count = source.count();

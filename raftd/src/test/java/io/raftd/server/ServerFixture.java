@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.raftd.budget.Pool;
 import io.raftd.budget.Pools;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.command.CommandCodec;
@@ -12,6 +13,7 @@ import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.QueryResult;
+import io.raftd.memory.MemoryPlan;
 import io.raftd.names.MemberState;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.LogPosition;
@@ -115,9 +117,16 @@ final class ServerFixture {
     final KeyValueStore store = new KeyValueStore();
 
     final StoreServices services = new StoreServices(
-            store::query, input -> !inboxFull && inputs.add(input), 448 << 20, () -> 0, () -> {});
+            store::query,
+            input -> !inboxFull && inputs.add(input),
+            () -> new MemoryPlan(1 << 30),
+            () -> {});
 
-    final Pools pools = Pools.of(448 << 20, 100);
+    final Pools pools = new Pools(
+            Pool.ofCount("connections", 100),
+            Pool.ofBytes("requests", () -> 64 << 20),
+            Pool.ofBytes("watches", () -> 28 << 20),
+            () -> 64 << 20);
 
     int usableLevel = 2;
 

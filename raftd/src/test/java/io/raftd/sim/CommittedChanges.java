@@ -80,6 +80,20 @@ final class CommittedChanges {
         }
     }
 
+    /** Returns the keys at a revision of the history, or null if they are not known here. */
+    @Nullable
+    List<Item> keysAt(long revision) {
+        if (revision < 1 || revision > totals().revision() || restores.higher(revision) != null) {
+            return null;
+        }
+        Map<byte[], Item> keys = new TreeMap<>(Arrays::compareUnsigned);
+        Contents.of(store.reader()).items().forEach(item -> keys.put(item.key(), item));
+        byRevision.tailMap(revision, false).descendingMap().values().stream()
+                .flatMap(List::stream)
+                .forEach(change -> keys.compute(change.key(), (key, now) -> change.previous()));
+        return List.copyOf(keys.values());
+    }
+
     /** Checks that a node shows a revision whole, and not while it is being written. */
     void checkKeys(long revision, long keys) {
         Violation.unless(

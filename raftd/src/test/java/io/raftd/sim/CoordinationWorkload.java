@@ -26,6 +26,7 @@ final class CoordinationWorkload {
     private final long historyBytes;
     private final LockInvariants locks;
     private final CommittedChanges committed;
+    private final SimHistory history;
     private final List<SimClient> clients = new ArrayList<>();
     private final List<SimWatcher> watchers = new ArrayList<>();
     private @Nullable HeavyClients heavy;
@@ -39,6 +40,11 @@ final class CoordinationWorkload {
         historyBytes = scripted ? Integer.MAX_VALUE : random.pick(List.of(2000, 20_000, 20_000));
         locks = new LockInvariants(world.events());
         committed = new CommittedChanges(locks::changed);
+        history = new SimHistory(world, random.fork("history"), committed);
+    }
+
+    SimHistory history() {
+        return history;
     }
 
     /** Returns a limit for the store's history that a random run can reach. */
@@ -48,6 +54,7 @@ final class CoordinationWorkload {
 
     /** Adds the heavy clients to a run that has not started yet. */
     HeavyClients addHeavyClients() {
+        history.enlarge();
         heavy = new HeavyClients(
                 world, world.network().endpoints() - 1, random.fork("heavy"), committed);
         return heavy;
@@ -82,6 +89,7 @@ final class CoordinationWorkload {
         }
         clients.forEach(SimClient::start);
         watchers.forEach(SimWatcher::step);
+        new SimPastReader(world, random.fork("past"), committed).step();
         if (heavy != null) {
             heavy.start();
         }

@@ -28,6 +28,7 @@ import io.raftd.read.Reader;
 import io.raftd.read.Walk;
 import io.raftd.server.store.StoreServices;
 import io.raftd.storage.DataDirectory;
+import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.work.Quota;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,13 +52,16 @@ final class Incarnation {
     private final SeededRandom random;
     private final DataDirectory storage;
     private final SimDisk disk;
-    private final SimDisk background;
+
+    /** The threads for snapshots, for writing the history and for reading it. */
+    private final List<SimDisk> background = new ArrayList<>();
+
     private final SimWire wire;
     private final Invariants.Watched watched;
     private final RecoveredState recovered;
     private final Node node;
     private final StoreServices services = new StoreServices(
-            this::query, this::offer, ServiceBounds.HEAP, () -> 0, this::scheduleTurn);
+            this::query, this::offer, () -> ServiceBounds.PLAN, this::scheduleTurn);
     private final ServiceBounds bounds;
     private final List<Runnable> answers = new ArrayList<>();
 
@@ -69,6 +73,7 @@ final class Incarnation {
 
     private @Nullable NodeStatus status;
     private boolean dead;
+    private boolean hadDiskFault;
     private boolean stopping;
     private boolean turnPlanned;
     private long wakeAt = Long.MAX_VALUE;
@@ -83,16 +88,22 @@ final class Incarnation {
         bounds = new ServiceBounds(machine.id(), services);
         wire = new SimWire(world, machine);
         SimFiles files = machine.files();
+        HistoryDirectory history = world.coordination().history().directory(files);
+        KeyValueStore empty = world.coordination().history().store(history, machine);
+        noteDiskFault();
         DataDirectory.Opened opened = DataDirectory.open(
                 files,
                 machine.id(),
                 world.storageOptions(),
                 random.fork("disk id")::uuid,
-                new KeyValueStore());
+                history,
+                empty);
         disk = new SimDisk(world.events(), random.fork("disk"), files, machine::died);
         disk.latency(machine.diskLatency());
-        background = new SimDisk(world.events(), random.fork("background"), files, machine::died);
-        background.latency(machine.diskLatency());
+        for (String name : List.of("background", "history", "past")) {
+            background.add(new SimDisk(world.events(), random.fork(name), files, machine::died));
+        }
+        background.forEach(thread -> thread.latency(machine.diskLatency()));
         storage = opened.storage();
         recovered = opened.recovered();
         watched = world.invariants().watch(recovered.self());
@@ -102,16 +113,17 @@ final class Incarnation {
         }
         world.releases().stored(machine, log);
         watched.durableState().recovered(recovered, log);
-        KeyValueStore store = (KeyValueStore) opened.restore(new KeyValueStore());
+        KeyValueStore store = (KeyValueStore) opened.restore(empty);
         watched.restarted(recovered.snapshot(), store.digest());
         Ports ports = new Ports(
                 new WatchedStorage(opened.storage(), watched.durableState(), world.timeline()),
-                new WatchedSnapshots(
-                        opened.storage().snapshots(), watched.durableState(), world.timeline()),
+                new WatchedSnapshots(opened.storage().snapshots(), watched.durableState(), world),
                 wire,
                 new WatchedStore(store, watched, world.coordination()),
                 disk,
-                background,
+                background.get(0),
+                background.get(1),
+                background.get(2),
                 this::completed,
                 random.fork("ids")::uuid,
                 this::decided);
@@ -175,29 +187,29 @@ final class Incarnation {
     void die() {
         dead = true;
         disk.die();
-        background.die();
+        background.forEach(SimDisk::die);
     }
 
     void latency(long mean) {
         disk.latency(mean);
-        background.latency(mean);
+        background.forEach(thread -> thread.latency(mean));
     }
 
     void hurry(long time) {
         disk.hurry(time);
-        background.hurry(time);
+        background.forEach(thread -> thread.hurry(time));
     }
 
     void pause() {
         disk.pause();
-        background.pause();
+        background.forEach(SimDisk::pause);
     }
 
     void resume() {
         planWake();
         scheduleTurn();
         disk.resume();
-        background.resume();
+        background.forEach(SimDisk::resume);
     }
 
     /** Shuts down like the daemon: transfers leadership, waits briefly, and closes the storage. */
@@ -210,7 +222,7 @@ final class Incarnation {
         world.events().after(random.below(MAX_SHUTDOWN_DELAY), () -> {
             if (!dead) {
                 dead = true;
-                background.die();
+                background.forEach(SimDisk::die);
                 disk.execute(() -> close(ended));
             }
         });
@@ -230,7 +242,16 @@ final class Incarnation {
         }
     }
 
+    /** A node whose disk has failed it or filled up may shorten its history. */
+    private void noteDiskFault() {
+        hadDiskFault |= machine.files().isFailing() || machine.files().isFull();
+        if (hadDiskFault) {
+            world.coordination().history().excuse();
+        }
+    }
+
     private void completed(Input input) {
+        noteDiskFault();
         if (!dead) {
             offer(input);
         }
@@ -296,7 +317,7 @@ final class Incarnation {
 
     void stallUntil(long time, Runnable onEffect) {
         disk.stallUntil(time, onEffect);
-        background.stallUntil(time, () -> {});
+        background.forEach(thread -> thread.stallUntil(time, () -> {}));
     }
 
     /** Returns the status after the last turn, or null before the first turn. */
@@ -339,6 +360,7 @@ final class Incarnation {
         if (dead || machine.isPaused()) {
             return;
         }
+        noteDiskFault();
         long wall = Simulator.EPOCH_MS + world.events().now() / 1_000_000 + machine.wallOffsetMs();
         try {
             node.turn(localNow(), wall);

@@ -4,7 +4,8 @@ import static io.raftd.sim.SimPlan.SECOND;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.budget.Pool;
-import io.raftd.kv.mvcc.StoreReader;
+import io.raftd.kv.StoreHeap;
+import io.raftd.memory.MemoryPlan;
 import io.raftd.security.Caller;
 import io.raftd.server.store.StoreServices;
 import io.raftd.work.Quota;
@@ -21,6 +22,12 @@ final class ServiceBounds {
     /** The heap of a simulated node. It is small, so that a run can fill the pools. */
     static final long HEAP = 4 << 20;
 
+    /** However large the state is, old data gets an eighth of that heap. */
+    static final StoreHeap STORE = new StoreHeap(0, HEAP / 8, Long.MAX_VALUE);
+
+    /** A plan that is left with about a sixteenth of that heap for sorts. */
+    static final MemoryPlan PLAN = new MemoryPlan(16 * HEAP, 16 * HEAP);
+
     private static final long WATCH_POOL = 32 << 10;
 
     /** The last slice may overdraw a turn, and its last page may overdraw the slice. */
@@ -29,24 +36,16 @@ final class ServiceBounds {
     /** Old data may exceed its limit until the node's next review of it. */
     private static final long REVIEW = SECOND / 5;
 
-    /** The history gives up changes only while it is being written. */
-    private static final long REVISIONS_TO_SHRINK = 100;
-
     private final String node;
     private final StoreServices services;
-    private final Pool watches = Pool.ofBytes("watches", WATCH_POOL);
+    private final Pool watches = Pool.ofBytes("watches", () -> WATCH_POOL);
     private final Map<Integer, Connection> connections = new HashMap<>();
     private long work;
 
-    /** When the views, and the history, were last within their limits or had just exceeded them. */
+    /** When the views were last within their limit, or had just exceeded it. */
     private long viewsFitAt;
 
-    private long historyFitAt;
     private boolean viewsFit = true;
-    private boolean historyFits = true;
-
-    /** The store's revision when the history had had time to be reviewed. */
-    private long reviewedRevision;
 
     private static final class Connection {
         final Pool.Account account;
@@ -97,9 +96,8 @@ final class ServiceBounds {
     void turned(long now) {
         atMost("units of work in one turn", work, MAX_WORK);
         work = 0;
-        atMost("bytes of sorts", services.sorting().used(), HEAP / 16);
+        atMost("bytes of sorts", services.sorting().used(), PLAN.sorts());
         checkViews(now);
-        checkHistory(now);
     }
 
     private void checkViews(long now) {
@@ -108,17 +106,6 @@ final class ServiceBounds {
         viewsFit = bytes <= HEAP / 8;
         if (now - viewsFitAt > REVIEW) {
             atMost("bytes that only views keep", bytes, HEAP / 8);
-        }
-    }
-
-    private void checkHistory(long now) {
-        StoreReader store = services.store().reader();
-        historyFitAt = historyFits ? now : historyFitAt;
-        historyFits = store.overflowBytes() <= HEAP / 8;
-        if (now - historyFitAt <= REVIEW) {
-            reviewedRevision = store.revision();
-        } else if (store.revision() - reviewedRevision > REVISIONS_TO_SHRINK) {
-            atMost("bytes of history that only watches keep", store.overflowBytes(), HEAP / 8);
         }
     }
 

@@ -313,6 +313,7 @@ final class SimNode {
 
     /** Starts the process on damaged files. {@code before} holds the undamaged files. */
     void startDamaged(SortedMap<String, byte[]> before) {
+        world.coordination().history().excuse();
         good = before;
         restoreOnRefusal = false;
         startIfDown();
@@ -362,6 +363,7 @@ final class SimNode {
             }
             note("has given its log up");
             withoutLog = true;
+            world.coordination().history().excuse();
             world.invariants().watch(self).durableState().dropLog();
         }
         files.cancelCrash();

@@ -52,7 +52,11 @@ final class SimReader {
         } else if (world.wantsWork()) {
             SimNode node = world.anyNode(random);
             Incarnation process = node.process();
-            current = process == null || node.isPaused() ? null : new Listing(node, process);
+            current = process == null
+                            || node.isPaused()
+                            || process.services().store().reader().isDiscarded()
+                    ? null
+                    : new Listing(node, process);
         } else {
             return;
         }
@@ -107,14 +111,15 @@ final class SimReader {
         }
 
         private static Walk<Item> newestFirst(KeySource source, long maxBytes) {
-            return new SortedWalk(
-                            () -> source.keys()
-                                    .map(key -> new SortedWalk.Entry(
-                                            key.createRevision(), new byte[0], key.key())),
-                            true,
-                            SORTED_KEYS,
-                            maxBytes)
-                    .mapCharging((entry, quota) -> source.get(entry.key(), quota));
+            return source.lookUp(new SortedWalk(
+                                    () -> source.keys()
+                                            .map(key -> new SortedWalk.Entry(
+                                                    key.createRevision(), new byte[0], key.key())),
+                                    true,
+                                    SORTED_KEYS,
+                                    maxBytes)
+                            .map(SortedWalk.Entry::key))
+                    .map(KeyCursor::item);
         }
 
         boolean isOpen() {

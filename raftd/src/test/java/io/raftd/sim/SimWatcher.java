@@ -163,7 +163,8 @@ final class SimWatcher {
         public void compacted(long oldest) {
             send(() -> {
                 Violation.unless(
-                        next < oldest && oldest <= committed.totals().oldest(),
+                        next < oldest
+                                && oldest <= world.coordination().history().oldest(),
                         "Watch: %s skips from revision %d to %d without need",
                         node.id(),
                         next,

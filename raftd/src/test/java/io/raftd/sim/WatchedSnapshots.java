@@ -5,15 +5,28 @@ import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 
 /**
  * Wraps the real snapshot store in the simulator. It records each stored snapshot in the event
  * trace and in the model of the node's durable state.
  */
-record WatchedSnapshots(SnapshotStore snapshots, DurableState durableState, EventTrace timeline)
-        implements SnapshotStore {
+final class WatchedSnapshots implements SnapshotStore {
+    private final SnapshotStore snapshots;
+    private final DurableState durableState;
+    private final EventTrace timeline;
+    private final SimHistory history;
+    private final Map<Snapshot, Long> receivedHistory = new HashMap<>();
+
+    WatchedSnapshots(SnapshotStore snapshots, DurableState durableState, Simulator world) {
+        this.snapshots = snapshots;
+        this.durableState = durableState;
+        timeline = world.timeline();
+        history = world.coordination().history();
+    }
+
     /** The trace event for a snapshot that has become durable. */
     private record Kept(Snapshot snapshot) {
         @Override
@@ -56,14 +69,34 @@ record WatchedSnapshots(SnapshotStore snapshots, DurableState durableState, Even
     }
 
     @Override
-    public @Nullable StateMachine install(Snapshot snapshot, StateMachine reader)
-            throws IOException {
+    public byte[] readHistory(Snapshot snapshot, long back, int maxBytes) throws IOException {
+        byte[] read = snapshots.readHistory(snapshot, back, maxBytes);
+        if (read.length == 0) {
+            history.sentAll(snapshot, back);
+        }
+        return read;
+    }
+
+    @Override
+    public boolean stageHistory(Snapshot snapshot, long back, byte[] bytes) throws IOException {
+        receivedHistory.put(snapshot, back + bytes.length);
+        return snapshots.stageHistory(snapshot, back, bytes);
+    }
+
+    @Override
+    public StateMachine load(Snapshot snapshot, StateMachine reader) {
+        return snapshots.load(snapshot, reader);
+    }
+
+    @Override
+    public boolean install(Snapshot snapshot, StateMachine reader) throws IOException {
         durableState.aboutToStore(snapshot.point());
-        StateMachine state = snapshots.install(snapshot, reader);
-        if (state != null) {
+        history.received(snapshot, receivedHistory.getOrDefault(snapshot, 0L));
+        boolean valid = snapshots.install(snapshot, reader);
+        if (valid) {
             kept(snapshot);
         }
-        return state;
+        return valid;
     }
 
     @Override

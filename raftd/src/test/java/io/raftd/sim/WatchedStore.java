@@ -8,6 +8,7 @@ import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Query;
 import io.raftd.node.Node;
 import io.raftd.node.port.StateMachine;
+import io.raftd.node.port.Worker;
 import io.raftd.raft.model.Entry;
 import io.raftd.work.Quota;
 import java.io.IOException;
@@ -66,6 +67,7 @@ final class WatchedStore implements StateMachine {
         if (result != null) {
             watched.applied(entry, result, store.digest());
             coordination.applied(entry);
+            coordination.history().check(store.reader());
         }
         return result;
     }
@@ -82,8 +84,23 @@ final class WatchedStore implements StateMachine {
     }
 
     @Override
-    public void discard() {
-        store.discard();
+    public void discard(Runnable then) {
+        store.discard(then);
+    }
+
+    @Override
+    public void runOn(Worker writes, Worker reads) {
+        store.runOn(writes, reads);
+    }
+
+    @Override
+    public void checkFiles() {
+        store.checkFiles();
+    }
+
+    @Override
+    public void check(InputStream in) throws IOException {
+        store.check(in);
     }
 
     @Override
@@ -129,7 +146,9 @@ final class WatchedStore implements StateMachine {
     @Override
     public @Nullable Chore upkeep(long nowMs, long maxStateBytes, int usableLevel) {
         return store.upkeep(
-                nowMs, Math.min(maxStateBytes, 8 * coordination.historyBytes()), usableLevel);
+                nowMs,
+                Math.min(maxStateBytes, 8 * coordination.historyBytes()),
+                coordination.history().level(usableLevel));
     }
 
     @Override

@@ -66,7 +66,7 @@ class CompactionTest {
         PeerSnapshot taken = PeerSnapshot.after(lastIncluded);
         d.storage().snapshots().stage(taken.snapshot(), 0, taken.bytes());
         assertThat(d.storage().snapshots().install(taken.snapshot(), new BlobMachine(new byte[0])))
-                .isNotNull();
+                .isTrue();
         return taken.snapshot();
     }
 

@@ -81,7 +81,7 @@ class FeatureLevelTest {
         snapshots.stage(taken.snapshot(), 0, taken.bytes());
         List<Integer> formats = formatsAt("snapshots");
         assertThat(snapshots.install(taken.snapshot(), new BlobMachine(new byte[0])))
-                .isNotNull();
+                .isTrue();
         assertThat(formats).isNotEmpty().containsOnly(2);
         assertThat(images)
                 .allSatisfy(

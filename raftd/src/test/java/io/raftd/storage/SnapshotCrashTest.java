@@ -168,7 +168,8 @@ class SnapshotCrashTest {
             stage(lastIncluded, 200, 1 << 20);
             pending = lastIncluded;
             Snapshot snapshot = PeerSnapshot.after(lastIncluded).snapshot();
-            assertThat(storage().snapshots().install(snapshot, NOTHING))
+            assertThat(storage().snapshots().install(snapshot, NOTHING)).isTrue();
+            assertThat(storage().snapshots().load(snapshot, NOTHING))
                     .isEqualTo(BlobMachine.after(lastIncluded));
             newest = lastIncluded;
             pending = null;

@@ -18,6 +18,7 @@ import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.CrashableFiles.Crash;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.file.DataFiles.NoSpaceException;
+import io.raftd.storage.history.HistoryDirectory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -144,7 +145,8 @@ class SnapshotDirectoryTest {
                 .isEqualTo(300);
         assertThat(snapshots.staged(taken.snapshot())).isEqualTo(300);
         snapshots.stage(taken.snapshot(), 300, Arrays.copyOfRange(bytes, 300, bytes.length));
-        assertThat(snapshots.install(taken.snapshot(), NOTHING))
+        assertThat(snapshots.install(taken.snapshot(), NOTHING)).isTrue();
+        assertThat(snapshots.load(taken.snapshot(), NOTHING))
                 .isEqualTo(BlobMachine.after(entry(9)));
         assertThat(names()).containsExactly("00000000000000000009-1.snap");
         Opened opened = open(d.files.powerLost());
@@ -162,7 +164,8 @@ class SnapshotDirectoryTest {
         SnapshotStore again = opened.storage().snapshots();
         assertThat(again.staged(taken.snapshot())).isEqualTo(200);
         again.stage(taken.snapshot(), 200, Arrays.copyOfRange(bytes, 200, bytes.length));
-        assertThat(again.install(taken.snapshot(), NOTHING)).isEqualTo(BlobMachine.after(entry(9)));
+        assertThat(again.install(taken.snapshot(), NOTHING)).isTrue();
+        assertThat(again.load(taken.snapshot(), NOTHING)).isEqualTo(BlobMachine.after(entry(9)));
     }
 
     /** After a power loss, a file can have the right size but the wrong contents. */
@@ -177,11 +180,11 @@ class SnapshotDirectoryTest {
                 .isEqualTo("snapshots/00000000000000000009-1-"
                         + taken.snapshot().digest().substring(0, 16) + ".part");
         d.files.put(part, zeros);
-        assertThat(snapshots.install(taken.snapshot(), NOTHING)).isNull();
+        assertThat(snapshots.install(taken.snapshot(), NOTHING)).isFalse();
         assertThat(names()).isEmpty();
         assertThat(snapshots.staged(taken.snapshot())).isZero();
         stageAll(taken);
-        assertThat(snapshots.install(taken.snapshot(), NOTHING)).isNotNull();
+        assertThat(snapshots.install(taken.snapshot(), NOTHING)).isTrue();
     }
 
     @Test
@@ -240,11 +243,12 @@ class SnapshotDirectoryTest {
                 new Wrong(right, Arrays.copyOf(taken.bytes(), 200)),
                 new Wrong(right, new byte[(int) right.bytes()]))) {
             snapshots.stage(wrong.announced, 0, wrong.bytes);
-            assertThat(snapshots.install(wrong.announced, NOTHING)).isNull();
+            assertThat(snapshots.install(wrong.announced, NOTHING)).isFalse();
             assertThat(names()).isEmpty();
         }
         stageAll(taken);
-        assertThat(snapshots.install(right, NOTHING)).isEqualTo(BlobMachine.after(entry(9)));
+        assertThat(snapshots.install(right, NOTHING)).isTrue();
+        assertThat(snapshots.load(right, NOTHING)).isEqualTo(BlobMachine.after(entry(9)));
     }
 
     /** The bytes match the digest, so transferring them again would not help. */
@@ -520,7 +524,13 @@ class SnapshotDirectoryTest {
     }
 
     private static Opened openAndLoad(CrashableFiles image) {
-        return DataDirectory.open(image, "n1", TestDirectory.SMALL, TestRecords.ids(9), NOTHING);
+        return DataDirectory.open(
+                image,
+                "n1",
+                TestDirectory.SMALL,
+                TestRecords.ids(9),
+                new HistoryDirectory(image),
+                NOTHING);
     }
 
     @Test

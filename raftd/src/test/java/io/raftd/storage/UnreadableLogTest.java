@@ -87,6 +87,8 @@ class UnreadableLogTest {
                 new KeyValueStore(),
                 Runnable::run,
                 Runnable::run,
+                Runnable::run,
+                Runnable::run,
                 completed::add,
                 () -> new UUID(4, 4),
                 event -> {});

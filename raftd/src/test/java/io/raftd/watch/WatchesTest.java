@@ -10,6 +10,7 @@ import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionResult;
+import io.raftd.memory.MemoryPlan;
 import io.raftd.server.store.StoreServices;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,8 +28,8 @@ class WatchesTest {
     private static final long SECOND = 1_000_000_000L;
 
     private final DrivenStore store = new DrivenStore(new KeyValueStore());
-    private final StoreServices services =
-            new StoreServices(store.local(), input -> false, 512 << 20, () -> 0, () -> {});
+    private final StoreServices services = new StoreServices(
+            store.local(), input -> false, () -> new MemoryPlan(512 << 20), () -> {});
     private final Watches watches = services.watches();
     private long now = SECOND;
 

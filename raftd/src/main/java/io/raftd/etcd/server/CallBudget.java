@@ -1,7 +1,9 @@
 package io.raftd.etcd.server;
 
 import io.raftd.budget.Pool;
+import io.raftd.budget.Pools;
 import io.raftd.security.Caller;
+import java.util.function.LongSupplier;
 
 /**
  * Limits the memory of the gRPC and JSON calls on a node. Their requests are charged to the node's
@@ -17,13 +19,13 @@ final class CallBudget {
     /** A stream must stop producing responses while it has this many bytes queued. */
     private static final int STREAM_BYTES = 256 << 10;
 
-    private final long limit;
+    private final LongSupplier limit;
     private final Pool requests;
     private long responses;
 
-    CallBudget(Pool requests) {
-        this.requests = requests;
-        limit = Math.min(64 << 20, requests.limit());
+    CallBudget(Pools pools) {
+        requests = pools.requests();
+        limit = pools.answerBytes();
     }
 
     long used() {
@@ -35,7 +37,7 @@ final class CallBudget {
      * not read their responses are disconnected.
      */
     boolean isShortForResponses() {
-        return responses > limit / 2;
+        return responses > limit.getAsLong() / 2;
     }
 
     /**
@@ -72,12 +74,13 @@ final class CallBudget {
             if (!isShortForResponses()) {
                 return queued < STREAM_BYTES;
             }
-            return isSmall(queued, 2L * bytes) || ownResponses == 0 && responses < limit;
+            return isSmall(queued, 2L * bytes)
+                    || ownResponses == 0 && responses < limit.getAsLong();
         }
 
         /** Returns whether the connection has read enough of its responses to start more work. */
         boolean mayWork() {
-            return ownResponses < limit / 4;
+            return ownResponses < limit.getAsLong() / 4;
         }
 
         /**
@@ -85,7 +88,7 @@ final class CallBudget {
          * below the limit, so the total can exceed the limit by one response.
          */
         boolean accepts(long queued, int bytes) {
-            return responses < limit || isSmall(queued, bytes);
+            return responses < limit.getAsLong() || isSmall(queued, bytes);
         }
 
         private boolean isSmall(long queued, long bytes) {

@@ -1,7 +1,7 @@
 package io.raftd.etcd.server;
 
 import io.netty.channel.Channel;
-import io.raftd.budget.Pool;
+import io.raftd.budget.Pools;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.security.Caller;
 import java.util.function.Supplier;
@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LazyRpcServer {
     private final Supplier<RpcApi> api;
-    private final Pool requests;
+    private final Pools pools;
     private @Nullable RpcServer server;
     private boolean draining;
 
-    public LazyRpcServer(Supplier<RpcApi> api, Pool requests) {
-        this.requests = requests;
+    public LazyRpcServer(Supplier<RpcApi> api, Pools pools) {
+        this.pools = pools;
         this.api = api;
     }
 
@@ -29,7 +29,7 @@ public final class LazyRpcServer {
             return;
         }
         if (server == null) {
-            server = new RpcServer(channel.eventLoop(), api.get(), requests);
+            server = new RpcServer(channel.eventLoop(), api.get(), pools);
         }
         server.serve(channel, caller, http2);
     }

@@ -5,7 +5,7 @@ import io.netty.channel.EventLoop;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Ticker;
-import io.raftd.budget.Pool;
+import io.raftd.budget.Pools;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcMethod;
@@ -51,15 +51,14 @@ final class RpcServer {
     private @Nullable Future<?> sweeping;
     private Iterator<RpcConnection> unswept = Collections.emptyIterator();
 
-    /** Creates a server. Unread responses may use as much memory as requests, up to 64 MiB. */
-    RpcServer(EventLoop loop, RpcApi api, Pool requests) {
+    RpcServer(EventLoop loop, RpcApi api, Pools pools) {
         this.loop = loop;
         this.api = api;
         ticker = loop.ticker();
         clock = new RunningClock(ticker.nanoTime());
         lane = api.scheduler().lane();
         ownService = api.connect(Caller.ANYONE);
-        budget = new CallBudget(requests);
+        budget = new CallBudget(pools);
         for (RpcMethod method : api.methods()) {
             grpcMethods.put(AsciiString.of(method.path()), method);
             method.jsonPaths().forEach(path -> jsonMethods.put(path, method));

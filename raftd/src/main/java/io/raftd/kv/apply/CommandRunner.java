@@ -19,9 +19,10 @@ import io.raftd.kv.command.MvccCommand.Renew;
 import io.raftd.kv.command.MvccCommand.Revoke;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.Transaction;
+import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.mvcc.KeySpace;
 import io.raftd.kv.mvcc.LeaseAccess;
-import io.raftd.kv.mvcc.StoreReader;
+import java.util.List;
 
 /**
  * Turns each command into the task that executes it. The task must run to its end before the next
@@ -80,10 +81,27 @@ public record CommandRunner(KeySpace keys, Restores restores)
     @Override
     public Task<CommandResult> transaction(Transaction transaction) {
         if (!transaction.isReadOnly()
-                && TransactionCost.exceeds(transaction, keys, KeySpace.SMALL_REVISION)) {
+                && (readsThePast(transaction)
+                        || TransactionCost.exceeds(transaction, keys, KeySpace.SMALL_REVISION))) {
             keys.hideChanges();
         }
         return new TransactionRun(keys, transaction);
+    }
+
+    /** Such a transaction may have to wait for the history's files. */
+    private static boolean readsThePast(TransactionOp op) {
+        return op instanceof Transaction nested
+                ? readsThePast(nested.then()) || readsThePast(nested.otherwise())
+                : op instanceof TransactionOp.Range range && range.revision() != 0;
+    }
+
+    private static boolean readsThePast(List<TransactionOp> branch) {
+        for (TransactionOp op : branch) {
+            if (readsThePast(op)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override
@@ -96,8 +114,7 @@ public record CommandRunner(KeySpace keys, Restores restores)
 
     @Override
     public Task<CommandResult> confined(MvccCommand.Confined confined) {
-        LeaseAccess access =
-                new LeaseAccess(new StoreReader(keys).currentLeases(), confined.prefix());
+        LeaseAccess access = new LeaseAccess(keys.leaseView(), confined.prefix());
         return confined.leases().stream().allMatch(access::mayChange)
                 ? confined.command().accept(this)
                 : quota -> new Declined(Cause.FOREIGN_LEASE, keys.revision());
@@ -133,6 +150,14 @@ public record CommandRunner(KeySpace keys, Restores restores)
                 return new Declined(Cause.FUTURE_REVISION, keys.revision());
             }
             keys.history().compact(compact.revision());
+            return new Written(keys.revision(), false, 0);
+        };
+    }
+
+    @Override
+    public Task<CommandResult> trimHistory(MvccCommand.TrimHistory trim) {
+        return quota -> {
+            keys.history().trim(Math.min(trim.revision(), keys.revision()));
             return new Written(keys.revision(), false, 0);
         };
     }

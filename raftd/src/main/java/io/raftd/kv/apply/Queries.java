@@ -2,7 +2,7 @@ package io.raftd.kv.apply;
 
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
-import io.raftd.kv.mvcc.HistoryPolicy;
+import io.raftd.kv.history.HistoryPolicy;
 import io.raftd.kv.mvcc.KeySpace;
 
 /** Answers the queries that are small enough for one turn. Larger reads use {@link StoreReader}. */
@@ -25,7 +25,7 @@ public record Queries(KeySpace keys, HistoryPolicy policy) {
         return new QueryResult.Totals(
                 keys.revision(),
                 keys.table().size(),
-                keys.oldestRevision(),
+                Math.max(keys.oldestRevision(), keys.oldestReadable()),
                 keys.history().bytes(),
                 keys.history().limit(),
                 keys.leases().byId().size(),

@@ -49,11 +49,6 @@ public final class Restores {
         this.staging = staging;
     }
 
-    /** Returns an independent copy that belongs to a fork of the keys. */
-    public Restores fork(KeySpace forkedKeys) {
-        return new Restores(forkedKeys, last, staging == null ? null : staging.fork());
-    }
-
     public @Nullable Restored last() {
         return last;
     }
@@ -69,6 +64,13 @@ public final class Restores {
     /** Drops the restore in progress if it has expired by the given cluster time. */
     public void expire(long nowMs) {
         if (staging != null && staging.mark().expiresMs() <= nowMs) {
+            abandon();
+        }
+    }
+
+    private void abandon() {
+        if (staging != null) {
+            staging.table().tree().discard(staging.table().bytes());
             staging = null;
         }
     }
@@ -80,6 +82,7 @@ public final class Restores {
             }
             boolean begun = staging != null && staging.begin().equals(begin);
             if (!begun) {
+                abandon();
                 staging = new StagedRestore(begin, keys.nowMs());
             }
             return done(begun);
@@ -164,7 +167,7 @@ public final class Restores {
         return quota -> {
             boolean existed = staged(abort.id()) != null;
             if (existed) {
-                staging = null;
+                abandon();
             }
             return done(existed);
         };

@@ -51,9 +51,9 @@ public final class StagedRestore {
         this.mark = mark;
     }
 
-    /** Returns an independent copy in O(1). */
-    StagedRestore fork() {
-        return new StagedRestore(begin, table.fork(), mark);
+    /** Returns a read-only copy in O(1), whose tree must be unpinned. */
+    public StagedRestore pin() {
+        return new StagedRestore(begin, table.pin(), mark);
     }
 
     public Begin begin() {

@@ -116,6 +116,11 @@ public record StateGrowth(KeySpace keys) implements Command.Handler<Long> {
     }
 
     @Override
+    public Long trimHistory(MvccCommand.TrimHistory c) {
+        return FREES;
+    }
+
+    @Override
     public Long expire() {
         return FREES;
     }

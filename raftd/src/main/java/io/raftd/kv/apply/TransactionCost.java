@@ -35,7 +35,7 @@ final class TransactionCost {
      * always applied.
      */
     static QueryResult.Cost estimate(Transaction transaction, KeySpace keys) {
-        long stored = keys.table().size() + keys.history().tombstones().size();
+        long stored = keys.table().size() + keys.history().tombstones().tree().size();
         long limit = ALLOWANCE + PASSES * stored;
         long visits = new TransactionCost(keys, limit).add(0, transaction);
         return new QueryResult.Cost(visits, visits > limit, keys.revision());
@@ -85,7 +85,7 @@ final class TransactionCost {
     /** At an old revision, even a count may visit every key and every tombstone of the range. */
     private long of(TransactionOp.Range range) {
         if (range.revision() != 0) {
-            return count(range.keys()) + keys.history().tombstones().count(range.keys());
+            return count(range.keys()) + keys.history().tombstones().tree().count(range.keys());
         }
         // All reads together stop at the size limit of a result, so each counts only up to the size
         // at which the transaction is applied in slices.

@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Executes one {@link Transaction}. The result is a {@link TransactionResult} or {@link Declined}.
+ * If this node cannot show an old revision that it reads, it takes effect all the same, and the
+ * result is only its summary.
  *
  * <p>Execution takes two passes, so that a transaction is never applied in part. The first pass
  * changes nothing. It chooses the branch of the transaction and of each nested transaction, and
@@ -45,6 +47,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TransactionRun implements Task<CommandResult> {
     private static final byte[] NO_VALUE = {};
+
+    /** All later writes wait while a transaction reads the history's files, so there is a limit. */
+    private static final int MAX_FILE_READS = 256;
 
     private final KeySpace keys;
     private final ArrayDeque<Step> steps = new ArrayDeque<>(4);
@@ -60,8 +65,12 @@ public final class TransactionRun implements Task<CommandResult> {
     private long resultBytes;
     private long deleted;
 
-    /** The work that the current step has spent on finding old values. */
-    private long searched;
+    private Quota quota = new Quota(0);
+
+    private int fileReads;
+
+    /** Whether this node has given up a read at an old revision. */
+    private boolean incomplete;
 
     private @Nullable CommandResult result;
 
@@ -76,20 +85,22 @@ public final class TransactionRun implements Task<CommandResult> {
         then(() -> {
             result = badPut == null ? badRange : badPut;
             if (result == null) {
-                execute(transaction, executed -> result = executed);
+                execute(
+                        transaction,
+                        executed -> result = incomplete ? executed.summary() : executed);
             }
         });
         plan(transaction, 0);
     }
 
     @Override
-    public @Nullable CommandResult run(Quota quota) {
+    public @Nullable CommandResult run(Quota slice) {
+        quota = slice;
         while (!steps.isEmpty()) {
             if (keys.mustPause(quota)) {
                 return null;
             }
-            quota.spend(Quota.KEY + steps.pop().take() + searched);
-            searched = 0;
+            quota.spend(Quota.KEY + steps.pop().take());
         }
         return result;
     }
@@ -249,29 +260,42 @@ public final class TransactionRun implements Task<CommandResult> {
     }
 
     private void read(Range range, List<OpResult> results) {
-        KeysAt source = keys.at(range.revision());
+        if (range.revision() != 0 && range.revision() < keys.visible().oldestViewable()) {
+            incomplete = true;
+            return;
+        }
+        KeysAt source = range.revision() == 0 ? keys.at(0) : keys.visible().at(range.revision());
         Collected found = new Collected(range.detail(), range.limit());
         KeyCount total = range.count() ? source.count(range.keys()) : null;
-        then(() -> results.add(found.result(total == null ? found.offered : total.value())));
+        then(() -> {
+            fileReads += source.fileReads();
+            results.add(found.result(total == null ? found.offered : total.value()));
+        });
         if (total != null) {
-            count(total);
+            count(source, total);
         }
-        collect(source.cursor(range.keys()), found);
+        collect(source, source.cursor(range.keys()), found);
     }
 
-    private void count(KeyCount total) {
+    private boolean canRead(KeysAt source) {
+        incomplete |= source.isLost() || fileReads + source.fileReads() > MAX_FILE_READS;
+        return !incomplete;
+    }
+
+    private void count(KeysAt source, KeyCount total) {
         then(() -> {
-            if (total.advance(work -> searched += work)) {
-                count(total);
+            if (canRead(source) && total.advance(quota)) {
+                count(source, total);
             }
         });
     }
 
-    private void collect(KeyCursor cursor, Collected found) {
+    private void collect(KeysAt source, KeyCursor cursor, Collected found) {
         then(() -> {
-            if (cursor.advance(work -> searched += work)
-                    && (!cursor.exists() || found.offer(cursor::item))) {
-                collect(cursor, found);
+            boolean atKey = canRead(source) && (!cursor.isResolved() || cursor.advance());
+            if (atKey
+                    && (!cursor.resolve(quota) || !cursor.exists() || found.offer(cursor::item))) {
+                collect(source, cursor, found);
             }
         });
     }

@@ -57,6 +57,8 @@ public sealed interface Command
 
         R limitHistory(MvccCommand.LimitHistory command);
 
+        R trimHistory(MvccCommand.TrimHistory command);
+
         R expire();
     }
 

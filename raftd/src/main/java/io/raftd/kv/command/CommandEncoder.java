@@ -152,6 +152,11 @@ final class CommandEncoder implements Command.Handler<CommandEncoder> {
         return mvcc(MvccFormat.LIMIT_HISTORY).number(l.bytes());
     }
 
+    @Override
+    public CommandEncoder trimHistory(MvccCommand.TrimHistory t) {
+        return mvcc(MvccFormat.TRIM_HISTORY).number(t.revision());
+    }
+
     private CommandEncoder mvcc(byte kind) {
         return head(CommandCodec.MVCC).code(kind);
     }

@@ -1,5 +1,6 @@
 package io.raftd.kv.command;
 
+import io.raftd.raft.model.Snapshot;
 import java.util.List;
 
 /**
@@ -18,7 +19,8 @@ public sealed interface MvccCommand extends Command
                 MvccCommand.Revoke,
                 MvccCommand.Expire,
                 MvccCommand.Compact,
-                MvccCommand.LimitHistory {
+                MvccCommand.LimitHistory,
+                MvccCommand.TrimHistory {
     int LEVEL = 2;
 
     /** The feature level that a {@link Grant} with an owner needs. */
@@ -154,7 +156,7 @@ public sealed interface MvccCommand extends Command
         }
     }
 
-    /** Sets the maximum size of the history. */
+    /** Sets the maximum size of a history that has never been trimmed. */
     record LimitHistory(long bytes) implements MvccCommand {
         public LimitHistory {
             if (bytes < 1) {
@@ -178,6 +180,22 @@ public sealed interface MvccCommand extends Command
         if (ttlMs < 1 || ttlMs > MAX_TTL_MS) {
             throw new IllegalArgumentException(
                     "the ttl is " + ttlMs + " ms; it must be 1 to " + MAX_TTL_MS);
+        }
+    }
+
+    /**
+     * Drops the changes before a revision. From then on, snapshots and the digest leave the changes
+     * out.
+     */
+    record TrimHistory(long revision) implements MvccCommand {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.trimHistory(this);
+        }
+
+        @Override
+        public int featureLevel() {
+            return Snapshot.SEPARATE_HISTORY_LEVEL;
         }
     }
 }

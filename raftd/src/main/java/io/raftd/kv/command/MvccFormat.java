@@ -60,6 +60,7 @@ final class MvccFormat {
     static final byte LIMIT_HISTORY = 8;
     static final byte OWNED_GRANT = 9;
     static final byte CONFINED = 10;
+    static final byte TRIM_HISTORY = 11;
 
     static final byte RANGE = 2;
     static final byte PUT = 3;
@@ -81,6 +82,7 @@ final class MvccFormat {
             case EXPIRE -> new Expire();
             case COMPACT -> new Compact(in.getLong());
             case LIMIT_HISTORY -> new LimitHistory(in.getLong());
+            case TRIM_HISTORY -> new MvccCommand.TrimHistory(in.getLong());
             default -> throw unknown("coordination command", kind);
         };
     }

@@ -1,6 +1,6 @@
 package io.raftd.kv.mvcc;
 
-import java.util.function.LongConsumer;
+import io.raftd.work.Quota;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,11 +18,13 @@ public final class KeyCount {
     }
 
     /** Takes one step, as a cursor does. Returns false once {@link #value} is final. */
-    public boolean advance(LongConsumer searched) {
-        if (changed == null || !changed.advance(searched)) {
+    public boolean advance(Quota quota) {
+        if (changed == null || changed.isResolved() && !changed.advance()) {
             return false;
         }
-        value += (changed.exists() ? 1 : 0) - (changed.existsNow() ? 1 : 0);
+        if (changed.resolve(quota)) {
+            value += (changed.exists() ? 1 : 0) - (changed.existsNow() ? 1 : 0);
+        }
         return true;
     }
 

@@ -2,10 +2,14 @@ package io.raftd.kv.mvcc;
 
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Item;
+import io.raftd.kv.history.OldValues;
+import io.raftd.kv.tree.Cell;
 import io.raftd.kv.tree.PackedCell;
 import io.raftd.kv.tree.TreeCursor;
-import java.util.function.LongConsumer;
+import io.raftd.work.Quota;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,58 +17,102 @@ import org.jspecify.annotations.Nullable;
  * before the first key. Each step is short, so a reader can stop after any step and continue in a
  * later turn.
  *
- * <p>At an old revision, a step can land on a key that did not exist then. The methods that
- * describe the value may be called only if {@link #exists}.
+ * <p>At an old revision, each key has to be {@link #resolve}d, and may turn out not to have existed
+ * then. The methods that describe the value may be called only if {@link #exists}.
  */
 public final class KeyCursor {
+    private final KeysAt keys;
     private final TreeCursor live;
-    private final long base;
-    private final @Nullable Past past;
+    private final @Nullable TreeCursor deleted;
+    private final long createdAfter;
     private @Nullable TreeCursor current;
+    private boolean resolved = true;
     private @Nullable PackedCell cell;
 
-    /** What is needed to undo the changes from position {@code since} on. */
-    record Past(History history, long since, TreeCursor deleted) {}
+    /**
+     * Live keys that were not created after {@code createdAfter} are skipped, or seen as they are
+     * now.
+     */
+    KeyCursor(KeysAt keys, KeyRange range, long createdAfter) {
+        KeysAt.Past past = keys.past();
+        this.keys = keys;
+        this.createdAfter = createdAfter;
+        live = keys.tree().cursor(range, createdAfter);
+        deleted = past == null ? null : past.tombstones().cursor(range, keys.revision());
+    }
 
-    KeyCursor(TreeCursor live, long base, @Nullable Past past) {
-        this.live = live;
-        this.base = base;
-        this.past = past;
+    private KeyCursor(KeyCursor other) {
+        keys = other.keys;
+        createdAfter = other.createdAfter;
+        live = new TreeCursor(other.live);
+        deleted = new TreeCursor(requireNonNull(other.deleted));
+        current = other.existsNow() ? live : deleted;
     }
 
     /** Moves to the next key. Returns false at the end of the range. */
     public boolean advance() {
-        return advance(work -> {});
-    }
-
-    /**
-     * Like {@link #advance()}, and reports the work of finding an old value. That work grows with
-     * the key's later changes, so a job that reads the past must charge it to its quota.
-     */
-    public boolean advance(LongConsumer searched) {
         if (current != null) {
             current.next();
         }
         current = live.isValid() ? live : null;
-        if (past != null
-                && past.deleted.isValid()
-                && (current == null || live.compareTo(past.deleted.key()) > 0)) {
-            current = past.deleted;
+        if (deleted != null
+                && deleted.isValid()
+                && (current == null || live.compareTo(deleted.key()) > 0)) {
+            current = deleted;
         }
-        cell = current == null ? null : cellAt(current, searched);
+        cell = existsNow() ? live.cell() : null;
+        resolved = current == null || deleted == null || !hasChanged(current.cell());
         return current != null;
     }
 
-    private @Nullable PackedCell cellAt(TreeCursor at, LongConsumer searched) {
-        PackedCell newest = at.cell();
-        if (past != null && newest.position() >= past.since) {
-            return past.history.cellBefore(at.key(), newest.position(), past.since, searched);
+    private boolean hasChanged(PackedCell newest) {
+        return existsNow()
+                ? keys.base() + newest.modRevision() > keys.revision()
+                        && newest.createRevision() > createdAfter
+                : newest.modRevision() > keys.revision();
+    }
+
+    /** Returns whether it is known what the key was at the cursor's revision. */
+    public boolean isResolved() {
+        return resolved;
+    }
+
+    /**
+     * Finds out what the key was. Returns false if this must be called again, which is of no use
+     * once the revision {@link KeysAt#isLost}.
+     */
+    public boolean resolve(Quota quota) {
+        if (!resolved) {
+            OldValues values = requireNonNull(keys.past()).values();
+            resolved = values.find(key(), position(), this::upcoming, quota);
+            Cell old = resolved ? values.cell() : null;
+            cell = old == null ? null : PackedCell.of(old);
         }
-        return existsNow() ? newest : null;
+        return resolved;
+    }
+
+    private long position() {
+        return requireNonNull(current).cell().position();
+    }
+
+    private void upcoming(int count, ObjLongConsumer<byte[]> changed, Quota quota) {
+        KeyCursor ahead = new KeyCursor(this);
+        for (long left = (long) count * Quota.KEY; left > 0 && ahead.advance(); ) {
+            long work = ahead.resolved ? Quota.KEY / 4 : Quota.KEY + ahead.keyLength();
+            left -= work;
+            quota.spend(work);
+            if (!ahead.resolved) {
+                changed.accept(ahead.key(), ahead.position());
+            }
+        }
     }
 
     /** Returns whether the key existed at the cursor's revision. */
     public boolean exists() {
+        if (!resolved) {
+            throw new IllegalStateException(
+                    "the key is not resolved at revision " + keys.revision());
+        }
         return cell != null;
     }
 
@@ -82,7 +130,7 @@ public final class KeyCursor {
     }
 
     public Item item() {
-        return requireNonNull(cell).unpack().item(key(), base);
+        return requireNonNull(cell).unpack().item(key(), keys.base());
     }
 
     public int valueLength() {
@@ -90,11 +138,11 @@ public final class KeyCursor {
     }
 
     public long createRevision() {
-        return base + requireNonNull(cell).createRevision();
+        return keys.base() + requireNonNull(cell).createRevision();
     }
 
     public long modRevision() {
-        return base + requireNonNull(cell).modRevision();
+        return keys.base() + requireNonNull(cell).modRevision();
     }
 
     public long version() {

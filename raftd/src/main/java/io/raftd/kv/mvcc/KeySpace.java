@@ -3,10 +3,16 @@ package io.raftd.kv.mvcc;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Declined.Cause;
 import io.raftd.kv.command.Item;
+import io.raftd.kv.command.MvccCommand;
+import io.raftd.kv.history.History;
+import io.raftd.kv.history.OldValues;
+import io.raftd.kv.history.Tombstones;
 import io.raftd.kv.tree.Cell;
+import io.raftd.kv.tree.PackedCell;
 import io.raftd.kv.tree.StateHash;
 import io.raftd.work.Quota;
 import java.util.ArrayDeque;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +28,9 @@ public final class KeySpace {
 
     private KeyTable table;
     private LeaseTable leases;
-    private History history;
+    private final History history;
+    private Tombstones tombstones;
+    private BooleanSupplier lacksMemory = () -> false;
 
     /** The revision just before the last restore, or 0. Cells count their revisions from here. */
     private long base;
@@ -44,27 +52,47 @@ public final class KeySpace {
     /** What readers see while a large revision is being written. */
     private @Nullable KeySpace beforeChanges;
 
-    public KeySpace() {
-        this(new KeyTable(), new LeaseTable(0, 0), new History(0, 0), 0, 0);
+    public KeySpace(History empty) {
+        this(new KeyTable(), new LeaseTable(0, 0), empty, 0, 0);
     }
 
     public KeySpace(KeyTable table, LeaseTable leases, History history, long base, long revision) {
         this.table = table;
         this.leases = leases;
         this.history = history;
+        tombstones = history.tombstones();
         this.base = base;
         this.revision = revision;
     }
 
-    /** Returns an independent copy in O(1). */
-    public KeySpace fork() {
-        return copy(table.fork(), history.fork());
-    }
-
-    private KeySpace copy(KeyTable tableCopy, History historyCopy) {
-        KeySpace copy = new KeySpace(tableCopy, leases.fork(), historyCopy, base, revision);
+    /** Returns a read-only copy in O(1), which shares the history. Close it with {@link #unpin}. */
+    public KeySpace pin() {
+        KeySpace copy = new KeySpace(table.pin(), leases.fork(), history, base, revision);
+        copy.tombstones = tombstones.pin();
         copy.advance(index, nowMs);
         return copy;
+    }
+
+    public void unpin() {
+        table.tree().unpin();
+        tombstones.tree().unpin();
+    }
+
+    /** Returns how much memory this pinned copy holds that the original has let go. */
+    public long retainedBytes(KeySpace original) {
+        return table.tree().retainedBytes()
+                + tombstones.tree().retainedBytes()
+                + leases.retainedBytes(original.leases);
+    }
+
+    /** Returns the memory that only the readers of the state before a large revision need. */
+    public long hiddenBytes() {
+        return beforeChanges == null ? 0 : beforeChanges.retainedBytes(this);
+    }
+
+    /** Sets when writers have to wait for memory. */
+    public void pauseWhile(BooleanSupplier condition) {
+        lacksMemory = condition;
     }
 
     public KeyTable table() {
@@ -97,7 +125,7 @@ public final class KeySpace {
 
     /** Returns whether the store keeps leases and a history, as it does from feature level 2 on. */
     public boolean keepsHistory() {
-        return history.limit() > 0;
+        return history.isStarted();
     }
 
     /** Returns the revision from which every replica has every change. */
@@ -106,13 +134,23 @@ public final class KeySpace {
     }
 
     /** Returns the revision from which this replica has every change. */
-    long oldestReadable() {
+    public long oldestReadable() {
         return keepsHistory() ? history.oldestReadable() : revision + 1;
+    }
+
+    /** Returns the oldest revision at which this replica can show the keys. */
+    public long oldestViewable() {
+        return Math.min(revision, Math.max(oldestReadable() - 1, tombstones.since()));
     }
 
     /** Returns the sum of the hashes of the keys, the leases and the history. */
     public long digest() {
         return table.digest() + (keepsHistory() ? leases.digest() + history.digest() : 0);
+    }
+
+    /** Returns the leases, until the next write. */
+    public LeaseView leaseView() {
+        return new LeaseView(leases, nowMs, this);
     }
 
     /** Returns a new lease id. The id is the same on every replica. */
@@ -121,14 +159,24 @@ public final class KeySpace {
     }
 
     public @Nullable Item get(byte[] key) {
-        return at(0).get(key);
+        PackedCell cell = at(0).tree().find(key);
+        return cell == null ? null : cell.unpack().item(key, base);
     }
 
-    /** Returns the keys at a revision that the history covers, or at the newest if it is 0. */
+    /**
+     * Returns the keys at a revision from {@link #oldestViewable} on, or at the newest if it is 0.
+     */
     public KeysAt at(long wanted) {
+        if (history.isClosed()) {
+            throw new IllegalStateException("the store was discarded at revision " + revision);
+        }
         return wanted == 0 || wanted == revision
                 ? new KeysAt(revision, table.tree(), base, null)
-                : new KeysAt(wanted, table.tree(), base, history);
+                : new KeysAt(
+                        wanted,
+                        table.tree(),
+                        base,
+                        new KeysAt.Past(tombstones.tree(), new OldValues(history, wanted, base)));
     }
 
     /** Returns why a read at a revision fails if the history starts at {@code oldest}, or null. */
@@ -153,14 +201,18 @@ public final class KeySpace {
     public void startHistory(long term) {
         revision++;
         leases = new LeaseTable(term, 0);
-        history = history.successor(revision == 1 ? 0 : revision);
-        history.setLimit(History.INITIAL_LIMIT);
+        history.start(MvccCommand.SMALL_HISTORY_BYTES, revision == 1 ? 0 : revision, revision);
     }
 
     /** Skips revisions, empties the history and renews all leases, for use in a new cluster. */
     public void restart(long skipped) {
         revision += skipped;
-        history = history.successor(revision);
+        if (keepsHistory()) {
+            history.start(
+                    history.hasLedger() ? history.limit() : MvccCommand.SMALL_HISTORY_BYTES,
+                    revision,
+                    revision);
+        }
         leases.renewAll();
     }
 
@@ -169,15 +221,17 @@ public final class KeySpace {
         table.tree().discard(table.bytes());
         table = restored;
         base = revision++;
-        history = history.successor(revision + 1);
+        history.clear(revision + 1, revision);
     }
 
-    /** Lets go of all data. What the open views hold is charged to them. */
-    public void discard() {
+    /** Lets go of all data, which is charged to the open views. See {@link History#close}. */
+    public void discard(Runnable then) {
+        revision = visible().revision;
+        showChanges();
         table.tree().discard(table.bytes());
         table = new KeyTable();
-        leases = new LeaseTable(0, 0);
-        history = history.successor(history.oldest());
+        leases = leases.emptied();
+        history.close(then);
     }
 
     /** Writes a key. {@code lease} is the id of an existing lease, or 0. */
@@ -213,7 +267,7 @@ public final class KeySpace {
         long newLease = after == null ? 0 : after.lease();
         if (oldLease != newLease) {
             leases.move(key, oldLease, newLease);
-            if (oldLease != 0) {
+            if (oldLease != 0 && (shrunk.isEmpty() || shrunk.getLast() != oldLease)) {
                 shrunk.add(oldLease);
             }
         }
@@ -228,12 +282,18 @@ public final class KeySpace {
 
     /** Hides the coming revision from readers until it ends, so that its writer can pause. */
     public void hideChanges() {
-        beforeChanges = copy(table.pin(), history.pin());
+        beforeChanges = pin();
     }
 
     /** Returns whether a writer must pause. It never does where readers would see half a write. */
     public boolean mustPause(Quota quota) {
-        return quota.isUsedUp() && (!changing || beforeChanges != null);
+        if (changing && beforeChanges == null) {
+            return false;
+        }
+        if (history.isCongested() || lacksMemory.getAsBoolean()) {
+            quota.suspend();
+        }
+        return quota.isUsedUp();
     }
 
     /**
@@ -249,12 +309,15 @@ public final class KeySpace {
             leases.removeIfUnused(shrunk.remove());
         }
         changing = false;
-        history.trim();
+        history.endRevision();
+        showChanges();
+        return true;
+    }
+
+    private void showChanges() {
         if (beforeChanges != null) {
-            beforeChanges.table.tree().unpin();
-            beforeChanges.history.unpin();
+            beforeChanges.unpin();
             beforeChanges = null;
         }
-        return true;
     }
 }

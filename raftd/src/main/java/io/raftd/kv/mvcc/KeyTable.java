@@ -31,13 +31,8 @@ public final class KeyTable {
         lockKeys = original.lockKeys;
     }
 
-    /** See {@link KeyTree#fork}. */
-    public KeyTable fork() {
-        return new KeyTable(this, tree.fork());
-    }
-
     /** See {@link KeyTree#pin}. */
-    KeyTable pin() {
+    public KeyTable pin() {
         return new KeyTable(this, tree.pin());
     }
 

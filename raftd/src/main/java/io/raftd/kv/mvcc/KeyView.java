@@ -1,37 +1,30 @@
 package io.raftd.kv.mvcc;
 
 import io.raftd.keys.KeyRange;
-import io.raftd.kv.command.Item;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of the store at one revision. Later writes do not change a view, and it does not depend
- * on what the store's history keeps. Opening a view costs O(1). While it is open, writes copy the
- * pages that they change, so close it as soon as possible. Its cursors end with it.
+ * The keys of the store at one revision. Later writes do not change a view, and the history keeps
+ * what it needs as long as the disk allows. Opening a view costs O(1). While it is open, writes
+ * copy the pages that they change, so close it as soon as possible. Its cursors end with it.
  */
 public final class KeyView implements AutoCloseable {
     private final KeysAt keys;
-    private final Supplier<History> currentHistory;
+    private final Runnable releaseHistory;
     private boolean closed;
 
-    /** Pins the tree and the history of {@code live}. */
-    KeyView(KeysAt live, Supplier<History> currentHistory) {
-        History history = live.history();
+    /** Pins the trees of {@code live}. */
+    KeyView(KeysAt live) {
+        KeysAt.Past past = live.past();
         keys = new KeysAt(
                 live.revision(),
                 live.tree().pin(),
                 live.base(),
-                history == null ? null : history.pin());
-        this.currentHistory = currentHistory;
+                past == null ? null : new KeysAt.Past(past.tombstones().pin(), past.values()));
+        releaseHistory = past == null ? () -> {} : past.values().hold();
     }
 
     public long revision() {
         return keys.revision();
-    }
-
-    public @Nullable Item get(byte[] key) {
-        return open().get(key);
     }
 
     public KeyCursor cursor(KeyRange range) {
@@ -42,6 +35,11 @@ public final class KeyView implements AutoCloseable {
         return open().count(range);
     }
 
+    /** See {@link KeysAt#isLost}. */
+    public boolean isLost() {
+        return keys.isLost();
+    }
+
     private KeysAt open() {
         if (closed) {
             throw new IllegalStateException("the view at revision " + revision() + " is closed");
@@ -50,21 +48,15 @@ public final class KeyView implements AutoCloseable {
     }
 
     /**
-     * Estimates the memory that some views keep alive together, although the store has let it go.
-     * They must be all open views, because a page that several hold is charged to only one.
+     * Estimates the memory that this view keeps alive, although the store has let it go. A page
+     * that several views hold is charged to only one, so the estimates add up.
      */
-    public static long retainedBytes(Iterable<KeyView> views) {
-        long pages = 0;
-        long changes = 0;
-        for (KeyView view : views) {
-            History history = view.keys.history();
-            pages += view.keys.tree().retainedBytes();
-            if (history != null) {
-                pages += history.tombstones().retainedBytes();
-                changes = Math.max(changes, history.retainedBytes(view.currentHistory.get()));
-            }
-        }
-        return pages + changes;
+    public long retainedBytes() {
+        KeysAt.Past past = keys.past();
+        return keys.tree().retainedBytes()
+                + (past == null
+                        ? 0
+                        : past.tombstones().retainedBytes() + past.values().heapBytes());
     }
 
     @Override
@@ -72,8 +64,9 @@ public final class KeyView implements AutoCloseable {
         if (!closed) {
             closed = true;
             keys.tree().unpin();
-            if (keys.history() != null) {
-                keys.history().unpin();
+            releaseHistory.run();
+            if (keys.past() != null) {
+                keys.past().tombstones().unpin();
             }
         }
     }

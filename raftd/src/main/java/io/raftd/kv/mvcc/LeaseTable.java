@@ -43,6 +43,9 @@ public final class LeaseTable {
     private long linkBytes;
     private long ownerBytes;
 
+    /** The size of all leases and links that were ever removed. */
+    private long releasedBytes;
+
     /** The number of leases that have expired. This count is not part of the replicated state. */
     private long expired;
 
@@ -78,7 +81,20 @@ public final class LeaseTable {
         fork.linkBytes = linkBytes;
         fork.ownerBytes = ownerBytes;
         fork.expired = expired;
+        fork.releasedBytes = releasedBytes;
         return fork;
+    }
+
+    /** Estimates how much memory this fork holds that the current table has let go. */
+    long retainedBytes(LeaseTable current) {
+        return Math.min(bytes(), current.releasedBytes - releasedBytes);
+    }
+
+    /** Returns an empty table, for which all that forks of this one hold counts as retained. */
+    LeaseTable emptied() {
+        LeaseTable empty = new LeaseTable(term, clockMs);
+        empty.releasedBytes = releasedBytes + bytes();
+        return empty;
     }
 
     public long term() {
@@ -200,6 +216,7 @@ public final class LeaseTable {
             byDeadline.remove(join(lease.deadlineMs, encode(id)));
             digest -= lease.hash();
             ownerBytes -= lease.owner.length;
+            releasedBytes += LEASE_BYTES + lease.owner.length;
         }
     }
 
@@ -208,6 +225,7 @@ public final class LeaseTable {
         if (from != 0) {
             keys.remove(join(from, key));
             linkBytes -= LINK_BYTES + key.length;
+            releasedBytes += LINK_BYTES + key.length;
         }
         if (to != 0) {
             keys.put(join(to, key), true);

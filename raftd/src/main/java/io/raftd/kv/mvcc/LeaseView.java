@@ -12,11 +12,18 @@ import org.jspecify.annotations.Nullable;
 public final class LeaseView {
     private final LeaseTable leases;
     private final long appliedMs;
+    private final KeySpace live;
 
     /** {@code appliedMs} is the cluster time of the last applied entry. */
-    LeaseView(LeaseTable leases, long appliedMs) {
+    LeaseView(LeaseTable leases, long appliedMs, KeySpace live) {
+        this.live = live;
         this.leases = leases;
         this.appliedMs = appliedMs;
+    }
+
+    /** Estimates the memory that this view keeps alive, although the store has let it go. */
+    public long retainedBytes() {
+        return leases.retainedBytes(live.leases());
     }
 
     public @Nullable LeaseInfo get(long id, long clusterTimeMs) {

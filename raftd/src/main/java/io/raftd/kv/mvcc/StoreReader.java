@@ -1,8 +1,9 @@
 package io.raftd.kv.mvcc;
 
 import io.raftd.kv.command.Declined;
+import io.raftd.kv.history.ChangeCursor;
 import io.raftd.node.port.StateMachine;
-import java.util.function.Supplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,11 +16,13 @@ public final class StoreReader implements StateMachine.Answer {
     public static final StateMachine.Query QUERY = new StateMachine.Query() {};
 
     private final KeySpace keys;
-    private final Supplier<History> currentHistory;
+    private final KeySpace live;
+    private final LongSupplier viewBytes;
 
-    public StoreReader(KeySpace live) {
+    public StoreReader(KeySpace live, LongSupplier viewBytes) {
         keys = live.visible();
-        currentHistory = live::history;
+        this.live = live;
+        this.viewBytes = viewBytes;
     }
 
     public long revision() {
@@ -36,52 +39,75 @@ public final class StoreReader implements StateMachine.Answer {
         return keys.oldestReadable();
     }
 
+    /** Returns the oldest revision that {@link #keys} can show. */
+    public long oldestViewable() {
+        return keys.oldestViewable();
+    }
+
+    /**
+     * Returns whether the store has made room for a snapshot that is being loaded, and has no data.
+     */
+    public boolean isDiscarded() {
+        return keys.history().isClosed();
+    }
+
+    /** Returns how much memory the open views may keep alive. */
+    public long viewBytes() {
+        return viewBytes.getAsLong();
+    }
+
     public boolean keepsHistory() {
         return keys.keepsHistory();
     }
 
     /** Returns why a client cannot read at a revision, or null if it can. 0 is the newest. */
     public @Nullable Declined check(long revision) {
-        return keys.check(revision, oldestRevision());
+        return keys.check(revision, Math.max(oldestRevision(), oldestViewable()));
     }
 
     /**
      * Opens a view of the keys.
      *
-     * @param revision 0 for the newest revision, or from one before {@link #oldestRetained} on
+     * @param revision 0 for the newest revision, or from {@link #oldestViewable} on
      */
     public KeyView keys(long revision) {
-        if (revision != 0 && (revision < oldestRetained() - 1 || revision > revision())) {
+        if (revision != 0 && (revision < oldestViewable() || revision > revision())) {
             throw new IllegalArgumentException("revision " + revision + " is not within "
-                    + (oldestRetained() - 1) + " to " + revision());
+                    + oldestViewable() + " to " + revision());
         }
-        return new KeyView(keys.at(revision), currentHistory);
+        return new KeyView(keys.at(revision));
     }
 
-    public HistoryView history() {
-        return new HistoryView(keys);
+    /**
+     * Returns a cursor over the changes from a revision on. A revision and an index within it name
+     * the same change on every node.
+     *
+     * @param from at least {@link #oldestRetained}
+     * @param skip how many changes of that revision to leave out
+     */
+    public ChangeCursor changes(long from, long skip) {
+        if (from < oldestRetained()) {
+            throw new IllegalArgumentException(
+                    "revision " + from + " is older than the oldest, " + oldestRetained());
+        }
+        return new ChangeCursor(keys.history(), keys.base(), from, skip, revision());
     }
 
     /**
      * Keeps the changes from a revision on in this node's history, even if the replicated history
-     * drops them. Long.MAX_VALUE keeps none. The caller must bound {@link #overflowBytes}. A
-     * restore or an installed snapshot drops them all the same, and resets the setting.
+     * drops them. Long.MAX_VALUE keeps none. A restore, an installed snapshot or lack of disk space
+     * drops them all the same.
      */
     public void retainFrom(long revision) {
-        currentHistory.get().retainFrom(revision);
-    }
-
-    /** Returns the size of the changes that this node keeps beyond the replicated history. */
-    public long overflowBytes() {
-        return keys.history().overflowBytes();
+        keys.history().retainFrom(revision);
     }
 
     /** Like {@link #leases}, but cheaper, and valid only until the next write. */
     public LeaseView currentLeases() {
-        return new LeaseView(keys.leases(), keys.nowMs());
+        return keys.leaseView();
     }
 
     public LeaseView leases() {
-        return new LeaseView(keys.leases().fork(), keys.nowMs());
+        return new LeaseView(keys.leases().fork(), keys.nowMs(), live);
     }
 }

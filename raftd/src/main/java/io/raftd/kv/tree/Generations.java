@@ -8,17 +8,15 @@ import java.util.List;
  * the generation in which it was made. Making a copy of the structure ends the generation, and all
  * parts made until then are shared.
  *
- * <p>There are two kinds of copy. A <i>fork</i> shares its parts for good; it can be written to, or
- * handed to another thread. A <i>pin</i> is read-only and stays on this thread. Once it is closed,
- * the parts that were not written meanwhile can change in place again, so a short read causes no
- * copying.
+ * <p>A copy is a read-only <i>pin</i>. Any thread may read it, but only this one closes it. From
+ * then on, the parts that were not written meanwhile can change in place again, so a short read
+ * causes no copying.
  */
 public final class Generations {
     /** The open pins, oldest generation first. */
     private final List<Pin> pins = new ArrayList<>();
 
     private long current = 1;
-    private long lastForked;
 
     /** Keeps the parts of one generation, and of all earlier ones, from changing. */
     public final class Pin {
@@ -63,23 +61,13 @@ public final class Generations {
     }
 
     public boolean isShared(long generation) {
-        return generation <= lastForked
-                || !pins.isEmpty() && generation <= pins.get(pins.size() - 1).generation;
+        return !pins.isEmpty() && generation <= pins.get(pins.size() - 1).generation;
     }
 
     public Pin pin() {
         Pin pin = new Pin(current++);
         pins.add(pin);
         return pin;
-    }
-
-    /** Shares all existing parts for good, and returns the generations of the fork. */
-    public Generations fork() {
-        lastForked = current++;
-        Generations fork = new Generations();
-        fork.lastForked = lastForked;
-        fork.current = current;
-        return fork;
     }
 
     /** Charges a part that has left the structure to the pins that still hold it. */

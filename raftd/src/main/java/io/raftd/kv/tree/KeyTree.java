@@ -37,11 +37,6 @@ public final class KeyTree {
         this.root = root;
     }
 
-    /** Returns an independent copy, which another thread may use. */
-    public KeyTree fork() {
-        return new KeyTree(generations.fork(), null, root);
-    }
-
     /** Returns a read-only copy, which must be closed with {@link #unpin}. */
     public KeyTree pin() {
         return new KeyTree(generations, pin == null ? generations.pin() : pin.duplicate(), root);

@@ -7,9 +7,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link Cell} as it lies in a page of the tree or in a chunk of the history: six numbers, the
- * length of the value, and the value. A large value stays in an array of its own, which the tree,
- * the history and readers share. An instance is valid until its page or chunk changes.
+ * A {@link Cell} as it lies in a page of the tree: six numbers, the length of the value, and the
+ * value. A large value stays in an array of its own, which the tree, the history and readers share.
+ * An instance is valid until its page changes.
  *
  * @param largeValue the value if it is large, otherwise null
  */
@@ -30,17 +30,17 @@ public record PackedCell(byte[] bytes, int at, byte @Nullable [] largeValue) {
     private static final VarHandle INT =
             MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());
 
-    public static boolean isLarge(Cell cell) {
+    static boolean isLarge(Cell cell) {
         return cell.value().length > MAX_INLINE_BYTES;
     }
 
     /** Returns how many bytes {@link #write} writes. */
-    public static int length(Cell cell) {
+    static int length(Cell cell) {
         return VALUE + (isLarge(cell) ? 0 : cell.value().length);
     }
 
     /** Packs a cell. If its value is large, the caller must keep the value. */
-    public static void write(Cell cell, byte[] to, int at) {
+    static void write(Cell cell, byte[] to, int at) {
         LONG.set(to, at + CREATE_REVISION, cell.createRevision());
         LONG.set(to, at + MOD_REVISION, cell.modRevision());
         LONG.set(to, at + VERSION, cell.version());
@@ -51,6 +51,13 @@ public record PackedCell(byte[] bytes, int at, byte @Nullable [] largeValue) {
         if (!isLarge(cell)) {
             System.arraycopy(cell.value(), 0, to, at + VALUE, cell.value().length);
         }
+    }
+
+    /** Packs a cell that lies in no page. */
+    public static PackedCell of(Cell cell) {
+        byte[] bytes = new byte[length(cell)];
+        write(cell, bytes, 0);
+        return new PackedCell(bytes, 0, isLarge(cell) ? cell.value() : null);
     }
 
     public long createRevision() {

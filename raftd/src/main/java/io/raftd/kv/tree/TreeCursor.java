@@ -26,8 +26,18 @@ public final class TreeCursor {
         settle();
     }
 
+    /** Creates a cursor that goes on from the same key, on its own. */
+    public TreeCursor(TreeCursor other) {
+        root = other.root;
+        limit = other.limit;
+        createdAfter = other.createdAfter;
+        leaf = other.leaf;
+        index = other.index;
+        nextPage = other.nextPage;
+    }
+
     /** Returns the smallest key behind the range, or null if the range has no upper limit. */
-    public static byte @Nullable [] limit(KeyRange range) {
+    static byte @Nullable [] limit(KeyRange range) {
         if (range.isSingle()) {
             return Arrays.copyOf(range.key(), range.key().length + 1);
         }

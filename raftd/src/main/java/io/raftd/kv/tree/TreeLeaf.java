@@ -16,18 +16,23 @@ import org.jspecify.annotations.Nullable;
 final class TreeLeaf extends TreeNode {
     private static final int PAGE_BYTES = 8192;
     private static final int KEY = 2;
-    private static final long OFFSET = 0xffff;
+    private static final long OFFSET = 0x3ffff;
+
+    /** A page has room for this many of its longest key, since its separator may be as long. */
+    private static final int LEAST_KEYS = 32;
 
     private byte[] bytes = {};
 
     /**
-     * For each record, its head (48 bits) and its offset (16 bits). One more slot holds the offset
+     * For each record, its head (46 bits) and its offset (18 bits). One more slot holds the offset
      * at which the last record ends.
      */
     private long[] slots = {0};
 
     /** The length of a prefix that all keys in this page share. */
     private int shared;
+
+    private int longestKey;
 
     /** The large value of each record that has one. The array exists once it is needed. */
     private @Nullable LargeValue @Nullable [] large;
@@ -90,7 +95,9 @@ final class TreeLeaf extends TreeNode {
     private void index() {
         byte[] first = key(0);
         shared = count() == 1 ? first.length : Arrays.mismatch(first, key(count() - 1));
+        longestKey = 0;
         for (int i = 0; i < count(); i++) {
+            longestKey = Math.max(longestKey, keyLength(i));
             slots[i] = head(key(i)) | offset(i);
         }
     }
@@ -133,6 +140,7 @@ final class TreeLeaf extends TreeNode {
         if (large != null) {
             System.arraycopy(large, i, large, i + 1, count() - i);
         }
+        longestKey = Math.max(longestKey, key.length);
         size++;
         slots[i] = head(key) | offset(i);
         write(i, key, cell, currentGeneration);
@@ -189,15 +197,20 @@ final class TreeLeaf extends TreeNode {
         releaseBytes();
     }
 
+    /** Returns how many bytes may be unused. The size that a key is charged covers most of them. */
+    private int slack() {
+        return used() / 32 + 48 * count();
+    }
+
     private void reserveBytes(int needed) {
         if (needed > bytes.length) {
-            bytes = Arrays.copyOf(bytes, needed + needed / 4);
+            bytes = Arrays.copyOf(bytes, needed + slack() * 3 / 4);
         }
     }
 
     private void releaseBytes() {
-        if (bytes.length > used() + used() / 2) {
-            bytes = Arrays.copyOf(bytes, used() + used() / 8);
+        if (bytes.length > used() + slack()) {
+            bytes = Arrays.copyOf(bytes, used() + slack() / 4);
         }
     }
 
@@ -210,7 +223,7 @@ final class TreeLeaf extends TreeNode {
 
     @Override
     int fill() {
-        return used() * 100 / PAGE_BYTES;
+        return used() * 100 / Math.max(PAGE_BYTES, LEAST_KEYS * longestKey);
     }
 
     @Override
@@ -225,6 +238,7 @@ final class TreeLeaf extends TreeNode {
         copy.slots = slots.clone();
         copy.large = large == null ? null : large.clone();
         copy.shared = shared;
+        copy.longestKey = longestKey;
         copy.size = size;
         copy.newestCreation = newestCreation;
         return copy;

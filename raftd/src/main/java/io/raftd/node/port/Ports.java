@@ -1,7 +1,6 @@
 package io.raftd.node.port;
 
 import io.raftd.raft.model.Event;
-
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -15,6 +14,8 @@ import java.util.function.Supplier;
  * @param disk the executor for calls to {@code storage}. It runs them one at a time, in order and
  *     outside the event loop.
  * @param background a similar executor for calls to {@code snapshots}, which may be slow
+ * @param historyWrites a similar executor for writes to the {@link HistoryFiles}
+ * @param historyReads a similar executor for reads from them
  * @param completions delivers an input from any thread to the event loop. No input is ever
  *     rejected.
  * @param ids supplies the random id of a new cluster
@@ -27,6 +28,17 @@ public record Ports(
         StateMachine machine,
         Executor disk,
         Executor background,
+        Executor historyWrites,
+        Executor historyReads,
         Consumer<Input> completions,
         Supplier<UUID> ids,
-        Consumer<Event> events) {}
+        Consumer<Event> events) {
+    /** Returns a worker on one of the executors, whose outcomes reach the node as inputs. */
+    public Worker worker(Executor thread) {
+        return new Worker(thread, effect -> completions.accept(new Input.Completed(effect)));
+    }
+    /** Moves the work on the files of a state machine off the event loop. */
+    public void attach(StateMachine state) {
+        state.runOn(worker(historyWrites), worker(historyReads));
+    }
+}

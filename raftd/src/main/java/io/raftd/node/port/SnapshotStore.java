@@ -4,7 +4,6 @@ import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import java.io.IOException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the snapshots of one node.
@@ -48,15 +47,33 @@ public interface SnapshotStore {
     long stage(Snapshot snapshot, long offset, byte[] bytes) throws IOException;
 
     /**
-     * Verifies a completely received snapshot, stores it durably under its final name, and returns
-     * its state. If verification fails, discards the bytes and returns null. The transfer then
-     * restarts.
-     *
-     * @param reader the state machine that parses the snapshot. It can be any instance of the class
-     *     that wrote the snapshot.
+     * Reads the history of changes that belongs to a snapshot, newest first: up to {@code maxBytes}
+     * that end {@code back} bytes before its end. The result is empty where the history starts.
      */
-    @Nullable
-    StateMachine install(Snapshot snapshot, StateMachine reader) throws IOException;
+    byte[] readHistory(Snapshot snapshot, long back, int maxBytes) throws IOException;
+
+    /**
+     * Stores what {@link #readHistory} has returned on another node. The parts arrive in order, and
+     * {@code back} 0 starts anew. Returns false if the disk has no room for this part.
+     */
+    boolean stageHistory(Snapshot snapshot, long back, byte[] bytes) throws IOException;
+
+    /**
+     * Verifies a completely received snapshot, and stores it durably under its final name, with the
+     * history that has arrived. If verification fails, discards the bytes and returns false. The
+     * transfer then restarts.
+     *
+     * @param reader any state machine of the class that wrote the snapshot
+     * @throws StateTooLarge if {@link #load} would
+     */
+    boolean install(Snapshot snapshot, StateMachine reader) throws IOException;
+
+    /**
+     * Returns the state of a stored snapshot.
+     *
+     * @throws StorageFailure if the snapshot cannot be read
+     */
+    StateMachine load(Snapshot snapshot, StateMachine reader);
 
     /** Deletes old snapshots. The newest snapshot and the snapshots in {@code keep} remain. */
     void retain(List<Snapshot> keep) throws IOException;

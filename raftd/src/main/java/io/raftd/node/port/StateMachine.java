@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated state machine, to which a node applies committed entries. The machine is
- * deterministic, single-threaded and held in memory. An exception from {@link #apply} stops the
- * node.
+ * deterministic, single-threaded and held in memory, except for its history of changes. An
+ * exception from {@link #apply} stops the node.
  */
 public interface StateMachine {
     /** The result of a command. It is opaque to the node, which only passes it to the proposer. */
@@ -30,8 +30,9 @@ public interface StateMachine {
 
     /**
      * Applies the next committed entry as far as the quota goes. Returns null if the entry is not
-     * finished; the caller then passes the same entry again. Meanwhile, queries see no half-done
-     * write, and {@link #digest} and {@link #view} must not be called.
+     * finished; the caller then passes the same entry again, after the next input if the quota
+     * {@link Quota#isWaiting}. Meanwhile, queries see no half-done write, and {@link #digest} and
+     * {@link #view} must not be called.
      */
     default @Nullable Result apply(Entry entry, Quota quota) {
         return apply(entry);
@@ -39,8 +40,21 @@ public interface StateMachine {
 
     Answer query(Query query);
 
-    /** Tells this machine that a snapshot has replaced it. It is not used again. */
-    default void discard() {}
+    /**
+     * Gives the machine threads for its {@link HistoryFiles}. Until then, its methods may block.
+     */
+    default void runOn(Worker writes, Worker reads) {}
+
+    /** Lets the machine adapt its files to the free space. The node calls this every second. */
+    default void checkFiles() {}
+
+    /**
+     * Frees this machine's data, because a snapshot is going to replace it. {@code then} runs once
+     * {@link #read} may be called for that. The machine applies nothing more, and serves no reads.
+     */
+    default void discard(Runnable then) {
+        then.run();
+    }
 
     /**
      * Returns a hash of the whole state, including client sessions. Nodes that have applied the
@@ -54,6 +68,11 @@ public interface StateMachine {
      * estimate is cheap to get and depends only on the applied entries.
      */
     long heapBytes();
+
+    /** Returns {@link #heapBytes}, plus what a restore in progress is going to take beside it. */
+    default long reservedBytes() {
+        return heapBytes();
+    }
 
     /** Returns the part of {@link #heapBytes} that client sessions use. */
     default long sessionBytes() {
@@ -106,13 +125,27 @@ public interface StateMachine {
     interface View {
         /** Serializes the whole state. Equal states produce equal bytes. */
         void writeTo(OutputStream out) throws IOException;
+
+        /** Returns, on the event loop, whether {@link #writeTo} may begin. */
+        default boolean isReady() {
+            return true;
+        }
+
+        /** Frees the view, on the event loop. The machine may apply nothing more until then. */
+        default void close() {}
     }
 
     /**
      * Creates a new state machine from the bytes that a {@link View} wrote. Any thread may call
-     * this.
+     * this. The new machine takes over the files, so this one must be unused or discarded.
      *
      * @throws IOException if the stream does not hold exactly one valid state
+     * @throws StateTooLarge if the heap cannot hold the state
      */
     StateMachine read(InputStream in) throws IOException;
+
+    /** Fails as {@link #read} would, but keeps nothing. Any thread may call this at any time. */
+    default void check(InputStream in) throws IOException {
+        read(in);
+    }
 }

@@ -9,6 +9,18 @@ package io.raftd.raft.model;
  * @param digest the SHA-256 of the file, in hexadecimal
  */
 public record Snapshot(SnapshotPoint point, long bytes, String digest) {
+    /** The feature level from which the history of changes is not part of a snapshot's file. */
+    public static final int SEPARATE_HISTORY_LEVEL = 4;
+
+    /**
+     * Returns whether a transfer goes on past the end of the file, with the sender's history of
+     * changes. Either side may cut that short: the sender with an empty chunk, the receiver by
+     * installing.
+     */
+    public boolean isFollowedByHistory() {
+        return point.configuration().featureLevel() >= SEPARATE_HISTORY_LEVEL;
+    }
+
     public long index() {
         return point.index();
     }

@@ -4,8 +4,7 @@ import com.google.protobuf.ByteString;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Declined;
-import io.raftd.kv.mvcc.ChangeCursor;
-import io.raftd.kv.mvcc.HistoryView;
+import io.raftd.kv.history.ChangeCursor;
 import io.raftd.kv.mvcc.LocalStore;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.protocol.wire.ChangePage;
@@ -66,39 +65,40 @@ public final class HistoryPage extends PageAnswer {
         if (revision < now.oldestRevision()) {
             return compacted(now.oldestRevision());
         }
-        try (HistoryView history = now.history()) {
-            ChangeCursor cursor = history.cursor(revision, index);
-            while (cursor.advance() && cursor.revision() <= newest) {
-                revision = cursor.revision();
-                index = cursor.index();
-                if (index == 0 && (bytes() >= BYTES || examined >= EXAMINED)) {
-                    return page(complete, revision - 1, 0);
+        ChangeCursor cursor = now.changes(revision, index);
+        while (cursor.advance(quota) && cursor.revision() <= newest) {
+            revision = cursor.revision();
+            index = cursor.index();
+            if (index == 0 && (bytes() >= BYTES || examined >= EXAMINED)) {
+                return page(complete, revision - 1, 0);
+            }
+            if (quota.isUsedUp()) {
+                return null;
+            }
+            if (cursor.isIn(keys)) {
+                Change change = cursor.change();
+                long size = change.bytes(read.getPrevious());
+                if (bytes() + size > MAX_BYTES) {
+                    return endEarly();
                 }
-                if (quota.isUsedUp()) {
+                if (!admit(size, quota)) {
                     return null;
                 }
-                if (cursor.isIn(keys)) {
-                    Change change = cursor.change();
-                    long size = change.bytes(read.getPrevious());
-                    if (bytes() + size > MAX_BYTES) {
-                        return endEarly();
-                    }
-                    if (!admit(size, quota)) {
-                        return null;
-                    }
-                    begun = begun.concat(ResultEncoder.changes(List.of(change), read.getPrevious())
-                            .build()
-                            .toByteString());
-                }
-                examined++;
-                quota.spend(Quota.KEY / 4);
-                if (cursor.endsRevision()) {
-                    complete = complete.concat(begun);
-                    begun = ByteString.EMPTY;
-                }
+                begun = begun.concat(ResultEncoder.changes(List.of(change), read.getPrevious())
+                        .build()
+                        .toByteString());
+            }
+            examined++;
+            quota.spend(Quota.KEY / 4);
+            index++;
+            if (cursor.endsRevision()) {
+                complete = complete.concat(begun);
+                begun = ByteString.EMPTY;
+                revision++;
+                index = 0;
             }
         }
-        return page(complete, newest, 0);
+        return cursor.isInterrupted() ? null : page(complete, newest, 0);
     }
 
     /** Ends the page before a revision that does not fit, or within it if it is the first. */

@@ -35,16 +35,12 @@ final class LeasePage extends PageAnswer {
     private byte[] key;
 
     /** Lists only the keys in {@code visible}. */
-    LeasePage(
-            Context context,
-            LeaseOp.Read read,
-            KeyRange visible,
-            LeaseView leases,
-            long clusterTimeMs) {
+    LeasePage(Context context, LeaseOp.Read read, KeyRange visible, long clusterTimeMs) {
+
         super(context, TransactionResult.MAX_BYTES, 0);
         this.read = read;
         this.visible = visible;
-        this.leases = leases;
+        leases = reader.leases();
         this.clusterTimeMs = clusterTimeMs;
         revision = reader.revision();
         lease = read.getId() == 0

@@ -123,6 +123,10 @@ public record MvccRequests(StoreCalls calls, StoreServices services, Supplier<No
 
     /** Returns true if the caller may use the leases of its request, and else denies it. */
     private boolean permits(Arrival arrival, byte[] prefix, Predicate<LeaseAccess> check) {
+        if (prefix.length > 0 && services.store().reader().isDiscarded()) {
+            arrival.answer(ClientResponse.failed(ErrorCode.BUSY, "the node is loading a snapshot"));
+            return false;
+        }
         if (prefix.length == 0
                 || check.test(new LeaseAccess(services.store().reader().currentLeases(), prefix))) {
             return true;
@@ -203,7 +207,6 @@ public record MvccRequests(StoreCalls calls, StoreServices services, Supplier<No
                         context,
                         read,
                         KeyRange.prefix(prefix),
-                        services.store().reader().leases(),
                         node.get().machine().clusterTimeMs()));
     }
 

@@ -2,10 +2,10 @@ package io.raftd.server.store;
 
 import com.google.protobuf.ByteString;
 import io.raftd.kv.command.RestoreStep;
+import io.raftd.memory.MemoryPlan;
 import io.raftd.names.EventType;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.StateSize;
-import io.raftd.node.StateBudget;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Request;
@@ -63,7 +63,7 @@ public final class RestoreRequests {
         if (bytes <= room) {
             return null;
         }
-        long heapMiB = (StateBudget.heapFor(Math.max(bytes, (bytes + now.bytes()) / 2)) >> 20) + 1;
+        long heapMiB = (MemoryPlan.heapFor(Math.max(bytes, (bytes + now.bytes()) / 2)) >> 20) + 1;
         return "the restore needs " + Phrases.size(bytes) + " of memory, but only "
                 + Phrases.size(room) + " is free; next: restart all nodes with RAFTD_JAVA_OPTS=-Xmx"
                 + heapMiB + "m; raise --max-state too, if it is set";

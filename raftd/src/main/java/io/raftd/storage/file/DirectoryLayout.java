@@ -16,6 +16,9 @@ public final class DirectoryLayout {
     /** The directory of the snapshots. */
     public static final String SNAPSHOTS = "snapshots";
 
+    /** The directory of the history of changes. */
+    public static final String HISTORY = "history";
+
     private static final Pattern SEGMENT = Pattern.compile("(\\d{20})\\.log");
 
     /** A node creates this file when it first starts. */
@@ -29,6 +32,7 @@ public final class DirectoryLayout {
             "commit",
             LOG,
             SNAPSHOTS,
+            HISTORY,
             ArchivedFiles.DIRECTORY,
             "events",
             "native");

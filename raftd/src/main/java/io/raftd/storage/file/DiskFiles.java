@@ -59,7 +59,7 @@ public final class DiskFiles implements DataFiles {
 
     private final @Nullable DirectoryLock lock;
     private final LongConsumer fsynced;
-    private final AtomicLong bytesRead = new AtomicLong();
+    private AtomicLong bytesRead = new AtomicLong();
 
     /** The open files by name, least recently used first. */
     private final Map<String, OpenFile> open = new LinkedHashMap<>(16, 0.75f, true);
@@ -187,7 +187,7 @@ public final class DiskFiles implements DataFiles {
         return done;
     }
 
-    /** Returns the number of bytes that this instance has read. Any thread may call this. */
+    /** Returns the number of bytes that all threads have read. Any thread may call this. */
     public long bytesRead() {
         return bytesRead.get();
     }
@@ -313,7 +313,9 @@ public final class DiskFiles implements DataFiles {
     /** The returned instance does not report the duration of its fsyncs. */
     @Override
     public DataFiles forAnotherThread() {
-        return new DiskFiles(root, store, readOnly, true, null, nanos -> {});
+        DiskFiles other = new DiskFiles(root, store, readOnly, true, null, nanos -> {});
+        other.bytesRead = bytesRead;
+        return other;
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.file.DiskRoom;
 import io.raftd.storage.file.FailStopFiles;
+import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.storage.log.SegmentedLog;
 import io.raftd.storage.snapshot.SnapshotDirectory;
 import java.io.IOException;
@@ -85,8 +86,8 @@ public record RestoredCluster(
                 false,
                 false,
                 origin);
-        SnapshotDirectory snapshots =
-                new SnapshotDirectory(files, new IdentityFile(identity), new DiskRoom(0));
+        SnapshotDirectory snapshots = new SnapshotDirectory(
+                files, new IdentityFile(identity), new DiskRoom(0), new HistoryDirectory(files));
         snapshots.setCluster(cluster, null);
         Snapshot written = snapshots.write(point, state);
         SegmentedLog.createAfter(

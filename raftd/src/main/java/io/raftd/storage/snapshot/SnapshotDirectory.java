@@ -12,6 +12,7 @@ import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskRoom;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.file.FileInput;
+import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.text.Phrases;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,6 +59,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private final DataFiles files;
     private final FormatGuard format;
     private final DiskRoom room;
+    private final HistoryDirectory history;
     private volatile @Nullable UUID cluster;
     private volatile @Nullable Snapshot newest;
     private volatile boolean closed;
@@ -65,10 +67,12 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private final AtomicBoolean lackedRoom = new AtomicBoolean();
 
     /** Takes ownership of {@code files}, which {@link #close} closes. */
-    public SnapshotDirectory(DataFiles files, FormatGuard format, DiskRoom room) {
+    public SnapshotDirectory(
+            DataFiles files, FormatGuard format, DiskRoom room, HistoryDirectory history) {
         this.files = files;
         this.format = format;
         this.room = room;
+        this.history = history;
     }
 
     /**
@@ -276,15 +280,18 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
      * fsync. After a failure, another call finds no {@code .part} file to install.
      */
     @Override
-    public synchronized @Nullable StateMachine install(Snapshot snapshot, StateMachine reader)
-            throws IOException {
+    public synchronized boolean install(Snapshot snapshot, StateMachine reader) throws IOException {
         checkOpen();
         String part = part(snapshot);
         if (!isWhole(part, snapshot)) {
             files.delete(part);
-            return null;
+            return false;
         }
-        StateMachine machine = new SnapshotReader(input(part)).load(reader);
+        new SnapshotReader(input(part)).parse(state -> {
+            reader.check(state);
+            return reader;
+        });
+        history.markReceived(snapshot.index());
         String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
         String temporary = file + TEMP_SUFFIX;
         format.admit(new FailStopFiles(files), snapshot.point().configuration().featureLevel());
@@ -296,7 +303,26 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             throw e;
         }
         keep(snapshot);
-        return machine;
+        return true;
+    }
+
+    @Override
+    public synchronized StateMachine load(Snapshot snapshot, StateMachine reader) {
+        return new SnapshotScan(new FailStopFiles(files), cluster()).load(snapshot, reader);
+    }
+
+    @Override
+    public synchronized byte[] readHistory(Snapshot snapshot, long back, int maxBytes)
+            throws IOException {
+        checkOpen();
+        return history.send(snapshot.index(), back, maxBytes);
+    }
+
+    @Override
+    public synchronized boolean stageHistory(Snapshot snapshot, long back, byte[] bytes)
+            throws IOException {
+        checkOpen();
+        return history.receive(snapshot.index(), back, bytes);
     }
 
     /** Returns whether the received file matches {@code snapshot} and belongs to this cluster. */
@@ -346,6 +372,8 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         if (!gone.isEmpty()) {
             files.fsyncDirectory(DirectoryLayout.SNAPSHOTS);
         }
+        history.retainFrom(
+                some.stream().mapToLong(Snapshot::index).reduce(last.index(), Math::min));
     }
 
     private UUID cluster() {

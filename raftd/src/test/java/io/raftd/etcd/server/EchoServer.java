@@ -17,6 +17,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.raftd.budget.Pool;
+import io.raftd.budget.Pools;
 import io.raftd.etcd.client.GrpcClient;
 import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.RpcApi;
@@ -76,7 +77,14 @@ final class EchoServer implements RpcApi, AutoCloseable {
     private final Channel listener;
 
     EchoServer() {
-        rpc = new RpcServer(group.next(), this, Pool.ofBytes("requests", MEMORY));
+        rpc = new RpcServer(
+                group.next(),
+                this,
+                new Pools(
+                        Pool.ofCount("connections", 0),
+                        Pool.ofBytes("requests", () -> MEMORY),
+                        Pool.ofBytes("watches", () -> 0),
+                        () -> MEMORY));
         listener = new ServerBootstrap()
                 .group(group)
                 .channel(NioServerSocketChannel.class)

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class KeyTreeTest {
     private static final KeyRange ALL = KeyRange.prefix(new byte[0]);
 
-    private record Copy(KeyTree tree, NavigableMap<byte[], Cell> model, boolean pinned) {}
+    private record Copy(KeyTree tree, NavigableMap<byte[], Cell> model) {}
 
     /** Long keys leave room for few records in a page, so that the tree gets three levels deep. */
     private static byte[] key(int number) {
@@ -61,15 +61,12 @@ class KeyTreeTest {
                 model.remove(key);
             }
             if (step % 1000 == 0) {
-                boolean pinned = random.nextInt(8) > 0;
-                copies.add(
-                        new Copy(pinned ? tree.pin() : tree.fork(), new TreeMap<>(model), pinned));
+
+                copies.add(new Copy(tree.pin(), new TreeMap<>(model)));
                 while (copies.size() > random.nextInt(4)) {
                     Copy copy = copies.remove(random.nextInt(copies.size()));
                     compare(copy.tree, copy.model, ALL, Long.MIN_VALUE);
-                    if (copy.pinned) {
-                        copy.tree.unpin();
-                    }
+                    copy.tree.unpin();
                 }
                 KeyRange range = new KeyRange(key, key(random.nextInt(4000)));
                 compare(tree, model, range, step - random.nextInt(300));

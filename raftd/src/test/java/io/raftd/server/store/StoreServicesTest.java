@@ -6,11 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.DrivenStore;
 import io.raftd.kv.KeyValueStore;
+import io.raftd.kv.StoreHeap;
 import io.raftd.kv.command.MvccCommand;
+import io.raftd.kv.history.HistorySpace;
 import io.raftd.kv.mvcc.StoreReader;
+import io.raftd.memory.MemoryPlan;
+import io.raftd.storage.CrashableFiles;
+import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.watch.WatchPage;
 import io.raftd.watch.Watcher;
 import java.util.stream.IntStream;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -19,25 +25,29 @@ import org.junit.jupiter.api.Test;
  * while a node catches up.
  */
 class StoreServicesTest {
-    private static final int HEAP = 4 << 20;
+    private static final int DISK = 4 << 20;
     private static final String[] KEYS =
             IntStream.range(0, 100).mapToObj(n -> "key" + n).toArray(String[]::new);
 
-    private final DrivenStore store = new DrivenStore(new KeyValueStore());
-    private final StoreServices services =
-            new StoreServices(store.local(), input -> false, HEAP, () -> 0, () -> {});
+    private final CrashableFiles disk = new CrashableFiles();
+    private final DrivenStore store = new DrivenStore(new KeyValueStore(
+            new HistorySpace(new HistoryDirectory(disk, 4096), 64 << 10, Assertions::fail),
+            StoreHeap.UNLIMITED));
+    private final StoreServices services = new StoreServices(
+            store.local(), input -> false, () -> new MemoryPlan(64 << 20), () -> {});
     private final StoreReader reader = store.local().reader();
 
     @BeforeEach
     void limitHistory() {
-        store.apply(new MvccCommand.LimitHistory(HEAP / 64));
+        disk.limit(DISK);
+        store.apply(new MvccCommand.LimitHistory(DISK / 64));
     }
 
     private void write(int transactions) {
         for (int i = 0; i < transactions; i++) {
             services.runTurn(0);
             store.put(1, KEYS);
-            assertThat(reader.overflowBytes()).isLessThan(HEAP / 5);
+            assertThat(disk.used()).isLessThan(DISK / 4 + (32 << 10));
         }
     }
 
@@ -50,11 +60,11 @@ class StoreServicesTest {
         assertThat(reader.oldestRetained()).isLessThanOrEqualTo(revision);
         release.run();
         write(1);
-        assertThat(reader.overflowBytes()).isZero();
+        assertThat(reader.oldestRetained()).isEqualTo(reader.oldestRevision());
     }
 
     @Test
-    void callLosesItsRevisionWhenMemoryRunsOut() {
+    void callLosesItsRevisionWhenTheDiskRunsShort() {
         long revision = reader.revision() + 1;
         services.retainHistory();
         write(200);

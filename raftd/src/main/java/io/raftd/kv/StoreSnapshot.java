@@ -1,0 +1,65 @@
+package io.raftd.kv;
+
+import io.raftd.kv.apply.Restores;
+import io.raftd.kv.apply.StagedRestore;
+import io.raftd.kv.history.HistorySnapshot;
+import io.raftd.kv.mvcc.KeySpace;
+import io.raftd.node.port.StateMachine;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A store at one entry, which another thread writes in the {@link StateCodec} format. */
+final class StoreSnapshot implements StateMachine.View {
+    final KeySpace keys;
+    final HistorySnapshot history;
+    final Restores.@Nullable Restored restored;
+    final @Nullable StagedRestore staging;
+    final Sessions sessions;
+    final long digest;
+    private final KeySpace live;
+    private final Consumer<StoreSnapshot> closed;
+
+    StoreSnapshot(KeyValueStore store, Consumer<StoreSnapshot> closed) {
+        StagedRestore staged = store.restores().staging();
+        this.closed = closed;
+        live = store.keys();
+        keys = live.pin();
+        history = new HistorySnapshot(live.history());
+        restored = store.restores().last();
+        staging = staged == null ? null : staged.pin();
+        sessions = store.sessions().fork();
+        digest = store.digest();
+    }
+
+    /** Returns at most how much memory this holds that the store has let go. */
+    long retainedBytes() {
+        return keys.retainedBytes(live)
+                + sessions.bytes()
+                + (staging == null ? 0 : staging.table().tree().retainedBytes());
+    }
+
+    @Override
+    public boolean isReady() {
+        return history.isReady();
+    }
+
+    @Override
+    public void writeTo(OutputStream out) throws IOException {
+        StateCodec.write(this, out);
+        if (history.isStarted() && !history.isSelfContained()) {
+            history.mark(keys.index());
+        }
+    }
+
+    @Override
+    public void close() {
+        closed.accept(this);
+        keys.unpin();
+        history.close();
+        if (staging != null) {
+            staging.table().tree().unpin();
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.raftd.kv.history;
+
+import io.raftd.keys.KeyRange;
+import io.raftd.kv.command.Change;
+import io.raftd.kv.command.Item;
+import io.raftd.kv.tree.Cell;
+import io.raftd.work.Quota;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Walks the changes of the history in order. The cursor starts before its first change, and is
+ * valid until the next write.
+ */
+public final class ChangeCursor {
+    private final ChangeLog log;
+    private final long base;
+    private final long from;
+    private final long skip;
+    private final long through;
+    private int nextChunk;
+    private List<RecordedChange> changes = List.of();
+    private int next;
+    private boolean interrupted;
+
+    /**
+     * Starts behind the first {@code skip} changes of revision {@code from}.
+     *
+     * @param base the store's revision before the last restore
+     */
+    public ChangeCursor(History history, long base, long from, long skip, long through) {
+        log = history.log;
+        this.base = base;
+        this.from = from;
+        this.skip = skip;
+        this.through = through;
+        int later = Search.first(
+                log.chunks(),
+                chunk -> chunk.firstRevision > from
+                        || chunk.firstRevision == from && chunk.firstIndex > skip);
+        nextChunk = Math.max(later - 1, log.chunkOf(from));
+    }
+
+    /** Moves to the next change. Returns false at the end, or if it {@link #isInterrupted}. */
+    public boolean advance(Quota quota) {
+        while (next == changes.size()) {
+            if (nextChunk == log.chunks().size()
+                    || log.chunks().get(nextChunk).firstRevision > through) {
+                return false;
+            }
+            List<RecordedChange> loaded = log.changes(nextChunk, quota);
+            interrupted = loaded == null;
+            if (loaded == null) {
+                return false;
+            }
+            nextChunk++;
+            changes = loaded;
+            next = Search.first(
+                    changes,
+                    change -> change.revision() > from
+                            || change.revision() == from && change.index() >= skip);
+        }
+        return changes.get(next++).revision() <= through;
+    }
+
+    /**
+     * Returns whether the next change is only in the files. The quota then waits for it, and the
+     * reader goes on with a new cursor in its next slice.
+     */
+    public boolean isInterrupted() {
+        return interrupted;
+    }
+
+    private RecordedChange current() {
+        return changes.get(next - 1);
+    }
+
+    public long revision() {
+        return current().revision();
+    }
+
+    /** Returns how many changes of the same revision come before this one. */
+    public long index() {
+        return current().index();
+    }
+
+    /** Returns whether this is the last change of its revision. */
+    public boolean endsRevision() {
+        return next < changes.size()
+                ? changes.get(next).index() == 0
+                : nextChunk == log.chunks().size() || log.chunks().get(nextChunk).firstIndex == 0;
+    }
+
+    public byte[] key() {
+        return current().key();
+    }
+
+    public boolean isIn(KeyRange range) {
+        return range.contains(key());
+    }
+
+    public Change change() {
+        return new Change(
+                key(), revision(), item(current().after()), item(current().before()));
+    }
+
+    private @Nullable Item item(@Nullable Cell cell) {
+        return cell == null ? null : cell.item(key(), base);
+    }
+}

@@ -1,0 +1,214 @@
+package io.raftd.kv.history;
+
+import static java.util.Objects.requireNonNull;
+
+import io.raftd.work.Quota;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The changes that this node has, oldest first. The newest ones, and all that are not written yet,
+ * are in the heap. Nothing in it ever changes, so readers need no copy.
+ */
+final class ChangeLog {
+    final HistorySpace space;
+    final ChunkWriter writer;
+    final ReadQueue reads;
+    private final ChunkCache cache;
+    private final List<Chunk> chunks;
+
+    /** The last chunks, whose changes are in the heap. */
+    private final ArrayDeque<Chunk> recent = new ArrayDeque<>();
+
+    private long recentBytes;
+    private @Nullable Chunk open;
+    private long end;
+    private long missingThrough = -1;
+
+    /** Continues the given chunks, which are in the files and end at {@code end}. */
+    ChangeLog(HistorySpace space, List<Chunk> written, long end) {
+        this.space = space;
+        this.end = end;
+        chunks = new ArrayList<>(written);
+        writer = new ChunkWriter(space, end, this::evict);
+        reads = new ReadQueue(space.files(), this::unwritten, this::failed);
+        cache = new ChunkCache(reads, space.bufferBytes());
+    }
+
+    List<Chunk> chunks() {
+        return chunks;
+    }
+
+    long start() {
+        return chunks.isEmpty() ? end : chunks.get(0).start;
+    }
+
+    long end() {
+        return end;
+    }
+
+    /** Returns the last revision of which a change was dropped or cannot be read, or -1. */
+    long missingThrough() {
+        return missingThrough;
+    }
+
+    /** Returns the heap that this log takes beyond its buffers. */
+    long heapBytes() {
+        return (long) Chunk.BYTES * chunks.size() + Math.max(0, recentBytes - space.bufferBytes());
+    }
+
+    /** Appends a change, whose position must be {@link #end}. */
+    void add(RecordedChange change) {
+        if (open != null && open.isFull(space.chunkBytes(), change.index() == 0)) {
+            seal();
+        }
+        if (open == null) {
+            open = new Chunk();
+            open.changes = new ArrayList<>();
+            chunks.add(open);
+            recent.add(open);
+        }
+        requireNonNull(open.changes).add(change);
+        open.cover(change);
+        recentBytes += change.heapBytes();
+        end = open.end;
+    }
+
+    /** Has all changes so far written to the files. */
+    void seal() {
+        Chunk complete = open;
+        open = null;
+        if (complete != null) {
+            writer.write(complete);
+            evict();
+        }
+    }
+
+    private void evict() {
+        while (!recent.isEmpty()
+                && recent.element().end <= writer.written()
+                && (recentBytes > space.bufferBytes() || recent.element().end <= start())) {
+            recentBytes -= recent.element().heapBytes;
+            recent.remove().changes = null;
+        }
+    }
+
+    /** Returns a copy of the changes that the files may lack, for another thread. */
+    List<RecordedChange> unwritten() {
+        List<RecordedChange> changes = new ArrayList<>();
+        for (Chunk chunk : recent) {
+            if (chunk.end > writer.written()) {
+                changes.addAll(requireNonNull(chunk.changes));
+            }
+        }
+        return changes;
+    }
+
+    /** Returns the changes of a chunk. See {@link ChunkCache#get}. */
+    @Nullable
+    List<RecordedChange> changes(int chunk, Quota quota) {
+        List<RecordedChange> changes = chunks.get(chunk).changes;
+        return changes == null ? cache.get(chunks, chunk, quota) : changes;
+    }
+
+    /** Returns the index of the chunk that has a position, or else of the next one. */
+    int chunkAt(long position) {
+        return Search.first(chunks, chunk -> chunk.end > position);
+    }
+
+    /** Returns the index of the chunk in which a revision starts, or else of the next one. */
+    int chunkOf(long revision) {
+        return Search.first(chunks, chunk -> chunk.lastRevision >= revision);
+    }
+
+    /** Returns whether all changes from a position on are in the heap. */
+    boolean isRecent(long position) {
+        return !recent.isEmpty() && recent.element().start <= position;
+    }
+
+    /** Returns a change that {@link #isRecent}. */
+    RecordedChange recentAt(long position) throws UnreadableChange {
+        return ChangeReader.find(requireNonNull(chunks.get(chunkAt(position)).changes), position);
+    }
+
+    /** Returns where a revision starts, or where its chunk does if that is not in the heap. */
+    long positionOf(long revision) {
+        int i = chunkOf(revision);
+        return i == chunks.size()
+                ? end
+                : first(i, change -> change.revision() >= revision)
+                        .map(RecordedChange::position)
+                        .orElse(chunks.get(i).start);
+    }
+
+    /** Returns a time that the changes from a revision on reach back to, or else {@code nowMs}. */
+    long timeOf(long revision, long nowMs) {
+        int i = chunkOf(revision);
+        if (i == chunks.size()) {
+            return nowMs;
+        }
+        Chunk chunk = chunks.get(i);
+        return first(i, change -> change.revision() >= revision)
+                .map(RecordedChange::timeMs)
+                .orElse(chunk.firstRevision >= revision ? chunk.firstTimeMs : chunk.lastTimeMs);
+    }
+
+    /** Returns the first revision after a time, or a slightly older one. Long.MAX_VALUE is none. */
+    long revisionAfter(long timeMs) {
+        int i = Search.first(chunks, chunk -> chunk.lastTimeMs > timeMs);
+        return i == chunks.size()
+                ? Long.MAX_VALUE
+                : first(i, change -> change.timeMs() > timeMs)
+                        .map(RecordedChange::revision)
+                        .orElse(chunks.get(i).firstRevision);
+    }
+
+    private Optional<RecordedChange> first(int chunk, Predicate<RecordedChange> test) {
+        return Optional.ofNullable(chunks.get(chunk).changes)
+                .map(changes -> changes.get(Search.first(changes, test)));
+    }
+
+    /**
+     * Drops the first chunks, but not the one being filled. Returns how many deletions they had.
+     */
+    long drop(int count) {
+        List<Chunk> dropped =
+                chunks.subList(0, Math.min(count, chunks.size() - (open == null ? 0 : 1)));
+        long deletions = 0;
+        for (Chunk chunk : dropped) {
+            deletions += chunk.deletions;
+            missingThrough = Math.max(missingThrough, chunk.lastRevision);
+        }
+        if (!dropped.isEmpty()) {
+            dropped.clear();
+            writer.deleteBefore(start());
+            evict();
+        }
+        return deletions;
+    }
+
+    /** Gives up the revisions up to an unreadable change, unless that was dropped meanwhile. */
+    private void failed(IOException failure) {
+        long position = failure instanceof UnreadableChange change ? change.position : start();
+        if (position >= start()
+                && position < end
+                && chunks.get(chunkAt(position)).lastRevision > missingThrough) {
+            missingThrough = chunks.get(chunkAt(position)).lastRevision;
+            space.warnings().accept(History.shortened(failure, missingThrough + 1));
+        }
+    }
+
+    /** Lets go of all changes, and runs {@code then} when the files are no longer written. */
+    void close(Runnable then) {
+        chunks.clear();
+        recent.clear();
+        recentBytes = 0;
+        open = null;
+        writer.close(then);
+    }
+}

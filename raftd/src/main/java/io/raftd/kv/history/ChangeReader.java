@@ -1,0 +1,104 @@
+package io.raftd.kv.history;
+
+import io.raftd.files.FileProblem;
+import io.raftd.node.port.HistoryFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/** Reads and checks changes, on a thread that may block. */
+final class ChangeReader implements ChangeSource {
+    /** How much to read at once for changes that follow each other. */
+    static final int SEQUENTIAL = 128 << 10;
+
+    /** The same for changes that lie far apart. */
+    static final int SCATTERED = 1 << 10;
+
+    private final HistoryFiles.Input input;
+    private final List<RecordedChange> unwritten;
+    private final int windowBytes;
+    private ByteBuffer window = ByteBuffer.allocate(0);
+    private long windowStart;
+
+    /** {@code unwritten} are the newest changes, which the files may not have yet. */
+    ChangeReader(HistoryFiles.Input input, List<RecordedChange> unwritten, int windowBytes) {
+        this.input = input;
+        this.unwritten = unwritten;
+        this.windowBytes = windowBytes;
+    }
+
+    @Override
+    public RecordedChange at(long position) throws UnreadableChange {
+        return !unwritten.isEmpty() && position >= unwritten.get(0).position()
+                ? find(unwritten, position)
+                : decode(position, length(position, false), false);
+    }
+
+    static RecordedChange find(List<RecordedChange> changes, long position)
+            throws UnreadableChange {
+        int i = Search.first(changes, change -> change.position() >= position);
+        if (i == changes.size() || changes.get(i).position() != position) {
+            throw new UnreadableChange(position, "no change starts there");
+        }
+        return changes.get(i);
+    }
+
+    /** Returns the written change that ends at a position. */
+    RecordedChange before(long end) throws UnreadableChange {
+        int length = length(end - Integer.BYTES, true);
+        return decode(end - length, length, true);
+    }
+
+    private int length(long position, boolean backwards) throws UnreadableChange {
+        int length = bytes(position, Integer.BYTES, backwards).getInt();
+        if (length == 0) {
+            throw UnreadableChange.absent(position);
+        }
+        if (length < RecordedChange.MIN_BYTES || length > RecordedChange.MAX_BYTES) {
+            throw new UnreadableChange(position, "no change has a length of " + length);
+        }
+        return length;
+    }
+
+    private RecordedChange decode(long position, int length, boolean backwards)
+            throws UnreadableChange {
+        RecordedChange change =
+                RecordedChange.decode(position, bytes(position, length, backwards), length);
+        if (change == null) {
+            throw new UnreadableChange(position, "wrong checksum");
+        }
+        return change;
+    }
+
+    private ByteBuffer bytes(long position, int length, boolean backwards) throws UnreadableChange {
+        int size = Math.max(length, windowBytes);
+        if (backwards && !has(position, length)) {
+            fill(position + length - size, size);
+        }
+        if (!has(position, length)) {
+            fill(position, backwards ? length : size);
+        }
+        if (!has(position, length)) {
+            throw UnreadableChange.absent(position);
+        }
+        return window.position((int) (position - windowStart));
+    }
+
+    private boolean has(long position, int length) {
+        return position >= windowStart && position + length <= windowStart + window.limit();
+    }
+
+    private void fill(long position, int size) throws UnreadableChange {
+        windowStart = Math.max(0, position);
+        window = size > window.capacity()
+                ? ByteBuffer.allocate(size)
+                : window.clear().limit(size);
+        try {
+            input.read(windowStart, window);
+        } catch (IOException e) {
+            throw new UnreadableChange(position, FileProblem.reason(e));
+        } finally {
+            window.flip();
+        }
+    }
+}

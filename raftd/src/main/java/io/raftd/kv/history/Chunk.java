@@ -1,0 +1,66 @@
+package io.raftd.kv.history;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Some consecutive changes, which enter and leave the heap together. Their description stays. */
+final class Chunk {
+    /** The heap size of a chunk without its changes. */
+    static final int BYTES = 80;
+
+    long start = Long.MAX_VALUE;
+    long end;
+    long firstRevision;
+    int firstIndex;
+    long firstTimeMs;
+    long lastRevision;
+    long lastTimeMs;
+    int deletions;
+
+    /** The heap size of the changes. */
+    int heapBytes;
+
+    /** The changes, or null if only the files have them. */
+    @Nullable
+    List<RecordedChange> changes;
+
+    /** Extends the description by the change before the first one, or after the last one. */
+    void cover(RecordedChange change) {
+        if (change.position() < start) {
+            start = change.position();
+            firstRevision = change.revision();
+            firstIndex = change.index();
+            firstTimeMs = change.timeMs();
+        }
+        if (change.position() >= end) {
+            end = change.end();
+            lastRevision = change.revision();
+            lastTimeMs = change.timeMs();
+        }
+        deletions += change.after() == null ? 1 : 0;
+        heapBytes += change.heapBytes();
+    }
+
+    /** Returns whether to end this chunk here. Small revisions are not divided. */
+    boolean isFull(long chunkBytes, boolean betweenRevisions) {
+        return heapBytes >= (betweenRevisions ? chunkBytes : 2 * chunkBytes);
+    }
+
+    /** Reads the changes, and checks that they are the ones described. */
+    List<RecordedChange> read(ChangeSource source) throws UnreadableChange {
+        List<RecordedChange> read = new ArrayList<>();
+        RecordedChange last = null;
+        while (last == null || last.end() < end) {
+            RecordedChange next = source.at(last == null ? start : last.end());
+            if (last == null
+                    ? next.revision() != firstRevision || next.index() != firstIndex
+                    : !last.precedes(next)) {
+                throw new UnreadableChange(next.position(), "the change belongs elsewhere");
+            }
+            read.add(next);
+            last = next;
+        }
+        return read;
+    }
+}

@@ -1,0 +1,163 @@
+package io.raftd.kv.history;
+
+import static java.util.Objects.requireNonNull;
+
+import io.raftd.files.FileProblem;
+import io.raftd.node.port.Worker;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes complete chunks to the files and deletes old ones, one job at a time. After a failure, the
+ * chunks wait for the next {@link #check}.
+ */
+final class ChunkWriter {
+    /** The most that a history takes on any disk, because a start reads all of it. */
+    private static final long MAX_BYTES = 8L << 30;
+
+    private final HistorySpace space;
+    private final Runnable progress;
+    private final ArrayDeque<Chunk> unwritten = new ArrayDeque<>();
+    private Worker worker = Worker.INLINE;
+    private long unwrittenBytes;
+    private long written;
+    private long deleted;
+    private long obsolete;
+    private long allowance = MAX_BYTES;
+    private boolean busy;
+    private boolean failing;
+    private @Nullable Runnable closed;
+
+    /** Only the running job uses this. */
+    private @Nullable ByteBuffer buffer;
+
+    private record Outcome(long freeBytes, @Nullable IOException failure) {}
+
+    /** Continues files that end at a position. {@code progress} runs after each job. */
+    ChunkWriter(HistorySpace space, long end, Runnable progress) {
+        this.space = space;
+        this.progress = progress;
+        written = end;
+    }
+
+    void runOn(Worker thread) {
+        worker = thread;
+    }
+
+    /** Returns the position from which changes must stay in the heap. */
+    long written() {
+        return written;
+    }
+
+    long unwrittenBytes() {
+        return unwrittenBytes;
+    }
+
+    boolean isFailing() {
+        return failing;
+    }
+
+    /** Returns the history's share of the disk: a quarter of what would be free without it. */
+    long allowance() {
+        return allowance;
+    }
+
+    void write(Chunk chunk) {
+        unwritten.add(chunk);
+        unwrittenBytes += chunk.heapBytes;
+        proceed();
+    }
+
+    void deleteBefore(long position) {
+        obsolete = position;
+        skipTo(position);
+        proceed();
+    }
+
+    private void skipTo(long position) {
+        written = Math.max(written, position);
+        while (!unwritten.isEmpty() && unwritten.element().end <= written) {
+            unwrittenBytes -= unwritten.remove().heapBytes;
+        }
+    }
+
+    private void proceed() {
+        if (!failing && (deleted < obsolete || !unwritten.isEmpty())) {
+            check();
+        }
+    }
+
+    /** Does what is waiting, even after a failure, and measures the disk. */
+    void check() {
+        if (busy || closed != null) {
+            return;
+        }
+        busy = true;
+        List<List<RecordedChange>> batch =
+                unwritten.stream().map(chunk -> requireNonNull(chunk.changes)).toList();
+        long start = obsolete;
+        long end = unwritten.isEmpty() ? written : unwritten.getLast().end;
+        worker.run(
+                () -> store(start, batch),
+                outcome -> {
+                    if (outcome.failure == null) {
+                        deleted = start;
+                        skipTo(end);
+                    }
+                    long share = outcome.freeBytes / 4 + (written - start) / 4;
+                    allowance = Math.max(space.bufferBytes(), Math.min(MAX_BYTES, share));
+                    finish(outcome.failure);
+                },
+                this::finish);
+    }
+
+    private void finish(@Nullable IOException failure) {
+        if (failure != null && !failing) {
+            space.warnings()
+                    .accept("cannot write the history: " + FileProblem.reason(failure)
+                            + "; it may become shorter; next: check the disk and its free space");
+        }
+        failing = failure != null;
+        busy = false;
+        if (closed == null) {
+            progress.run();
+            proceed();
+        } else {
+            closed.run();
+        }
+    }
+
+    private Outcome store(long start, List<List<RecordedChange>> batch) throws IOException {
+        IOException failure = null;
+        try {
+            space.files().deleteBefore(start);
+            for (List<RecordedChange> changes : batch) {
+                store(changes);
+            }
+        } catch (IOException e) {
+            failure = e;
+        }
+        return new Outcome(space.files().freeBytes(), failure);
+    }
+
+    private void store(List<RecordedChange> changes) throws IOException {
+        long start = changes.get(0).position();
+        int length = (int) (changes.get(changes.size() - 1).end() - start);
+        buffer = buffer == null ? ByteBuffer.allocate((int) (2 * space.chunkBytes())) : buffer;
+        ByteBuffer out = length <= buffer.capacity() ? buffer.clear() : ByteBuffer.allocate(length);
+        changes.forEach(change -> change.encode(out));
+        space.files().write(start, out.flip());
+    }
+
+    /** Starts no more jobs, and runs {@code then} once the last one has ended. */
+    void close(Runnable then) {
+        closed = then;
+        skipTo(Long.MAX_VALUE);
+        if (!busy) {
+            then.run();
+        }
+    }
+}

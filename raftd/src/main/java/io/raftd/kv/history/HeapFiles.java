@@ -1,0 +1,82 @@
+package io.raftd.kv.history;
+
+import io.raftd.node.port.HistoryFiles;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/** Holds a history in the heap, for programs that replay a log and must not write to its disk. */
+final class HeapFiles implements HistoryFiles, HistoryFiles.Input {
+    /** The size of the disk that this stands for. */
+    private static final long CAPACITY = 256 << 20;
+
+    private final NavigableMap<Long, byte[]> writes = new ConcurrentSkipListMap<>();
+
+    private final boolean keeping;
+
+    /** Unless it is {@code keeping} them, all bytes are missing as soon as they are written. */
+    HeapFiles(boolean keeping) {
+        this.keeping = keeping;
+    }
+
+    boolean isKeeping() {
+        return keeping;
+    }
+
+    @Override
+    public void write(long position, ByteBuffer bytes) {
+        if (!keeping) {
+            return;
+        }
+        byte[] copy = new byte[bytes.remaining()];
+        bytes.get(copy);
+        writes.put(position, copy);
+    }
+
+    @Override
+    public void deleteBefore(long position) {
+        writes.headMap(Objects.requireNonNullElse(writes.floorKey(position), 0L))
+                .clear();
+    }
+
+    /** Does nothing, because the heap does not outlive its store. */
+    @Override
+    public void mark(long index, long end) {}
+
+    @Override
+    public long rewind(long index) {
+        writes.clear();
+        return 0;
+    }
+
+    @Override
+    public long freeBytes() {
+        return writes.isEmpty()
+                ? CAPACITY
+                : Math.max(0, CAPACITY - writes.lastKey() + writes.firstKey());
+    }
+
+    @Override
+    public HistoryFiles.Input open() {
+        return this;
+    }
+
+    @Override
+    public void read(long position, ByteBuffer into) {
+        for (long at = position; into.hasRemaining(); ) {
+            Map.Entry<Long, byte[]> write = writes.floorEntry(at);
+            if (write == null || at >= write.getKey() + write.getValue().length) {
+                return;
+            }
+            int offset = (int) (at - write.getKey());
+            int length = Math.min(into.remaining(), write.getValue().length - offset);
+            into.put(write.getValue(), offset, length);
+            at += length;
+        }
+    }
+
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,387 @@
+package io.raftd.kv.history;
+
+import io.raftd.files.FileProblem;
+import io.raftd.kv.tree.Cell;
+import io.raftd.kv.tree.StateHash;
+import io.raftd.node.port.Worker;
+import io.raftd.work.Quota;
+import java.io.IOException;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which changes stay. All replicas agree on the {@link #oldest} revision, because the
+ * outcome of a command can depend on it. From the first {@link #trim} on, only commands move it;
+ * until then the {@link Ledger} does too.
+ *
+ * <p>What a node has can differ ({@link #oldestReadable}). It has more for its own clients: the
+ * newest revision, and what they ask for with {@link #retainFrom} and {@link #hold}. It has less if
+ * its files are damaged or exceed their share of the disk.
+ */
+public final class History {
+    /** The hash seed: "trimmed" in ASCII. */
+    private static final long TRIMMED_TAG = 0x7472696d6d6564L;
+
+    final ChangeLog log;
+    private final Tombstones tombstones;
+
+    /** The revisions from which open views need the changes, and how many views do. */
+    private final TreeMap<Long, Integer> held = new TreeMap<>();
+
+    private LongSupplier spareBytes = () -> Long.MAX_VALUE;
+    private @Nullable Ledger ledger;
+    private boolean started;
+    private boolean closed;
+    private long oldest;
+
+    /** The first revision from {@link #oldest} on that has changes, or will have. */
+    private long firstChanged;
+
+    private long oldestReadable;
+    private long retainedFrom = Long.MAX_VALUE;
+
+    /** The revision from which a snapshot is copying the changes, or Long.MAX_VALUE. */
+    private long copiedFrom = Long.MAX_VALUE;
+
+    /** The revision of the last change, and its index there. */
+    private long newest;
+
+    private int index;
+    private long added;
+
+    /** The changes up to this revision came from a snapshot, which does not record their time. */
+    private long untimedThrough;
+
+    private long squeezedMs = Long.MIN_VALUE;
+
+    /** The revision of the last {@link #compact}. Snapshots do not record it. */
+    private long compacted;
+
+    /** Creates the history of a store that does not keep one yet. */
+    public History(HistorySpace space) {
+        this(new ChangeLog(space, List.of(), 0), new Tombstones());
+    }
+
+    History(ChangeLog log, Tombstones tombstones) {
+        this.log = log;
+        this.tombstones = tombstones;
+    }
+
+    /** Moves the work on the files off the calling thread. */
+    public void runOn(Worker writes, Worker reads) {
+        log.writer.runOn(writes);
+        log.reads.runOn(reads);
+    }
+
+    /** Sets how much heap the tombstones may take, and the changes that cannot be written. */
+    public void limitHeap(LongSupplier spare) {
+        spareBytes = spare;
+    }
+
+    /** Starts an empty history with a ledger. The store is at {@code revision}. */
+    public void start(long limit, long newOldest, long revision) {
+        started = true;
+        ledger = new Ledger(limit);
+        clear(newOldest, revision);
+    }
+
+    /**
+     * Continues a history without a ledger, of which this node has the changes from a revision on.
+     */
+    void resume(long storedOldest, long storedFirstChanged, long from, long revision) {
+        started = true;
+        oldest = storedOldest;
+        firstChanged = storedFirstChanged;
+        oldestReadable = from <= firstChanged ? oldest : from;
+        newest = revision;
+    }
+
+    /** Drops all changes, except for the views that hold them. The store is at {@code revision}. */
+    public void clear(long newOldest, long revision) {
+        ledger = ledger == null ? null : new Ledger(ledger.limit());
+        oldest = newOldest;
+        oldestReadable = newOldest;
+        firstChanged = revision + 1;
+        compacted = 0;
+        squeezedMs = Long.MIN_VALUE;
+        tombstones.forgetThrough(newest, 0);
+        log.seal();
+    }
+
+    public boolean isStarted() {
+        return started;
+    }
+
+    public boolean isClosed() {
+        return closed;
+    }
+
+    public boolean hasLedger() {
+        return ledger != null;
+    }
+
+    @Nullable
+    Ledger ledger() {
+        return ledger;
+    }
+
+    /** Returns the size limit: that of the ledger, or else what the leader keeps on such a disk. */
+    public long limit() {
+        return ledger != null ? ledger.limit() : started ? log.writer.allowance() / 4 * 3 : 0;
+    }
+
+    public long oldest() {
+        return oldest;
+    }
+
+    long firstChanged() {
+        return firstChanged;
+    }
+
+    /** Returns the revision from which this node has every change. */
+    public long oldestReadable() {
+        return Math.max(oldestReadable, log.missingThrough() + 1);
+    }
+
+    public long compacted() {
+        return compacted;
+    }
+
+    public Tombstones tombstones() {
+        return tombstones;
+    }
+
+    /** Returns the position of the next change. */
+    public long end() {
+        return log.end();
+    }
+
+    /** Returns the size of the changes from the oldest revision on. */
+    public long bytes() {
+        return ledger == null ? log.end() - log.positionOf(oldest) : ledger.bytesFrom(oldest);
+    }
+
+    /** Returns the size of all changes that this node has. */
+    private long storedBytes() {
+        return log.end() - log.start();
+    }
+
+    /** Returns how many changes this object has recorded. */
+    public long added() {
+        return added;
+    }
+
+    /** Returns the heap that the history takes, apart from its buffers and tombstones. */
+    public long heapBytes() {
+        return log.heapBytes() + (ledger == null ? 0 : ledger.heapBytes());
+    }
+
+    /** Returns a cluster time that the history reaches back to, or else {@code nowMs}. */
+    public long oldestMs(long nowMs) {
+        return log.timeOf(Math.max(oldest, oldestReadable()), nowMs);
+    }
+
+    /** Returns the time of the newest change that a limit has pushed out, or Long.MIN_VALUE. */
+    long squeezedMs() {
+        return squeezedMs;
+    }
+
+    public long digest() {
+        return ledger == null ? hash(oldest, firstChanged) : ledger.digest(oldest);
+    }
+
+    /** Returns the digest of a history without a ledger. */
+    public static long hash(long oldest, long firstChanged) {
+        return new StateHash(TRIMMED_TAG).add(oldest).add(firstChanged).end();
+    }
+
+    /** Records a change at position {@link #end}. */
+    public void add(
+            byte[] key, long revision, long timeMs, @Nullable Cell before, @Nullable Cell after) {
+        long position = log.end();
+        long previous = before == null ? tombstones.take(key) : before.position();
+        index = revision == newest ? index + 1 : 0;
+        added++;
+        newest = revision;
+        if (after == null) {
+            tombstones.add(key, revision, position);
+            limitTombstones();
+        }
+        RecordedChange change = new RecordedChange(
+                position,
+                revision,
+                index,
+                timeMs,
+                previous,
+                tombstones.since(),
+                key,
+                before,
+                after);
+        log.add(change);
+        if (ledger != null) {
+            ledger.add(change);
+        }
+        if (log.writer.isFailing() || storedBytes() > log.writer.allowance()) {
+            fitToDisk();
+        }
+    }
+
+    void limitTombstones() {
+        if (tombstones.bytes() > spareBytes.getAsLong()) {
+            tombstones.forgetThrough(newest, 0);
+        }
+    }
+
+    /** Returns whether writes must wait for the disk to take the changes so far. */
+    public boolean isCongested() {
+        return log.writer.unwrittenBytes() > log.space.bufferBytes() / 2 && !log.writer.isFailing();
+    }
+
+    /** Notes that the changes so far, from a revision on, came from a snapshot. */
+    void loaded(long firstRevision) {
+        firstChanged = firstRevision;
+        untimedThrough = newest;
+    }
+
+    /** Sets the limit of the ledger, if there still is one. */
+    public void setLimit(long bytes) {
+        if (ledger != null) {
+            ledger.setLimit(bytes);
+        }
+    }
+
+    /** Drops the changes before a revision, as the leader has decided, and ends the ledger. */
+    public void trim(long revision) {
+        ledger = null;
+        if (revision > oldest) {
+            squeezeBefore(revision);
+        }
+    }
+
+    /** Drops the changes before a revision, as a client has asked. */
+    public void compact(long revision) {
+        dropBefore(revision);
+        compacted = revision;
+    }
+
+    private void squeezeBefore(long revision) {
+        if (revision - 1 > untimedThrough && revision > oldestReadable()) {
+            squeezedMs = log.timeOf(revision - 1, squeezedMs);
+        }
+        dropBefore(revision);
+    }
+
+    private void dropBefore(long revision) {
+        oldest = revision;
+        firstChanged = Math.max(firstChanged, revision);
+        if (ledger != null) {
+            ledger.dropBefore(revision);
+        }
+    }
+
+    /** Ends a revision, and drops the oldest ones until the ledger is within its limit. */
+    public void endRevision() {
+        if (ledger != null && ledger.exceedsLimit()) {
+            squeezeBefore(ledger.oldestWithinLimit());
+        }
+        oldestReadable = Math.max(oldestReadable, Math.min(oldest, oldestNeeded()));
+    }
+
+    private long oldestNeeded() {
+        return Math.min(retainedFrom, newest);
+    }
+
+    /** Keeps the changes from a revision on readable, if they still are and the disk has room. */
+    public void retainFrom(long revision) {
+        retainedFrom = revision;
+    }
+
+    /** Keeps the changes from a revision on for a view, until the result is run. */
+    public Runnable hold(long revision) {
+        held.merge(revision, 1, Integer::sum);
+        return () ->
+                held.computeIfPresent(revision, (same, views) -> views == 1 ? null : views - 1);
+    }
+
+    /** Holds the changes of the ledger for a snapshot, even beyond the share of the disk. */
+    Runnable holdLedger() {
+        Runnable release = hold(oldest);
+        copiedFrom = oldest;
+        return () -> {
+            copiedFrom = Long.MAX_VALUE;
+            release.run();
+        };
+    }
+
+    /** Frees what nobody needs. Returns false if the quota ran out first. */
+    public boolean reclaim(Quota quota) {
+        dropUnneeded();
+        tombstones.forgetThrough(oldestReadable - 1, 0);
+        if (!tombstones.sweep(quota)) {
+            return false;
+        }
+        // The older half goes well before all would have to, so the recent past stays readable.
+        if (tombstones.bytes() > 0 && tombstones.bytes() > spareBytes.getAsLong() / 3 * 2) {
+            long middle = (Math.max(tombstones.since(), oldestReadable) + oldestNeeded()) / 2;
+            if (middle > tombstones.since() && middle < oldestNeeded()) {
+                tombstones.forgetThrough(middle, tombstones.tree().size());
+            }
+            limitTombstones();
+        }
+        return true;
+    }
+
+    private void dropUnneeded() {
+        long needed = held.isEmpty() ? oldestReadable : Math.min(oldestReadable, held.firstKey());
+        if (!log.chunks().isEmpty() && log.chunks().get(0).lastRevision < needed) {
+            drop(log.chunkOf(needed));
+        }
+    }
+
+    private void drop(int chunks) {
+        long deletions = log.drop(chunks);
+        tombstones.forgetThrough(log.missingThrough(), deletions);
+    }
+
+    /** Measures the disk, and tries a failed write again. Call this every second or so. */
+    public void check() {
+        if (!log.chunks().isEmpty() || log.writer.isFailing()) {
+            dropUnneeded();
+            fitToDisk();
+            log.writer.check();
+        }
+    }
+
+    /**
+     * Drops the oldest changes that exceed the share of the disk, whoever needs them. Those in a
+     * ledger go only if the heap cannot hold them either, because snapshots must contain them.
+     */
+    private void fitToDisk() {
+        int excess = Math.min(
+                log.chunkAt(log.end() - log.writer.allowance()),
+                log.chunkOf(ledger == null ? copiedFrom : Math.min(oldest, copiedFrom)));
+        long heap = Math.max(log.space.bufferBytes(), spareBytes.getAsLong() / 2);
+        if (log.writer.isFailing() && log.writer.unwrittenBytes() > heap) {
+            excess = Math.max(excess, log.chunkAt(log.writer.written()) + 1);
+        }
+        if (excess > 0) {
+            squeezedMs = Math.max(squeezedMs, log.chunks().get(excess - 1).lastTimeMs);
+            drop(excess);
+        }
+    }
+
+    /** Lets go of all changes, and runs {@code then} when another history may use the files. */
+    public void close(Runnable then) {
+        closed = true;
+        ledger = null;
+        tombstones.forgetThrough(newest, 0);
+        log.close(then);
+    }
+
+    static String shortened(IOException cause, long from) {
+        return FileProblem.reason(cause) + "; this node's history now starts at revision " + from
+                + ", and no key is affected";
+    }
+}

@@ -1,0 +1,169 @@
+package io.raftd.kv.history;
+
+import io.raftd.files.FileProblem;
+import io.raftd.kv.tree.Cell;
+import io.raftd.kv.tree.KeyTree;
+import io.raftd.kv.tree.PackedCell;
+import io.raftd.node.port.HistoryFiles;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rebuilds a history while a snapshot is loaded: from the changes in the snapshot, or from the
+ * files that were marked for it. It blocks, and no failure of the files stops it.
+ */
+public final class HistoryLoader {
+
+    private final HistorySpace space;
+    private final LongSupplier spareBytes;
+    private final History copy;
+    private long firstChanged = Long.MAX_VALUE;
+
+    /** {@code spareBytes} tells how much heap the state loaded so far has left. */
+    public HistoryLoader(HistorySpace previous, LongSupplier spareBytes) {
+        space = previous.forNextStore();
+        this.spareBytes = spareBytes;
+        copy = new History(space);
+        copy.limitHeap(spareBytes);
+    }
+
+    /** Starts to copy the changes of a self-contained snapshot, in place of what the files have. */
+    public void beginCopy(long limit, long oldest) {
+        rewind(HistoryFiles.NO_SNAPSHOT);
+        copy.start(limit, oldest, oldest);
+    }
+
+    /** Copies a change. Until the keys arrive, each one's last change has a tombstone. */
+    public void copy(
+            byte[] key, long revision, long timeMs, @Nullable Cell before, @Nullable Cell after) {
+        long position = copy.end();
+        firstChanged = Math.min(firstChanged, revision);
+        copy.add(key, revision, timeMs, before == null ? null : link(key, before), after);
+        if (after != null) {
+            copy.tombstones().add(key, revision, position);
+            copy.limitTombstones();
+        }
+    }
+
+    /** Returns a key's cell with the position of the last change that was copied for it. */
+    public Cell link(byte[] key, Cell cell) {
+        return copy.tombstones().bytes() == 0 ? cell : cell.at(copy.tombstones().take(key));
+    }
+
+    /** Gives way to a state that has grown. */
+    public void fitHeap() {
+        copy.limitTombstones();
+    }
+
+    /** Returns the copied history of a store at a revision. It is not started if none was begun. */
+    public History copied(long revision) {
+        if (!copy.isStarted()) {
+            rewind(HistoryFiles.NO_SNAPSHOT);
+        }
+        copy.loaded(Math.min(firstChanged, revision + 1));
+        return copy;
+    }
+
+    /**
+     * Reads the files backwards from a snapshot's mark, as far as they are valid, and links the
+     * keys to their last changes.
+     */
+    public History recover(long index, long oldest, long first, KeyTree keys, long revision) {
+        long end = rewind(index);
+        Recovery recovery = new Recovery(keys, revision);
+        try (HistoryFiles.Input input = space.files().open()) {
+            ChangeReader reader = new ChangeReader(input, List.of(), ChangeReader.SEQUENTIAL);
+            for (long position = end; recovery.from > first; ) {
+                RecordedChange change = reader.before(position);
+                recovery.prepend(change);
+                position = change.position();
+            }
+        } catch (IOException e) {
+            // Files that end early are normal: a history is trimmed after its snapshot too.
+            if (recovery.next == null || !(e instanceof UnreadableChange change && change.absent)) {
+                space.warnings().accept(History.shortened(e, recovery.from));
+            }
+        }
+        recovery.tombstones.forgetThrough(
+                recovery.from > first ? recovery.from - 1 : oldest - 1, 0);
+        ChangeLog log = new ChangeLog(space, List.copyOf(recovery.chunks), end);
+        log.writer.deleteBefore(log.start());
+        History history = new History(log, recovery.tombstones);
+        history.resume(oldest, first, recovery.from, revision);
+        return history;
+    }
+
+    private long rewind(long index) {
+        try {
+            return space.files().rewind(index);
+        } catch (IOException e) {
+            space.warnings()
+                    .accept("cannot open the history: " + FileProblem.reason(e)
+                            + "; next: check the disk");
+            return 0;
+        }
+    }
+
+    private final class Recovery {
+        final ArrayDeque<Chunk> chunks = new ArrayDeque<>();
+        final Tombstones tombstones = new Tombstones();
+        final KeyTree keys;
+
+        /** The revision from which all changes were found. */
+        long from;
+
+        @Nullable
+        RecordedChange next;
+
+        Recovery(KeyTree keys, long revision) {
+            this.keys = keys;
+            from = revision + 1;
+        }
+
+        void prepend(RecordedChange change) throws UnreadableChange {
+            boolean continues =
+                    next == null ? change.revision() == from - 1 : change.precedes(next);
+            tombstones.forgetThrough(continues ? change.linkedAfter() : 0, 0);
+            if (!continues || change.revision() > tombstones.since() && !link(change)) {
+                throw new UnreadableChange(change.position(), "the change belongs elsewhere");
+            }
+            if (next == null || chunks.getFirst().isFull(space.chunkBytes(), next.index() == 0)) {
+                chunks.addFirst(new Chunk());
+            }
+            chunks.getFirst().cover(change);
+            from = change.index() == 0 ? change.revision() : from;
+            next = change;
+        }
+
+        /** Links a key to this change if it is its last. Returns false if the two disagree. */
+        private boolean link(RecordedChange change) {
+            PackedCell live = keys.find(change.key());
+            Cell after = change.after();
+            if (live == null
+                    ? tombstones.tree().find(change.key()) != null
+                    : live.position() != Cell.NOWHERE) {
+                return true;
+            }
+            if (live == null && after == null) {
+                if (tombstones.bytes() > spareBytes.getAsLong() / 2) {
+                    tombstones.forgetThrough(change.revision(), 0);
+                }
+                tombstones.add(change.key(), change.revision(), change.position());
+                return true;
+            }
+            Cell cell = live == null ? null : live.unpack();
+            if (cell == null
+                    || after == null
+                    || cell.modRevision() != after.modRevision()
+                    || !Arrays.equals(cell.value(), after.value())) {
+                return false;
+            }
+            keys.put(change.key(), cell.at(change.position()));
+            return true;
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.raftd.kv.history;
+
+import static java.util.Objects.requireNonNull;
+
+import io.raftd.files.FileProblem;
+import io.raftd.node.port.HistoryFiles;
+import java.io.IOException;
+import java.util.List;
+
+/** A history as it goes into a snapshot. It must be closed on the event loop. */
+public final class HistorySnapshot implements AutoCloseable {
+    private final ChangeLog log;
+    private final Runnable release;
+    private final List<RecordedChange> unwritten;
+    private final boolean started;
+    private final boolean selfContained;
+    private final long limit;
+    private final long oldest;
+    private final long firstChanged;
+    private final long changes;
+    private final long start;
+    private final long end;
+
+    /** Receives changes in order. */
+    public interface Visitor {
+        void change(RecordedChange change) throws IOException;
+    }
+
+    public HistorySnapshot(History history) {
+        Ledger ledger = history.ledger();
+        log = history.log;
+        started = history.isStarted();
+        selfContained = ledger != null;
+        if (!selfContained) {
+            log.seal();
+        }
+        limit = history.limit();
+        oldest = history.oldest();
+        firstChanged = history.firstChanged();
+        changes = ledger == null ? 0 : ledger.changes();
+        start = log.positionOf(oldest);
+        end = log.end();
+        unwritten = selfContained ? log.unwritten() : List.of();
+        release = selfContained ? history.holdLedger() : () -> {};
+    }
+
+    public boolean isStarted() {
+        return started;
+    }
+
+    /** Returns whether the snapshot contains the changes. Otherwise they stay in the files. */
+    public boolean isSelfContained() {
+        return selfContained;
+    }
+
+    /** Returns, on the event loop, whether the files have what they are going to get. */
+    public boolean isReady() {
+        return selfContained || log.writer.written() >= end || log.writer.isFailing();
+    }
+
+    public long limit() {
+        return limit;
+    }
+
+    public long oldest() {
+        return oldest;
+    }
+
+    public long firstChanged() {
+        return firstChanged;
+    }
+
+    /** Returns the number of changes that the snapshot contains. */
+    public long changes() {
+        return changes;
+    }
+
+    /** Reads the changes that the snapshot contains. Any thread may call this. */
+    public void forEach(Visitor visitor) throws IOException {
+        try (HistoryFiles.Input input = log.space.files().open()) {
+            ChangeReader reader = new ChangeReader(input, unwritten, ChangeReader.SEQUENTIAL);
+            RecordedChange last = null;
+            long found = 0;
+            for (long position = start; position < end; position = last.end()) {
+                RecordedChange change = reader.at(position);
+                if (found > 0 && !requireNonNull(last).precedes(change)) {
+                    throw new UnreadableChange(position, "the change belongs elsewhere");
+                }
+                if (change.revision() >= oldest) {
+                    visitor.change(change);
+                    found++;
+                }
+                last = change;
+            }
+            if (found != changes) {
+                throw new UnreadableChange(start, "the disk had no room for earlier changes");
+            }
+        } catch (UnreadableChange e) {
+            throw new IOException(
+                    e.getMessage() + "; a restart of this node rebuilds the history", e);
+        }
+    }
+
+    /** Makes the files durable for the snapshot at an index. The snapshot is valid without them. */
+    public void mark(long index) {
+        try {
+            log.space.files().mark(index, end);
+        } catch (IOException e) {
+            log.space
+                    .warnings()
+                    .accept("cannot fsync the history: " + FileProblem.reason(e)
+                            + "; it may be shorter after a restart; next: check the disk");
+        }
+    }
+
+    @Override
+    public void close() {
+        release.run();
+    }
+}

@@ -1,0 +1,69 @@
+package io.raftd.kv.history;
+
+import io.raftd.node.port.HistoryFiles;
+import io.raftd.node.port.Worker;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Runs the reads from the history's files in the order of their arrival. Only one is in progress,
+ * so its reader usually gets a turn before the next one takes memory.
+ */
+final class ReadQueue {
+    private final HistoryFiles files;
+    private final Supplier<List<RecordedChange>> unwritten;
+    private final Consumer<IOException> failures;
+    private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+    private Worker worker = Worker.INLINE;
+
+    /** Reads on the worker's thread, from two sources that suit different patterns of access. */
+    interface Read<T> {
+        T run(ChangeSource sequential, ChangeSource scattered) throws UnreadableChange;
+    }
+
+    ReadQueue(
+            HistoryFiles files,
+            Supplier<List<RecordedChange>> unwritten,
+            Consumer<IOException> failures) {
+        this.files = files;
+        this.unwritten = unwritten;
+        this.failures = failures;
+    }
+
+    void runOn(Worker thread) {
+        worker = thread;
+    }
+
+    /** Queues a read. {@code done} gets its result, or nothing if it has failed. */
+    <T> void submit(Read<T> read, Consumer<Optional<T>> done) {
+        waiting.add(() -> start(read, done.andThen(unused -> next())));
+        if (waiting.size() == 1) {
+            waiting.element().run();
+        }
+    }
+
+    private <T> void start(Read<T> read, Consumer<Optional<T>> done) {
+        List<RecordedChange> newest = unwritten.get();
+        worker.run(
+                () -> {
+                    try (HistoryFiles.Input input = files.open()) {
+                        return Optional.of(read.run(
+                                new ChangeReader(input, newest, ChangeReader.SEQUENTIAL),
+                                new ChangeReader(input, newest, ChangeReader.SCATTERED)));
+                    }
+                },
+                done,
+                failures.andThen(unused -> done.accept(Optional.empty())));
+    }
+
+    private void next() {
+        waiting.remove();
+        if (!waiting.isEmpty()) {
+            waiting.element().run();
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.raftd.kv.history;
+
+import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+
+/** Binary search by a test, in sequences where all that fail it come before all that pass. */
+final class Search {
+    private Search() {}
+
+    /**
+     * Returns the first number from {@code from} on that passes, or {@code to} if none before it
+     * does.
+     */
+    static long first(long from, long to, LongPredicate test) {
+        long low = from;
+        long high = to;
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (test.test(middle)) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
+    }
+
+    /** Returns the index of the first element that passes, or the size of the list. */
+    static <T> int first(List<T> list, Predicate<T> test) {
+        return (int) first(0, list.size(), i -> test.test(list.get((int) i)));
+    }
+}

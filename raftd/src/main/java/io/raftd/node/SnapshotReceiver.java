@@ -1,0 +1,128 @@
+package io.raftd.node;
+
+import io.raftd.files.FileProblem;
+import io.raftd.node.port.Ports;
+import io.raftd.node.port.SnapshotStore;
+import io.raftd.node.port.StateMachine;
+import io.raftd.node.port.StateTooLarge;
+import io.raftd.node.port.Worker;
+import io.raftd.raft.Raft;
+import io.raftd.raft.model.Ready;
+import io.raftd.raft.model.Snapshot;
+import java.io.IOException;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The follower's side of a snapshot transfer. It stores the chunks of the file, then those of the
+ * history that follows it, and at last verifies the snapshot and makes it durable.
+ */
+final class SnapshotReceiver {
+    private final SnapshotStore snapshots;
+    private final Worker worker;
+    private final Raft raft;
+    private final Consumer<Snapshot> stored;
+    private final Consumer<String> problems;
+    private @Nullable Incoming incoming;
+
+    /** A snapshot that the heap cannot hold. It is not examined again. */
+    private @Nullable Snapshot tooLarge;
+
+    /**
+     * A snapshot that is being received.
+     *
+     * @param term the term of its sender. The histories of two senders do not join up.
+     * @param since when the rate measurement began, in ns
+     * @param before the number of bytes that had arrived at that time
+     * @param bytes the number of bytes that have arrived by now, including those of the history
+     */
+    private record Incoming(Snapshot snapshot, long term, long since, long before, long bytes) {
+        Incoming with(long more) {
+            return new Incoming(snapshot, term, since, before, more);
+        }
+
+        NodeStatus.SnapshotProgress status(long now) {
+            long left = Math.max(0, snapshot.bytes() - bytes);
+            double msPerByte = (now - since) / 1e6 / (bytes - before);
+            return new NodeStatus.SnapshotProgress(
+                    snapshot,
+                    snapshot.bytes() - left,
+                    bytes > before ? (Long) (long) (left * msPerByte) : null);
+        }
+    }
+
+    /** The number of bytes received, and whether the snapshot is complete, valid and durable. */
+    private record Staged(long bytes, boolean stored) {}
+
+    SnapshotReceiver(Ports ports, Raft raft, Consumer<Snapshot> stored, Consumer<String> problems) {
+        snapshots = ports.snapshots();
+        worker = ports.worker(ports.background());
+        this.raft = raft;
+        this.stored = stored;
+        this.problems = problems;
+    }
+
+    /** Returns the progress of the snapshot being received, or null if there is none. */
+    NodeStatus.@Nullable SnapshotProgress progress(long now) {
+        return incoming == null ? null : incoming.status(now);
+    }
+
+    void stage(Ready.Chunk chunk, StateMachine reader, LongSupplier clock) {
+        Snapshot snapshot = chunk.snapshot();
+        if (snapshot.equals(tooLarge)) {
+            raft.staged(snapshot, -1);
+            return;
+        }
+        long term = raft.term();
+        Incoming sofar =
+                incoming != null && incoming.snapshot.equals(snapshot) && incoming.term == term
+                        ? incoming
+                        : null;
+        long historyBytes = sofar == null ? 0 : Math.max(0, sofar.bytes - snapshot.bytes());
+        worker.run(
+                () -> receive(chunk, historyBytes, reader),
+                staged -> {
+                    if (staged.stored) {
+                        incoming = null;
+                        stored.accept(snapshot);
+                        return;
+                    }
+                    incoming = sofar == null
+                            ? new Incoming(
+                                    snapshot, term, clock.getAsLong(), staged.bytes, staged.bytes)
+                            : sofar.with(staged.bytes);
+                    raft.staged(snapshot, staged.bytes);
+                },
+                failure -> {
+                    tooLarge = failure.getCause() instanceof StateTooLarge ? snapshot : null;
+                    problems.accept(
+                            "cannot receive " + snapshot + ": " + FileProblem.reason(failure));
+                    raft.staged(snapshot, -1);
+                });
+    }
+
+    private Staged receive(Ready.Chunk chunk, long historyBytes, StateMachine reader)
+            throws IOException {
+        Snapshot snapshot = chunk.snapshot();
+        long received = chunk.bytes().length == 0 || chunk.offset() >= snapshot.bytes()
+                ? snapshots.staged(snapshot)
+                : snapshots.stage(snapshot, chunk.offset(), chunk.bytes());
+        if (received < snapshot.bytes()) {
+            return new Staged(received, false);
+        }
+        if (snapshot.isFollowedByHistory() && chunk.offset() != received + historyBytes) {
+            return new Staged(received + historyBytes, false);
+        }
+        if (snapshot.isFollowedByHistory()
+                && chunk.bytes().length > 0
+                && snapshots.stageHistory(snapshot, historyBytes, chunk.bytes())) {
+            return new Staged(chunk.offset() + chunk.bytes().length, false);
+        }
+        try {
+            return new Staged(0, snapshots.install(snapshot, reader));
+        } catch (StateTooLarge e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+}

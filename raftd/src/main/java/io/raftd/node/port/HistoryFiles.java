@@ -1,0 +1,44 @@
+package io.raftd.node.port;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/**
+ * Stores a state machine's history of changes as one long sequence of bytes, which grows at its end
+ * and is deleted from its start. Any bytes may turn out to be missing or wrong, so the user must
+ * check what it reads.
+ *
+ * <p>All methods may block. One thread writes and deletes, another one marks, and any may read.
+ */
+public interface HistoryFiles {
+    /** An index that has no snapshot, and so no mark. */
+    long NO_SNAPSHOT = 0;
+
+    /** Writes bytes at a position, without an fsync. */
+    void write(long position, ByteBuffer bytes) throws IOException;
+
+    /** Frees the room of the bytes before a position, or of most of them. */
+    void deleteBefore(long position) throws IOException;
+
+    /** Makes the bytes before {@code end} durable, as the history of the snapshot at an index. */
+    void mark(long index, long end) throws IOException;
+
+    /**
+     * Deletes all that follows the history of the snapshot at an index, and returns where that
+     * ends. If there is no such mark, nothing is left and the result is 0. No write may be in
+     * progress.
+     */
+    long rewind(long index) throws IOException;
+
+    /** Returns the free space of the disk. */
+    long freeBytes() throws IOException;
+
+    Input open();
+
+    /** One thread's access for reading. */
+    interface Input extends Closeable {
+        /** Reads until {@code into} is full or the next byte is missing. */
+        void read(long position, ByteBuffer into) throws IOException;
+    }
+}

@@ -1,0 +1,312 @@
+package io.raftd.storage.history;
+
+import io.raftd.node.port.HistoryFiles;
+import io.raftd.storage.file.DataFiles;
+import io.raftd.storage.file.DirectoryLayout;
+import io.raftd.storage.file.DiskRoom;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Implements {@link HistoryFiles} with files of equal length, and moves a snapshot's history from
+ * one node to another.
+ *
+ * <pre>
+ *   00000000000016777216.history    the bytes from that position on
+ *   70030-20971877.mark             empty: the history of the snapshot at 70030 ends at 20971877
+ * </pre>
+ *
+ * Each call opens the files that it needs, so no thread keeps a deleted file's space in use.
+ */
+public final class HistoryDirectory implements HistoryFiles {
+    /** The length of the files in a data directory. It is part of the format. */
+    private static final int FILE_BYTES = 8 << 20;
+
+    private static final String DIRECTORY = DirectoryLayout.HISTORY;
+    private static final Pattern FILE = Pattern.compile("0([0-7]\\d{18})\\.history");
+    private static final Pattern MARK = Pattern.compile("(\\d{1,18})-(\\d{1,18})\\.mark");
+
+    /** The JDK copies each write and read through a direct buffer of its size, and keeps that. */
+    private static final int STEP = 256 << 10;
+
+    /** A received history lies between one and two such distances behind the node's own. */
+    private static final long GAP = 1L << 38;
+
+    private final DataFiles directory;
+    private final int fileBytes;
+    private DiskRoom room = new DiskRoom(0);
+
+    /** Where the node's own history ends. */
+    private volatile long written;
+
+    private volatile long deleted;
+    private long durable;
+    private @Nullable Received received;
+
+    /** A history that has come with a snapshot, and is not in use yet. It grows downwards. */
+    private record Received(long index, long start, long end) {}
+
+    private record Mark(long index, long end) {
+        String file() {
+            return DIRECTORY + "/" + index + "-" + end + ".mark";
+        }
+    }
+
+    public HistoryDirectory(DataFiles directory) {
+        this(directory, FILE_BYTES);
+    }
+
+    /** Uses files of another length, so that a short simulation fills many. */
+    public HistoryDirectory(DataFiles directory, int fileBytes) {
+        this.directory = directory;
+        this.fileBytes = fileBytes;
+    }
+
+    /** Leaves the log its room. Call this before the first write. */
+    public void yieldTo(DiskRoom log) {
+        room = log;
+    }
+
+    private long startOfFile(long position) {
+        return position - position % fileBytes;
+    }
+
+    private String file(long position) {
+        String start = Long.toString(startOfFile(position));
+        return DIRECTORY + "/" + "0".repeat(20 - start.length()) + start + ".history";
+    }
+
+    private static <T> List<T> list(DataFiles files, Pattern names, Function<Matcher, T> parser)
+            throws IOException {
+        return files.list(DIRECTORY).stream()
+                .map(names::matcher)
+                .filter(Matcher::matches)
+                .map(parser)
+                .toList();
+    }
+
+    private List<Long> starts(DataFiles files) throws IOException {
+        return list(files, FILE, name -> Long.parseLong(name.group(1))).stream()
+                .filter(start -> start % fileBytes == 0)
+                .toList();
+    }
+
+    private static List<Mark> marks(DataFiles files) throws IOException {
+        return list(
+                files,
+                MARK,
+                name -> new Mark(Long.parseLong(name.group(1)), Long.parseLong(name.group(2))));
+    }
+
+    private static long endOf(DataFiles files, long index) throws IOException {
+        return marks(files).stream()
+                .filter(mark -> mark.index == index)
+                .mapToLong(Mark::end)
+                .max()
+                .orElse(0);
+    }
+
+    /** Returns the next bytes of a buffer, as far as one call for one file takes them. */
+    private ByteBuffer step(long position, ByteBuffer bytes) {
+        int inFile = (int) (fileBytes - position % fileBytes);
+        return bytes.slice(bytes.position(), Math.min(Math.min(STEP, inFile), bytes.remaining()));
+    }
+
+    @Override
+    public void write(long position, ByteBuffer bytes) throws IOException {
+        written = position + bytes.remaining();
+        store(position, bytes);
+    }
+
+    private void store(long position, ByteBuffer bytes) throws IOException {
+        try (DataFiles files = directory.forAnotherThread()) {
+            for (long at = position; bytes.hasRemaining(); ) {
+                ByteBuffer part = step(at, bytes);
+                try {
+                    room.append(files, file(at), at % fileBytes, part);
+                } catch (NoSuchFileException first) {
+                    files.createDirectory(DIRECTORY);
+                    files.create(file(at));
+                    room.append(files, file(at), at % fileBytes, part);
+                }
+                bytes.position(bytes.position() + part.limit());
+                at += part.limit();
+            }
+        }
+    }
+
+    @Override
+    public void deleteBefore(long position) throws IOException {
+        long first = startOfFile(position);
+        if (first > deleted) {
+            deleteFiles(start -> start < first);
+            deleted = first;
+        }
+    }
+
+    private void deleteFiles(LongPredicate byStart) throws IOException {
+        try (DataFiles files = directory.forAnotherThread()) {
+            for (long start : starts(files)) {
+                if (byStart.test(start)) {
+                    files.delete(file(start));
+                }
+            }
+        }
+    }
+
+    private void deleteMarks(LongPredicate byIndex) throws IOException {
+        try (DataFiles files = directory.forAnotherThread()) {
+            for (Mark mark : marks(files)) {
+                if (byIndex.test(mark.index)) {
+                    files.delete(mark.file());
+                }
+            }
+        }
+    }
+
+    @Override
+    public void mark(long index, long end) throws IOException {
+        mark(index, durable, end);
+        durable = end;
+    }
+
+    private void mark(long index, long from, long end) throws IOException {
+        deleteMarks(marked -> marked == index);
+        try (DataFiles files = directory.forAnotherThread()) {
+            for (long start : starts(files)) {
+                if (start >= startOfFile(from) && start < end) {
+                    fsyncUnlessDeleted(files, start);
+                }
+            }
+            files.createDirectory(DIRECTORY);
+            files.create(new Mark(index, end).file());
+            files.fsyncDirectory(DIRECTORY);
+            files.fsyncDirectory("");
+        }
+    }
+
+    private void fsyncUnlessDeleted(DataFiles files, long start) throws IOException {
+        try {
+            files.fsync(file(start));
+        } catch (NoSuchFileException e) {
+            if (starts(files).contains(start)) {
+                throw e;
+            }
+        }
+    }
+
+    /**
+     * {@inheritDoc} What follows the mark in its own file stays until the log's entries overwrite
+     * it. Nothing reads it meanwhile.
+     */
+    @Override
+    public long rewind(long index) throws IOException {
+        received = null;
+        deleted = 0;
+        durable = 0;
+        try (DataFiles files = directory.forAnotherThread()) {
+            long end = endOf(files, index);
+            deleteMarks(marked -> marked != index);
+            deleteFiles(start -> start >= end);
+            written = end;
+            durable = end;
+            return end;
+        }
+    }
+
+    @Override
+    public long freeBytes() throws IOException {
+        try (DataFiles files = directory.forAnotherThread()) {
+            return files.freeBytes();
+        }
+    }
+
+    @Override
+    public HistoryFiles.Input open() {
+        DataFiles files = directory.forAnotherThread();
+        return new HistoryFiles.Input() {
+            @Override
+            public void read(long position, ByteBuffer into) throws IOException {
+                long offset = position - into.position();
+                for (int read = 1;
+                        read > 0 && into.hasRemaining();
+                        into.position(into.position() + read)) {
+                    read = readStep(files, offset + into.position(), into);
+                }
+            }
+
+            @Override
+            public void close() throws IOException {
+                files.close();
+            }
+        };
+    }
+
+    private int readStep(DataFiles files, long position, ByteBuffer into) throws IOException {
+        try {
+            return files.read(file(position), position % fileBytes, step(position, into));
+        } catch (NoSuchFileException missing) {
+            return 0;
+        }
+    }
+
+    /** See {@link SnapshotStore#readHistory}. */
+    public byte[] send(long index, long back, int maxBytes) throws IOException {
+        try (DataFiles files = directory.forAnotherThread()) {
+            long end = endOf(files, index) - back;
+            if (end <= 0) {
+                return new byte[0];
+            }
+            long start = Math.max(end - Math.min(STEP, maxBytes), startOfFile(end - 1));
+            ByteBuffer bytes = ByteBuffer.allocate((int) (end - start));
+            return readStep(files, start, bytes) == bytes.capacity() ? bytes.array() : new byte[0];
+        }
+    }
+
+    /** See {@link SnapshotStore#stageHistory}. It takes at most a quarter of the free space. */
+    public boolean receive(long index, long back, byte[] bytes) throws IOException {
+        if (back == 0) {
+            dropReceived();
+            long end = startOfFile(written + 2 * GAP);
+            received = new Received(index, end, end);
+        }
+        Received sofar = received;
+        long total = back + bytes.length;
+        if (sofar == null || sofar.index != index || total > Math.min(GAP, freeBytes() / 3)) {
+            return false;
+        }
+        store(sofar.end - total, ByteBuffer.wrap(bytes));
+        received = new Received(index, sofar.end - total, sofar.end);
+        return true;
+    }
+
+    /** Makes what was received for the snapshot at an index durable, as its history. */
+    public void markReceived(long index) throws IOException {
+        if (received != null && received.index == index) {
+            mark(index, received.start, received.end);
+        }
+    }
+
+    private void dropReceived() throws IOException {
+        Received unused = received;
+        if (unused != null) {
+            deleteFiles(start -> start >= unused.end - GAP);
+            received = null;
+        }
+    }
+
+    /** Deletes what belongs only to snapshots before the given index. */
+    public void retainFrom(long index) throws IOException {
+        deleteMarks(marked -> marked < index);
+        if (received != null && received.index < index) {
+            dropReceived();
+        }
+    }
+}

@@ -1,0 +1,402 @@
+package io.raftd.kv;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.raftd.keys.KeyRange;
+import io.raftd.kv.command.Change;
+import io.raftd.kv.command.Command;
+import io.raftd.kv.command.CommandResult;
+import io.raftd.kv.command.Declined;
+import io.raftd.kv.command.Item;
+import io.raftd.kv.command.MvccCommand;
+import io.raftd.kv.command.SessionStamp;
+import io.raftd.kv.command.Transaction;
+import io.raftd.kv.command.TransactionOp;
+import io.raftd.kv.command.TransactionResult;
+import io.raftd.kv.mvcc.KeyView;
+import io.raftd.kv.mvcc.StoreReader;
+import io.raftd.raft.model.Entry;
+import io.raftd.storage.CrashableFiles;
+import io.raftd.storage.CrashableFiles.Crash;
+import io.raftd.work.Quota;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Compares a store whose history is in files with plain lists, through crashes and damage. */
+class HistoryFilesTest {
+    private final TestLog log = new TestLog();
+    private final Random random = new Random(1);
+    private final List<Entry> entries = new ArrayList<>();
+
+    /** The model: every change, and the keys at every revision. */
+    private final List<Change> changes = new ArrayList<>();
+
+    private final TreeMap<String, Item> keys = new TreeMap<>();
+    private final Map<Long, List<Item>> states = new HashMap<>(Map.of(1L, List.of()));
+    private long revision = 1;
+    private FiledStore node = new FiledStore(new CrashableFiles());
+
+    private CommandResult apply(Command command) {
+        entries.add(log.command(SessionStamp.NONE, command));
+        return node.apply(entries.get(entries.size() - 1));
+    }
+
+    private void start(boolean trimmed) {
+        entries.add(log.raise());
+        node.apply(entries.get(0));
+        if (trimmed) {
+            apply(new MvccCommand.TrimHistory(0));
+        }
+    }
+
+    /** Writes revisions of all sizes: to busy and quiet keys, and deletions of many. */
+    private void write(int revisions) {
+        for (int i = 0; i < revisions; i++) {
+            log.timeMs += 10;
+            String key = "k" + random.nextInt(random.nextBoolean() ? 3 : 200);
+            if (keys.containsKey(key) && random.nextInt(8) == 0) {
+                delete(key);
+            } else {
+                put(key, random.nextInt(random.nextInt(40) == 0 ? 9000 : 200));
+            }
+        }
+    }
+
+    private void put(String name, int length) {
+        byte[] key = TestLog.bytes(name);
+        byte[] value = new byte[length];
+        random.nextBytes(value);
+        Item old = keys.get(name);
+        revision++;
+        keys.put(
+                name,
+                new Item(
+                        key,
+                        value,
+                        old == null ? revision : old.createRevision(),
+                        revision,
+                        old == null ? 1 : old.version() + 1));
+        changes.add(new Change(key, revision, keys.get(name), old));
+        states.put(revision, List.copyOf(keys.values()));
+        apply(Transaction.of(
+                new TransactionOp.Put(key, value, TransactionOp.Expiry.NEVER, 0, false)));
+    }
+
+    private void delete(String prefix) {
+        Map<String, Item> gone = keys.subMap(prefix, prefix + "~");
+        revision++;
+        gone.values().forEach(old -> changes.add(new Change(old.key(), revision, null, old)));
+        gone.clear();
+        states.put(revision, List.copyOf(keys.values()));
+        apply(Transaction.of(
+                new TransactionOp.Delete(KeyRange.prefix(TestLog.bytes(prefix)), false)));
+    }
+
+    private static String text(@Nullable Item item) {
+        return item == null
+                ? "-"
+                : List.of(
+                                Arrays.hashCode(item.key()),
+                                Arrays.hashCode(item.value()),
+                                item.createRevision(),
+                                item.modRevision(),
+                                item.version())
+                        .toString();
+    }
+
+    private static String text(Change change) {
+        return change.revision() + text(change.previous()) + text(change.item());
+    }
+
+    /**
+     * Checks all that a store offers of its past, and returns the oldest revision of its changes.
+     */
+    private long verify(FiledStore filed) {
+        List<Change> found = filed.changes(0);
+        StoreReader reader = filed.store.reader();
+        assertThat(reader.revision()).isEqualTo(revision);
+        assertThat(found.stream().map(change -> text(change)).toList())
+                .isEqualTo(changes.stream()
+                        .filter(change -> change.revision() >= reader.oldestRetained())
+                        .map(change -> text(change))
+                        .toList());
+        for (long at = Math.max(1, reader.oldestViewable());
+                at <= revision;
+                at += 1 + (revision - at) / 3) {
+            try (KeyView view = reader.keys(at)) {
+                verify(filed, view);
+            }
+        }
+        return reader.oldestRetained();
+    }
+
+    private void verify(FiledStore filed, KeyView view) {
+        assertThat(filed.items(view).orElseThrow().stream()
+                        .map(item -> text(item))
+                        .toList())
+                .as("revision %d", view.revision())
+                .isEqualTo(requireNonNull(states.get(view.revision())).stream()
+                        .map(item -> text(item))
+                        .toList());
+    }
+
+    private FiledStore restart(CrashableFiles disk, byte[] snapshot) throws IOException {
+        FiledStore restarted = new FiledStore(disk).load(snapshot);
+        entries.stream().skip(restarted.store.appliedIndex()).forEach(restarted::apply);
+        assertThat(restarted.store.digest()).isEqualTo(node.store.digest());
+        return restarted;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void historySurvivesPowerLosses(boolean trimmed) throws IOException {
+        start(trimmed);
+        for (int round = 0; round < 4; round++) {
+            write(200 * round);
+            byte[] snapshot = node.snapshot();
+            write(100);
+            assertThat(verify(node)).isZero();
+            node = restart(node.disk.powerLost(), snapshot);
+            assertThat(verify(node)).isZero();
+            assertThat(node.warnings).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void crashAtEveryWriteLosesNoChange(boolean trimmed) throws IOException {
+        start(trimmed);
+        write(60);
+        byte[] first = node.snapshot();
+        CrashableFiles before = node.disk.killed();
+        write(50);
+        apply(new MvccCommand.Compact(50));
+        write(50);
+        int crashes = 0;
+        for (boolean crashed = true; crashed; crashes++) {
+            CrashableFiles disk = before.killed();
+            byte[] newest = first;
+            disk.crashAt(crashes + 1);
+            try {
+                FiledStore running = new FiledStore(disk).load(first);
+                for (Entry entry :
+                        entries.subList((int) running.store.appliedIndex(), entries.size())) {
+                    running.apply(entry);
+                    if (entry.index() % 45 == 0) {
+                        newest = running.snapshot();
+                        running.directory.retainFrom(entry.index());
+                    }
+                }
+                crashed = false;
+            } catch (Crash expected) {
+                assertThat(verify(restart(disk.killed(), newest))).isEqualTo(50);
+            }
+            assertThat(verify(restart(disk.powerLost(new Random(crashes)), newest)))
+                    .isEqualTo(50);
+        }
+        assertThat(crashes).isGreaterThan(20);
+    }
+
+    enum Damage {
+        FLIPPED,
+        MISSING,
+        CUT,
+        ZEROS,
+        MISPLACED
+    }
+
+    private void damage(CrashableFiles disk, String file, Damage damage) {
+        byte[] bytes = disk.bytes(file).clone();
+        bytes[bytes.length / 2] ^= 4;
+        switch (damage) {
+            case FLIPPED -> disk.put(file, bytes);
+            case MISSING -> disk.remove(file);
+            case CUT -> disk.put(file, Arrays.copyOf(bytes, bytes.length / 3));
+            case ZEROS -> disk.put(file, new byte[bytes.length]);
+            case MISPLACED -> disk.put(file, disk.bytes(node.files().get(0)).clone());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Damage.class)
+    void damageCostsOnlyTheOlderChanges(Damage damage) throws IOException {
+        start(true);
+        write(400);
+        byte[] snapshot = node.snapshot();
+        long snapshotRevision = revision;
+        List<String> files = node.files();
+        write(20);
+        long oldest = 1;
+        for (String file : files.subList(1, files.size() - 1)) {
+            CrashableFiles disk = node.disk.powerLost();
+            damage(disk, file, damage);
+            long found = verify(restart(disk, snapshot));
+            assertThat(found).isBetween(oldest, snapshotRevision + 1);
+            oldest = found;
+        }
+        damage(node.disk, files.get(2), damage);
+        assertThat(verify(node)).isBetween(2L, snapshotRevision / 2);
+        assertThat(node.warnings)
+                .isNotEmpty()
+                .allMatch(text -> text.contains("no key is affected"));
+        assertThat(verify(restart(new CrashableFiles(), snapshot))).isEqualTo(snapshotRevision + 1);
+    }
+
+    @Test
+    void filesOfAnotherStoreAreNotBelieved() throws IOException {
+        HistoryFilesTest other = new HistoryFilesTest();
+        other.random.setSeed(2);
+        for (HistoryFilesTest each : List.of(this, other)) {
+            each.start(true);
+            each.put("same", 10);
+        }
+        other.node.snapshot();
+        assertThat(verify(restart(other.node.disk, node.snapshot()))).isEqualTo(revision + 1);
+    }
+
+    @Test
+    void transactionTakesEffectAlthoughItsOldRevisionIsLost() throws IOException {
+        start(true);
+        write(400);
+        byte[] snapshot = node.snapshot();
+        FiledStore damaged = restart(node.disk.killed(), snapshot);
+        damaged.files().forEach(damaged.disk::remove);
+        FiledStore without = restart(new CrashableFiles(), snapshot);
+        TransactionResult full = (TransactionResult) apply(Transaction.of(
+                new TransactionOp.Delete(FiledStore.ALL, false),
+                new TransactionOp.Range(FiledStore.ALL, 100, 0, TransactionOp.Detail.FULL, true)));
+        assertThat(full.results().get(1).items())
+                .usingRecursiveComparison()
+                .isEqualTo(states.get(100L));
+        for (FiledStore replica : List.of(damaged, without)) {
+            assertThat(replica.apply(entries.get(entries.size() - 1))).isEqualTo(full.summary());
+            assertThat(replica.store.digest()).isEqualTo(node.store.digest());
+        }
+    }
+
+    @Test
+    void snapshotWithALedgerIsNeverWrittenFromDamagedFiles() throws IOException {
+        start(false);
+        byte[] snapshot = node.snapshot();
+        write(400);
+        damage(node.disk, node.files().get(1), Damage.FLIPPED);
+        assertThatThrownBy(node::snapshot).hasMessageContaining("a restart of this node rebuilds");
+        assertThat(verify(restart(node.disk.killed(), snapshot))).isZero();
+    }
+
+    @Test
+    void viewKeepsItsChangesOnDiskUntilItIsClosed() {
+        start(true);
+        write(400);
+        try (KeyView view = node.store.reader().keys(100)) {
+            apply(new MvccCommand.TrimHistory(revision));
+            node.finishJobs();
+            verify(node, view);
+        }
+        node.store.checkFiles();
+        node.finishJobs();
+        assertThat(node.disk.used()).isLessThanOrEqualTo(2 * FiledStore.FILE);
+    }
+
+    @Test
+    void historyGivesWayWhenTheDiskFills() {
+        node = new FiledStore(new CrashableFiles(), new StoreHeap(0, 64 << 10, Long.MAX_VALUE));
+        node.disk.limit(1 << 20);
+        start(true);
+        write(1500);
+        node.finishJobs();
+        assertThat(node.disk.used()).isBetween(200L << 10, 300L << 10);
+        node.disk.limit(0);
+        write(500);
+        assertThat(node.store.keys().history().heapBytes()).isLessThan(FiledStore.BUFFER);
+        assertThat(node.warnings).singleElement().asString().contains("cannot write the history");
+        node.disk.limit(1 << 20);
+        node.store.checkFiles();
+        node.finishJobs();
+        write(200);
+        assertThat(verify(node)).isBetween(1500L, revision - 200);
+    }
+
+    @Test
+    void writesWaitForAHungDisk() {
+        start(true);
+        for (int i = 0; i < 1000; i++) {
+            put("k" + i, 500);
+        }
+        Entry deletion = log.command(
+                SessionStamp.NONE, Transaction.of(new TransactionOp.Delete(FiledStore.ALL, false)));
+        node.finishJobs();
+        Quota unlimited = new Quota(Long.MAX_VALUE);
+        assertThat(node.store.apply(deletion, unlimited)).isNull();
+        assertThat(unlimited.isWaiting()).isTrue();
+        assertThat(node.store.keys().table().size()).isBetween(950L, 999L);
+        assertThat(verify(node)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void forgottenTombstonesEndOldReadsButNoWatch(boolean trimmed) throws IOException {
+        node = new FiledStore(new CrashableFiles(), new StoreHeap(0, 8 << 10, Long.MAX_VALUE));
+        start(trimmed);
+        for (int round = 0; round < 2; round++) {
+            for (int i = 0; i < 150; i++) {
+                put("k" + i, 10);
+            }
+            delete(round == 0 ? "k" : "k10");
+            assertThat(node.store.keys().history().tombstones().bytes()).isLessThan(8 << 10);
+        }
+        assertThat(node.store.reader().check(151))
+                .isEqualTo(new Declined(Declined.Cause.COMPACTED, 152));
+        assertThat(verify(node)).isZero();
+        byte[] snapshot = node.snapshot();
+        assertThat(verify(restart(node.disk.killed(), snapshot))).isZero();
+        write(1500);
+        assertThat(node.store.reader().oldestViewable()).isBetween(153L, revision - 1);
+        assertThat(verify(node)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 20, Integer.MAX_VALUE})
+    void receiverKeepsAsMuchHistoryAsHasArrived(int chunks) throws IOException {
+        start(true);
+        write(100);
+        byte[] old = node.snapshot();
+        FiledStore follower = restart(node.disk.killed(), old);
+        write(300);
+        byte[] snapshot = node.snapshot();
+        long index = node.store.appliedIndex();
+        long back = 0;
+        for (int i = 0; i < chunks; i++) {
+            byte[] part = node.directory.send(index, back, 5000);
+            if (part.length == 0) {
+                break;
+            }
+            assertThat(follower.directory.receive(index, back, part)).isTrue();
+            back += part.length;
+        }
+        assertThat(verify(restart(follower.disk.killed(), old))).isZero();
+        follower.directory.markReceived(index);
+        write(10);
+        FiledStore installed = restart(follower.disk.powerLost(), snapshot);
+        long oldest = verify(installed);
+        switch (chunks) {
+            case 0 -> assertThat(oldest).isEqualTo(402);
+            case Integer.MAX_VALUE -> assertThat(oldest).isZero();
+            default -> assertThat(oldest).isBetween(2L, 402L - chunks);
+        }
+        assertThat(installed.disk.used()).isLessThan(back + 2 * FiledStore.FILE);
+    }
+}

@@ -1,0 +1,98 @@
+package io.raftd.sim;
+
+import io.raftd.kv.KeyValueStore;
+import io.raftd.kv.history.HistoryPolicy;
+import io.raftd.kv.history.HistorySpace;
+import io.raftd.kv.mvcc.StoreReader;
+import io.raftd.raft.model.Snapshot;
+import io.raftd.storage.history.HistoryDirectory;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Draws how the nodes of a run keep their history, and checks that none has a shorter one than the
+ * cluster without a cause. The causes are a fault of a disk, and a transfer that was cut short.
+ * Crashes and power losses are none.
+ */
+final class SimHistory {
+    private final Simulator world;
+    private final CommittedChanges committed;
+    private final HistoryPolicy policy;
+
+    /** Until this time, leaders treat the history as if feature level 4 did not exist. */
+    private final long ledgerUntil;
+
+    /** The histories that a sender has read to their start. */
+    private final Set<Transfer> complete = new HashSet<>();
+
+    private int bufferBytes;
+
+    /**
+     * The last revision that a node may lack. Nodes pass a short history on, so it is one for all.
+     */
+    private long excused = -1;
+
+    private record Transfer(Snapshot snapshot, long bytes) {}
+
+    SimHistory(Simulator world, SeededRandom random, CommittedChanges committed) {
+        this.world = world;
+        this.committed = committed;
+        long duration = world.plan().duration();
+        policy = duration == 0
+                ? HistoryPolicy.DEFAULT
+                : new HistoryPolicy(random.pick(List.of(0, 2000, 600_000)));
+        ledgerUntil = random.pick(List.of(0L, 0L, duration / 2, 100 * duration));
+        bufferBytes = duration == 0 ? 1 << 20 : random.pick(List.of(4 << 10, 16 << 10));
+    }
+
+    /** Makes the buffers and files of later processes large enough for thousands of keys. */
+    void enlarge() {
+        bufferBytes = 256 << 10;
+    }
+
+    HistoryDirectory directory(SimFiles files) {
+        return new HistoryDirectory(files, bufferBytes / 2);
+    }
+
+    KeyValueStore store(HistoryDirectory directory, SimNode node) {
+        return new KeyValueStore(
+                        new HistorySpace(directory, bufferBytes, node::note), ServiceBounds.STORE)
+                .keeping(policy);
+    }
+
+    int level(int usable) {
+        return world.events().now() < ledgerUntil
+                ? Math.min(usable, Snapshot.SEPARATE_HISTORY_LEVEL - 1)
+                : usable;
+    }
+
+    /** Allows nodes to lack the changes so far, and those of the entry that is being applied. */
+    void excuse() {
+        excused = committed.totals().revision() + 1;
+    }
+
+    void sentAll(Snapshot snapshot, long bytes) {
+        complete.add(new Transfer(snapshot, bytes));
+    }
+
+    void received(Snapshot snapshot, long bytes) {
+        if (snapshot.isFollowedByHistory() && !complete.contains(new Transfer(snapshot, bytes))) {
+            excuse();
+        }
+    }
+
+    /** Returns the revision from which every node must have the changes. */
+    long oldest() {
+        return Math.max(committed.totals().oldest(), excused + 1);
+    }
+
+    void check(StoreReader store) {
+        Violation.unless(
+                !world.plan().coordination()
+                        || !store.keepsHistory()
+                        || store.oldestRetained() <= oldest(),
+                "History: a node has lost the changes before revision %d without a cause",
+                store.oldestRetained());
+    }
+}
