@@ -78,7 +78,7 @@ class StormIT {
     }
 
     static String[] heaps() {
-        return System.getProperty("storm.heaps", "128m,1g").split(",", -1);
+        return System.getProperty("storm.heaps", "128m").split(",", -1);
     }
 
     @ParameterizedTest

@@ -1,0 +1,87 @@
+package io.raftctl.storm;
+
+import io.raftctl.e2e.Launchers;
+import io.raftctl.e2e.OperatedCluster;
+import io.raftd.fixture.LiveCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs rounds, each with a new cluster and a random {@link Shape} of data, through all
+ * {@link ShapeSteps} in a random order. No node may end, the disks must stay in proportion to the
+ * data, and all nodes must reach the same state. A round that fails keeps its files.
+ */
+@Tag("storm")
+@Timeout(value = 1, unit = TimeUnit.DAYS)
+class ShapesIT {
+    private static final long SECONDS = Long.getLong("shapes.seconds", 1800);
+    private static final long SEED = Long.getLong("shapes.seed", 1);
+    private static final Path CHECKOUT =
+            Path.of(System.getProperty("shapes.checkout", Launchers.ROOT.toString()));
+
+    @Test
+    void noShapeOfDataEndsANode(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+            throws IOException {
+        long end = System.nanoTime() + Duration.ofSeconds(SECONDS).toNanos();
+        for (long seed = SEED; seed == SEED || System.nanoTime() - end < 0; seed++) {
+            // The first numbers of Random hardly differ between neighbouring seeds.
+            Random random = new Random(new SplittableRandom(seed).nextLong());
+            Shape shape = Shape.draw(random);
+            String round = "-Dshapes.seed=" + seed + ", " + shape;
+            System.out.println(round);
+            Path files = directory.resolve("round");
+            try (var cluster =
+                    new OperatedCluster(CHECKOUT, ShapeChecks.OPTIONS.toArray(String[]::new))) {
+                cluster.keepFilesIn(files);
+                var heaps = shape.heapsMiB().iterator();
+                cluster.bootstrap(
+                        3,
+                        node -> node.setVariable("RAFTD_JAVA_OPTS", "-Xmx" + heaps.next() + "m"));
+                cluster.awaitHealthy();
+                run(cluster, shape, random);
+            } catch (Exception | AssertionError e) {
+                throw new AssertionError(round + ", kept in " + files + ": " + e, e);
+            }
+            LiveCluster.delete(files);
+        }
+    }
+
+    private static void run(OperatedCluster cluster, Shape shape, Random random) throws Exception {
+        List<ShapeSteps.Step> steps = Arrays.asList(ShapeSteps.Step.values());
+        Collections.shuffle(steps, random);
+        try (var checks = new ShapeChecks(cluster);
+                var writers = new Writers(cluster.reach(ShapeChecks.PATIENCE), shape, random);
+                var readers = new SlowReaders()) {
+            for (ShapeSteps.Step step : steps) {
+                System.out.println("  " + step);
+                try {
+                    new ShapeSteps(
+                                    cluster,
+                                    checks,
+                                    writers,
+                                    readers,
+                                    shape,
+                                    new Random(random.nextLong()))
+                            .run(step);
+                    checks.digestsAgree();
+                } finally {
+                    // The end of a node explains any other failure.
+                    checks.allRun();
+                }
+            }
+            checks.snapshotsShortenTheLogs();
+        }
+    }
+}
