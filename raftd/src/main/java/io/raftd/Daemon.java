@@ -117,6 +117,7 @@ final class Daemon {
     private final DiskWarnings diskWarnings;
     private final WriteTracer tracer;
     private final UpgradeGrace grace;
+    private final MemberLimitsFile memberLimits;
     private final Housekeeping housekeeping;
     private final ArchiveRequests archive;
     private final String version;
@@ -177,6 +178,7 @@ final class Daemon {
                 Executors.newSingleThreadExecutor(DaemonThreads.named("raftd-bg"));
         boolean member = opened.recovered().cluster() != null;
         grace = new UpgradeGrace(config.data(), member, background);
+        memberLimits = new MemberLimitsFile(config.data(), background);
         housekeeping = housekeeping(start, background);
         NodeOptions options = options(config, member, grace);
         int maxRequest = config.limits().maxRequest();
@@ -218,6 +220,7 @@ final class Daemon {
                 ports,
                 loop.ticker().nanoTime());
         node.observe(tracer);
+        node.recall(memberLimits.limits());
         node.prioritize(config.leaderPriority());
         nodeLoop = new NodeLoop(loop, node, this::afterTurn, this.fatal);
         shutdown = new Shutdown(loop, node, nodeLoop, new Parts());
@@ -479,6 +482,7 @@ final class Daemon {
 
             @Override
             public void met(ReplicaId peer, PeerCapabilities capabilities) {
+                memberLimits.reported(peer, capabilities.maxStateBytes());
                 nodeLoop().offer(new Input.Met(peer, capabilities));
             }
         };

@@ -4,16 +4,17 @@ import io.raftd.node.port.PeerCapabilities;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
-
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * Remembers two values that each cluster member reported in its last handshake: its highest feature
- * level (which kinds of entry it understands) and its size limit for the state machine. The values
- * are kept in memory only. A member's values are unknown until its first handshake with this
- * process. They are not forgotten when the member goes down.
+ * level (which kinds of entry it understands) and its size limit for the state machine. They are
+ * not forgotten when the member goes down. Until its first handshake with this process, its level
+ * is unknown, and its limit is the one that an earlier process knew.
  */
 final class MemberCapabilities {
     private final ReplicaId self;
@@ -26,6 +27,7 @@ final class MemberCapabilities {
 
     private Configuration configuration;
     private Map<ReplicaId, PeerCapabilities> known = Map.of();
+    private Map<UUID, Long> earlierLimits = Map.of();
     private long maxStateBytes;
     private int common;
 
@@ -63,11 +65,23 @@ final class MemberCapabilities {
                 .min()
                 .orElse(Configuration.FIRST_LEVEL);
         known = Collections.unmodifiableMap(members);
-        maxStateBytes = members.values().stream()
-                .mapToLong(PeerCapabilities::maxStateBytes)
+        maxStateBytes = Stream.concat(Stream.of(self), next.members().stream().map(Member::replica))
+                .mapToLong(this::limitOf)
                 .filter(max -> max > 0)
                 .min()
                 .orElse(Long.MAX_VALUE);
+    }
+
+    private long limitOf(ReplicaId replica) {
+        PeerCapabilities capabilities = reported.get(replica);
+        return capabilities == null
+                ? earlierLimits.getOrDefault(replica.disk(), 0L)
+                : capabilities.maxStateBytes();
+    }
+
+    void recall(Map<UUID, Long> limits) {
+        earlierLimits = limits;
+        use(configuration);
     }
 
     /**

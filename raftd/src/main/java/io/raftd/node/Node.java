@@ -31,6 +31,7 @@ import io.raftd.raft.model.StoredState;
 import io.raftd.work.Quota;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -192,6 +193,13 @@ public final class Node {
         priority = leaderPriority;
         if (cluster != null) {
             cluster.raft.priorities().set(priority);
+        }
+    }
+
+    /** Sets the state limits that members reported before this process started, by disk id. */
+    public void recall(Map<UUID, Long> limits) {
+        if (cluster != null) {
+            cluster.capabilities.recall(limits);
         }
     }
 

@@ -31,6 +31,7 @@
  *   lock, .raftd                    locked while a process uses the directory
  *   .state-limited                  empty; ends the grace period in which an upgraded node's
  *                                   state may exceed its size limit (see UpgradeGrace)
+ *   .member-limits                  the state limits that the other members last reported
  *   identity                        the directory's format, node id, disk id, cluster id and parent
  *                                   cluster; whether the replica is removed or rebuilding
  *   hardstate                       the term and vote, in two copies
@@ -39,6 +40,8 @@
  *   log/00000000000000070031.log    the newest segment, which receives appends
  *   snapshots/00000000000000070030-4.snap                    the state after entry 70030 of term 4
  *   snapshots/00000000000000081250-5-9f86d081884c7d65.part   a snapshot being received
+ *   history/                        the recent changes (package {@code history}); no key depends on
+ *                                   them
  *   archive/                        compacted segments and snapshots (package {@code archive}); the
  *                                   node itself does not depend on them
  *   events/                         the event journal (package {@code journal}); the node itself

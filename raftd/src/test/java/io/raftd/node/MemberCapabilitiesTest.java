@@ -57,4 +57,13 @@ class MemberCapabilitiesTest {
         capabilities.use(Configuration.of(List.of(N1, N3)));
         assertThat(capabilities.maxStateBytes()).isEqualTo(10);
     }
+
+    @Test
+    void earlierLimitCountsUntilItsMemberReportsOrLeaves() {
+        capabilities.recall(Map.of(N2.replica().disk(), 5L, N3.replica().disk(), 1L));
+        assertThat(capabilities.maxStateBytes()).isEqualTo(5);
+        assertThat(capabilities.known()).containsOnlyKeys(N1.replica());
+        capabilities.met(N2.replica(), OTHER);
+        assertThat(capabilities.maxStateBytes()).isEqualTo(10);
+    }
 }
