@@ -67,8 +67,10 @@ record ProblemAdvice(
                         .line("to make a backup now:", "snapshot save backups/");
             case STATE_SIZE -> stateSize(node);
             case HISTORY_SHORT ->
-                REMEDY.next("give all nodes more heap or a larger --max-state")
-                        .line("a history above 64 MiB also needs:", "feature-level raise");
+                REMEDY.next("give all nodes more free disk space")
+                        .line(
+                                "below feature level 4, the heap limits it too:",
+                                "feature-level raise");
             case OTHER_CLUSTER ->
                 REMEDY.next("stop that node, or remove its address from your endpoints");
             case LOW_DISK -> node == null ? new Remedy() : lowDisk(node);

@@ -19,6 +19,7 @@ final class FeatureLevelRaiseCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "Raise the feature level, which cannot be undone",
                 "Level 3 lets the history grow beyond 64 MiB, and gives leases an owner. Level 4"
+                        + " keeps the history out of snapshots and frees it from the heap's size, and"
                         + " checks the owner in the same step as the write. Every"
                         + " member must support it. " + FINAL,
                 "Only an upgraded cluster needs this command. A cluster that this release founded"

@@ -90,7 +90,7 @@ public record DaemonConfig(
      *
      * @param segmentSize the size of a log file, in bytes
      * @param maxRequest the maximum size of a key plus its value, in bytes
-     * @param history for how long changes are kept, if memory allows
+     * @param history for how long changes are kept, if the disk allows
      */
     public record Limits(
             long segmentSize,

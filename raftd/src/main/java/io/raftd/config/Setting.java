@@ -158,8 +158,8 @@ public enum Setting {
             "0",
             "720h",
             "How long to keep changes for watches and for reads at an old revision, as far as"
-                    + " memory allows. The history may use an eighth of --max-state, plus half of"
-                    + " what the data leaves unused. The leader's value applies."),
+                    + " there is room. The history may use a quarter of the free disk space, up to"
+                    + " 8 GiB. The leader's value applies."),
     ETCD(null, "true", "Serve etcd's v3 API on the node's port. The value false turns it off."),
     METRICS_LISTEN(
             "HOST:PORT",

@@ -8,17 +8,18 @@
  *     +- CommandRunner          KeyCommands, TransactionRun, LeaseCommands, Restores
  *     +- KeySpace               revisions
  *          +- KeyTable          the keys, in a KeyTree of packed pages
- *          +- History           the recent changes, in a ChunkRing
+ *          +- History           the recent changes, in files
  *          +- LeaseTable
  *
  *   reads      Queries (small, at once), or StoreReader (views, over many turns)
  *   snapshots  StateCodec writes them; StateReader and StateLoader read them
  * </pre>
  *
- * Every part can be copied in O(1), because it is copy-on-write (see Generations). Sessions and
- * leases are objects in OrderedMaps. A command is a Task, which pauses when the quota of a turn is
- * used up; readers never see half of a revision. The store calls nobody: reads and watches
- * ({@code io.raftd.read}, {@code io.raftd.watch}) take views of the keys and of the history.
+ * Every part but the history, which only grows, can be copied in O(1), because it is copy-on-write
+ * (see Generations). Sessions and leases are objects in OrderedMaps. A command is a Task, which
+ * pauses when the quota of a turn is used up; readers never see half of a revision. The store calls
+ * nobody: reads and watches ({@code io.raftd.read}, {@code io.raftd.watch}) take views of the keys
+ * and of the history.
  *
  * <h2>Determinism</h2>
  *
@@ -113,12 +114,13 @@
  *
  * <p>All changes of one command share a revision. The exception is a command that expires leases:
  * it deletes the keys of each lease in a separate revision. {@link io.raftd.kv.history.History}
- * records every change, for watches and for reads at an old revision. The history's size limit is
- * part of the replicated state, so every replica drops the same changes. The leader adapts that
- * limit to the time that the history should cover ({@link io.raftd.kv.history.HistoryPolicy}). A
- * node may keep more for its own watches, but no result of a command depends on that.
+ * records every change, for watches and for reads at an old revision. The history's oldest revision
+ * is part of the replicated state. The leader moves it to fit the time that the history should
+ * cover ({@link io.raftd.kv.history.HistoryPolicy}). A node may have more or less, but no effect of
+ * a command depends on that.
  *
- * <p>Feature level 3 adds a limit above 64 MiB, and leases that belong to a key prefix.
+ * <p>Feature level 3 adds a limit above 64 MiB, and leases that belong to a key prefix. Level 4
+ * takes the changes out of the digest and of snapshots.
  *
  * <p>A lease is a timer that deletes its keys when it expires. Leases are renewed and expired by
  * commands in the log. The leader proposes an expiry command when
@@ -129,15 +131,15 @@
  * <h2>Snapshots</h2>
  *
  * A store loaded from a snapshot must behave exactly like the original and have the same digest.
- * The snapshot therefore holds the items, the leases, the history, the revision, the cluster time,
- * the last restore and the restore in progress. It also holds all sessions with their cached
- * results, including expired sessions that are not yet removed. It holds no tree structure, so
- * equal states produce equal bytes (see {@link io.raftd.kv.StateCodec}).
+ * The snapshot therefore holds the items, the leases, the bounds of the history, the revision, the
+ * cluster time, the last restore and the restore in progress. It also holds all sessions with their
+ * cached results, including expired sessions that are not yet removed. It holds no tree structure,
+ * so equal states produce equal bytes (see {@link io.raftd.kv.StateCodec}).
  *
- * <p>A snapshot is written from a fork of the store. Another thread may use the fork for any length
- * of time. Shared data never changes. Pages, chunks, tree nodes and sessions are copied on their
- * first write after a fork. The threads need no synchronization beyond handing over the fork.
- * Writing the snapshot copies no state.
+ * <p>A snapshot is written from a pinned copy of the store. Another thread may use the copy for any
+ * length of time. Shared data never changes. Pages, tree nodes and sessions are copied on their
+ * first write after that. The threads need no synchronization beyond handing over the copy. Writing
+ * the snapshot copies no state.
  *
  * <p>The reader validates every field, checks lengths before it allocates, and verifies the digest
  * at the end. It streams its input, so a snapshot can be checked in little memory without building

@@ -39,7 +39,7 @@ enum Metric {
     RAFTD_WATCHES_CANCELLED_TOTAL("The watches that ended because the client did not read."),
     RAFTD_REVISION("The current revision."),
     RAFTD_HISTORY_OLDEST_REVISION("The revision at which the history of changes begins."),
-    RAFTD_HISTORY_BYTES("The memory that the history of changes uses."),
+    RAFTD_HISTORY_BYTES("The size of the history of changes."),
     RAFTD_ALARM("1 if this node sees this reason of raftctl health, otherwise 0."),
     RAFTD_CERTIFICATE_EXPIRY_TIMESTAMP_SECONDS("When the certificate expires, or 0 without TLS."),
     RAFTD_BACKUP_TIMESTAMP_SECONDS("When the last good backup was made, or 0 if none is known."),

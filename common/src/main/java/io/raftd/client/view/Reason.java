@@ -56,7 +56,7 @@ public record Reason(
         RELOAD_FAILED,
         /** A rule in {@code deny} or {@code [roles]} can match no certificate. */
         RULE_MATCHES_NOTHING,
-        /** Changes come so fast that the history's memory holds less than a minute of them. */
+        /** Changes come so fast that the history has room for less than a minute of them. */
         HISTORY_SHORT;
 
         /**

@@ -31,6 +31,7 @@ import java.util.function.Function;
  *   body        = 1 transaction
  *               | 2 bytes token(8) bytes            fenced (runs only while a lock is held): the
  *                                                   lock's key, its token, and a whole proposal
+ *               | 11 revision(8)                    trim history, from feature level 4 on
  *               | 3 id(8) ttl in ms(8)              grant
  *               | 4 count(4) id(8)*                 renew
  *               | 5 id(8) bytes                     revoke; bytes is the permitted key prefix
