@@ -124,8 +124,6 @@
             </configuration>
             <executions>
               <execution>
-                <!-- Early enough for .ci/lint, which packages nothing. -->
-                <phase>prepare-package</phase>
                 <goals>
                   <goal>jar</goal>
                 </goals>
