@@ -17,12 +17,13 @@ final class HistoryScan {
 
     private final WatchIndex index;
     private final Map<WatchedRange, Span> spans = new LinkedHashMap<>();
+    private final long gapBytes;
     private Position next;
+    private long examined;
 
-    /** A part of the history outside of which a range has not changed. */
-    record Span(Position first, Position last) {}
-
-    HistoryScan(WatchIndex index, long from, long through) {
+    /** {@code gapBytes} is the memory for the gaps of each {@link Span}. */
+    HistoryScan(WatchIndex index, long from, long through, long gapBytes) {
+        this.gapBytes = gapBytes;
         this.index = index;
         this.through = through;
         next = Position.startOf(from);
@@ -44,6 +45,7 @@ final class HistoryScan {
 
                 return false;
             }
+            examined++;
             int steps = index.forEach(cursor.key(), range -> found(range, at, at));
             quota.spend(Quota.KEY + (long) steps * Quota.KEY / 4);
             next = Position.behind(cursor);
@@ -52,8 +54,8 @@ final class HistoryScan {
     }
 
     private void found(WatchedRange range, Position first, Position last) {
-        Span known = spans.get(range);
-        spans.put(range, new Span(known == null ? first : known.first, last));
+        spans.computeIfAbsent(range, unused -> new Span(first, examined, gapBytes))
+                .extend(first, last, examined);
     }
 
     /** Returns the ranges that have changed. */

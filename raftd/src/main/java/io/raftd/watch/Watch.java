@@ -26,8 +26,8 @@ public final class Watch {
     /** The revision up to which a scan of the past has searched for this watch, or 0. */
     private long pastThrough;
 
-    /** The last change that this scan has found, or null. */
-    private @Nullable Position lastPastChange;
+    /** What this scan has found and the watch has yet to deliver, or null. */
+    private @Nullable Span past;
 
     enum State {
         /** Starts in the past, and waits for a scan of the history. */
@@ -56,12 +56,13 @@ public final class Watch {
 
     /** Takes the result of a scan of the past. */
     void scanned(HistoryScan scan) {
-        HistoryScan.Span span = scan.spans().get(range);
+        past = scan.spans().get(range);
         pastThrough = scan.through;
-        if (span != null) {
-            next = next.atLeast(span.first());
-            lastPastChange = span.last();
-        }
+    }
+
+    /** Returns whether {@link #readUpTo} has last pointed into the scanned past. */
+    boolean readsThePast() {
+        return past != null;
     }
 
     /**
@@ -70,9 +71,11 @@ public final class Watch {
      */
     @Nullable
     Position readUpTo() {
-        if (lastPastChange != null && !next.isAfter(lastPastChange)) {
-            return lastPastChange;
+        if (past != null && !next.isAfter(past.last())) {
+            next = past.skipGap(next);
+            return past.endOfRun(next);
         }
+        past = null;
         if (next.revision() <= pastThrough) {
             next = Position.startOf(pastThrough + 1);
         }

@@ -11,7 +11,6 @@ import io.raftd.work.Scheduler;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +32,7 @@ public final class Watches {
     final PageCache pages;
 
     private final LocalStore store;
-    private final Lane lane;
+    private final PastScans resuming;
     private final Lane reviews;
     private final WatchFeed internal;
     private final WatchIndex index = new WatchIndex();
@@ -41,10 +40,6 @@ public final class Watches {
     /** The watches that are not idle. */
     private final LinkedHashSet<Watch> unsettled = new LinkedHashSet<>();
 
-    /** The watches that start in the past, and wait for the next scan of it. */
-    private Set<Watch> resuming = new LinkedHashSet<>();
-
-    private boolean scanningPast;
     private @Nullable HistoryScan scan;
     private @Nullable Waking waking;
     private @Nullable Review review;
@@ -61,7 +56,7 @@ public final class Watches {
     public Watches(LocalStore store, Scheduler scheduler, long cacheBytes) {
         this.store = store;
         pages = new PageCache(store, cacheBytes);
-        lane = scheduler.lane();
+        resuming = new PastScans(store, scheduler.lane(), cacheBytes, this::horizon, this::settle);
         reviews = scheduler.lane();
         internal = feed(scheduler.lane()::submit, () -> true);
     }
@@ -100,7 +95,7 @@ public final class Watches {
         } else if (watch.next.revision() <= horizon()) {
             unsettle(watch);
             resuming.add(watch);
-            scanPast();
+
         } else {
             settle(watch);
         }
@@ -158,7 +153,7 @@ public final class Watches {
             return false;
         }
         HistoryScan current =
-                scan == null ? new HistoryScan(index, scanned + 1, reader.revision()) : scan;
+                scan == null ? new HistoryScan(index, scanned + 1, reader.revision(), 0) : scan;
         scan = current;
         Quota quota = new Quota(SCAN_WORK);
         if (waking == null && current.advance(reader, quota)) {
@@ -174,7 +169,7 @@ public final class Watches {
 
     /** Wakes the idle watches of the ranges in which a finished scan has found changes. */
     private final class Waking {
-        private final Iterator<Map.Entry<WatchedRange, HistoryScan.Span>> changed;
+        private final Iterator<Map.Entry<WatchedRange, Span>> changed;
         private @Nullable Round round;
 
         Waking(HistoryScan finished) {
@@ -188,7 +183,7 @@ public final class Watches {
                     return true;
                 }
                 var next = changed.next();
-                HistoryScan.Span span = next.getValue();
+                Span span = next.getValue();
                 next.getKey().lastChange = span.last();
                 round = new Round(next.getKey().idle, watch -> wake(watch, span));
                 quota.spend(Quota.KEY / 4);
@@ -197,44 +192,12 @@ public final class Watches {
         }
     }
 
-    private void wake(Watch watch, HistoryScan.Span span) {
+    private void wake(Watch watch, Span span) {
         if (!watch.next.isAfter(span.last())) {
             watch.range.idle.remove(watch);
-            watch.next = watch.next.atLeast(span.first());
+            watch.next = watch.next.atLeast(span.first);
             fallBehind(watch);
         }
-    }
-
-    /** Starts one scan for all watches that are resuming, unless such a scan is under way. */
-    private void scanPast() {
-        if (scanningPast || resuming.isEmpty()) {
-            return;
-        }
-        scanningPast = true;
-        lane.execute(() -> {
-            Set<Watch> group = resuming;
-            resuming = new LinkedHashSet<>();
-            WatchIndex ranges = new WatchIndex();
-            long from = horizon() + 1;
-            for (Watch watch : group) {
-                ranges.add(watch.range);
-                from = Math.min(from, watch.next.revision());
-            }
-            HistoryScan past = new HistoryScan(ranges, from, horizon());
-            lane.continueWith(quota -> !past.advance(store.reader(), quota) || finish(past, group));
-        });
-    }
-
-    private boolean finish(HistoryScan past, Set<Watch> group) {
-        for (Watch watch : group) {
-            if (watch.state == State.RESUMING) {
-                watch.scanned(past);
-                settle(watch);
-            }
-        }
-        scanningPast = false;
-        scanPast();
-        return false;
     }
 
     /** Makes a watch idle, or queues it if it has more to deliver. */
@@ -243,6 +206,13 @@ public final class Watches {
             watch.state = State.IDLE;
             unsettled.remove(watch);
             watch.range.idle.add(watch);
+
+        } else if (!watch.readsThePast()
+                && watch.next.index() == 0
+                && resuming.distance(watch) > 0) {
+            // The rest has left the heap. One scan of it is cheaper than one for each watch.
+
+            resuming.add(watch);
         } else {
             fallBehind(watch);
         }

@@ -160,7 +160,12 @@ public final class History {
 
     /** Returns the size of the changes from the oldest revision on. */
     public long bytes() {
-        return ledger == null ? log.end() - log.positionOf(oldest) : ledger.bytesFrom(oldest);
+        return ledger == null ? bytesFrom(oldest) : ledger.bytesFrom(oldest);
+    }
+
+    /** Returns the size that the changes from a revision on have in the files. */
+    public long bytesFrom(long revision) {
+        return log.end() - log.positionOf(revision);
     }
 
     /** Returns the size of all changes that this node has. */

@@ -62,8 +62,7 @@ public record HistoryPolicy(long windowMs) {
     /** Trims in steps, so that the commands are a tiny part of the log. */
     private static @Nullable MvccCommand trim(History history, long recent, long least) {
         ChangeLog log = history.log;
-        long wanted =
-                Math.min(history.limit(), Math.max(least, log.end() - log.positionOf(recent)));
+        long wanted = Math.min(history.limit(), Math.max(least, history.bytesFrom(recent)));
         if (history.bytes() <= wanted + Math.min(least, wanted) / 4) {
             return null;
         }

@@ -56,6 +56,11 @@ public final class StoreReader implements StateMachine.Answer {
         return viewBytes.getAsLong();
     }
 
+    /** Returns about how many bytes the changes from a revision on have. */
+    public long bytesFrom(long revision) {
+        return keys.history().bytesFrom(revision);
+    }
+
     public boolean keepsHistory() {
         return keys.keepsHistory();
     }
