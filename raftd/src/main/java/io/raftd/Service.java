@@ -220,7 +220,7 @@ final class Service {
 
     private Daemon.Start recover(DataFiles files) {
         MemoryPlan memory = MemoryPlan.ofThisProcess();
-        HistoryDirectory history = new HistoryDirectory(files);
+        HistoryDirectory history = new HistoryDirectory(files).warning(log::warn);
         KeyValueStore empty = new KeyValueStore(
                         new HistorySpace(history, memory.historyBuffer(), log::warn),
                         StoreHeap.of(memory))

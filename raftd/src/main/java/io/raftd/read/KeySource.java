@@ -8,6 +8,7 @@ import io.raftd.kv.mvcc.KeyCount;
 import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.kv.mvcc.KeyView;
 import io.raftd.work.Quota;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * view after the transaction, and one that an earlier operation has deleted is gone.
  */
 public final class KeySource {
+    private static final int AHEAD_BYTES = 16 << 10;
+
     private final Reader reader;
     private final KeyRange range;
     private final KeyView before;
@@ -60,21 +63,37 @@ public final class KeySource {
     /** Walks keys that {@link #keys} has found, in any order. */
     public Walk<KeyCursor> lookUp(Walk<byte[]> keys) {
         return new Walk<>() {
-            private @Nullable KeyCursor found;
+            private final ArrayDeque<KeyCursor> found = new ArrayDeque<>(1);
+            private long foundBytes;
 
             @Override
             public @Nullable KeyCursor next(Quota quota) {
                 reader.touch();
                 quota.spend(Quota.KEY);
-                byte[] key = found == null ? keys.next(quota) : null;
-                KeyCursor cursor = key == null ? found : find(key);
-                found = cursor == null || cursor.resolve(quota) ? null : cursor;
-                return found == null ? cursor : null;
+                // Old values are cheaper to find many at a time.
+                if (found.isEmpty()
+                        || !found.element().isResolved()
+                                && foundBytes < AHEAD_BYTES
+                                && !keys.isDone()) {
+                    byte[] key = keys.next(quota);
+                    if (key != null) {
+                        found.add(find(key));
+                        foundBytes += 2L * Quota.KEY + key.length;
+                    }
+                    if (found.isEmpty() || !found.element().isResolved() && !keys.isDone()) {
+                        return null;
+                    }
+                }
+                if (!found.element().resolveBefore(found, quota)) {
+                    return null;
+                }
+                foundBytes -= 2L * Quota.KEY + found.element().keyLength();
+                return found.remove();
             }
 
             @Override
             public boolean isDone() {
-                return found == null && keys.isDone();
+                return found.isEmpty() && keys.isDone();
             }
         };
     }

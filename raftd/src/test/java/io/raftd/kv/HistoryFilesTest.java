@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -243,7 +244,9 @@ class HistoryFilesTest {
         for (String file : files.subList(1, files.size() - 1)) {
             CrashableFiles disk = node.disk.powerLost();
             damage(disk, file, damage);
-            long found = verify(restart(disk, snapshot));
+            FiledStore restarted = restart(disk, snapshot);
+            assertThat(restarted.warnings).hasSize(1);
+            long found = verify(restarted);
             assertThat(found).isBetween(oldest, snapshotRevision + 1);
             oldest = found;
         }
@@ -253,6 +256,32 @@ class HistoryFilesTest {
                 .isNotEmpty()
                 .allMatch(text -> text.contains("no key is affected"));
         assertThat(verify(restart(new CrashableFiles(), snapshot))).isEqualTo(snapshotRevision + 1);
+    }
+
+    @Test
+    void historyThatWasTrimmedPastTheSnapshotIsNoDamage() throws IOException {
+        start(true);
+        write(100);
+        byte[] snapshot = node.snapshot();
+        write(200);
+        apply(new MvccCommand.TrimHistory(revision));
+        node.finishJobs();
+        FiledStore restarted = restart(node.disk.killed(), snapshot);
+        assertThat(verify(restarted)).isEqualTo(revision);
+        assertThat(restarted.warnings).isEmpty();
+    }
+
+    @Test
+    void manyReadsOfThePastShareTheMemoryForReadingAhead() {
+        node = new FiledStore(new CrashableFiles(), new StoreHeap(0, 256 << 10, Long.MAX_VALUE));
+        start(true);
+        write(1500);
+        List<KeyView> views = IntStream.range(0, 30)
+                .mapToObj(i -> node.store.reader().keys(700))
+                .toList();
+        views.forEach(view -> verify(node, view));
+        assertThat(views.stream().mapToLong(KeyView::retainedBytes).sum())
+                .isBetween(1L, node.store.reader().viewBytes());
     }
 
     @Test

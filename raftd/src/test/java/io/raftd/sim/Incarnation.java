@@ -88,7 +88,7 @@ final class Incarnation {
         bounds = new ServiceBounds(machine.id(), services);
         wire = new SimWire(world, machine);
         SimFiles files = machine.files();
-        HistoryDirectory history = world.coordination().history().directory(files);
+        HistoryDirectory history = world.coordination().history().directory(machine);
         KeyValueStore empty = world.coordination().history().store(history, machine);
         noteDiskFault();
         DataDirectory.Opened opened = DataDirectory.open(

@@ -51,8 +51,8 @@ final class SimHistory {
         bufferBytes = 256 << 10;
     }
 
-    HistoryDirectory directory(SimFiles files) {
-        return new HistoryDirectory(files, bufferBytes / 2);
+    HistoryDirectory directory(SimNode node) {
+        return new HistoryDirectory(node.files(), bufferBytes / 2).warning(node::note);
     }
 
     KeyValueStore store(HistoryDirectory directory, SimNode node) {

@@ -155,6 +155,31 @@ class SnapshotDirectoryTest {
     }
 
     @Test
+    void snapshotIsInstalledAlthoughItsHistoryCannotBeStored() throws IOException {
+        List<String> warnings = new ArrayList<>();
+        CrashableFiles disk = d.files.killed();
+        SnapshotStore store = DataDirectory.open(
+                        disk,
+                        "n1",
+                        TestDirectory.SMALL,
+                        TestRecords.ids(9),
+                        new HistoryDirectory(disk).warning(warnings::add),
+                        null)
+                .storage()
+                .snapshots();
+        disk.watch((operation, file) -> {
+            if (file.startsWith("history")) {
+                throw new IOException("Read-only file system");
+            }
+        });
+        PeerSnapshot taken = taken(9);
+        store.stage(taken.snapshot(), 0, taken.bytes());
+        assertThat(store.stageHistory(taken.snapshot(), 0, new byte[100])).isFalse();
+        assertThat(store.install(taken.snapshot(), NOTHING)).isTrue();
+        assertThat(warnings).isNotEmpty().allMatch(text -> text.contains("Read-only"));
+    }
+
+    @Test
     void transferResumesAfterRestart() throws IOException {
         PeerSnapshot taken = taken(9);
         byte[] bytes = taken.bytes();

@@ -20,17 +20,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChainSearch {
     /** The heap size of a wanted key without its arrays. */
-    private static final int KEY_BYTES = 256;
-
-    /** The size of the values that a search holds at a time, unless one is larger. */
-    private static final int VALUE_BYTES = 128 << 10;
+    static final int KEY_BYTES = 256;
 
     /** Walking forwards is cheaper, so it takes this many steps for each step along a chain. */
     private static final int FORWARD_STEPS = 4;
 
+    /** For a chain of up to this length, walking forwards does not pay. */
+    private static final int SHORT_CHAIN = 4;
+
     private final long revision;
     private final long base;
     private final long start;
+
+    /** The size of the values that the search holds at a time, unless one is larger. */
+    private final long maxValueBytes;
+
     private final List<Wanted> wanted = new ArrayList<>();
     private final Map<ByteBuffer, Wanted> byKey = new HashMap<>();
 
@@ -54,6 +58,7 @@ final class ChainSearch {
         private long first = Cell.NOWHERE;
 
         private boolean found;
+        private int steps;
 
         /** Whether {@link #cell} is the answer. */
         boolean loaded;
@@ -71,7 +76,8 @@ final class ChainSearch {
     /**
      * {@code start} is the position of the first change after the revision, or of an earlier one.
      */
-    ChainSearch(long revision, long base, long start) {
+    ChainSearch(long revision, long base, long start, long maxValueBytes) {
+        this.maxValueBytes = maxValueBytes;
         this.revision = revision;
         this.base = base;
         this.start = start;
@@ -107,6 +113,8 @@ final class ChainSearch {
             }
             if (!key.found) {
                 chains.add(key);
+            }
+            if (++key.steps > SHORT_CHAIN) {
                 for (int i = 0; i < FORWARD_STEPS && !key.found && forward < key.first; i++) {
                     stepForward(sequential, quota);
                 }
@@ -117,7 +125,7 @@ final class ChainSearch {
         }
         valueBytes = 0;
         for (Wanted key : wanted) {
-            key.loaded = key.number >= needed.number && valueBytes < VALUE_BYTES;
+            key.loaded = key.number >= needed.number && valueBytes <= maxValueBytes;
             key.cell = key.loaded ? scattered.at(key.first).before() : null;
             valueBytes += key.cell == null ? 0 : key.cell.value().length;
         }

@@ -46,9 +46,9 @@ final class HeapFiles implements HistoryFiles, HistoryFiles.Input {
     public void mark(long index, long end) {}
 
     @Override
-    public long rewind(long index) {
+    public Extent rewind(long index) {
         writes.clear();
-        return 0;
+        return Extent.NONE;
     }
 
     @Override

@@ -50,6 +50,7 @@ public final class History {
 
     private int index;
     private long added;
+    private int views;
 
     /** The changes up to this revision came from a snapshot, which does not record their time. */
     private long untimedThrough;
@@ -306,8 +307,16 @@ public final class History {
     /** Keeps the changes from a revision on for a view, until the result is run. */
     public Runnable hold(long revision) {
         held.merge(revision, 1, Integer::sum);
-        return () ->
-                held.computeIfPresent(revision, (same, views) -> views == 1 ? null : views - 1);
+        views++;
+        return () -> {
+            views--;
+            held.computeIfPresent(revision, (same, count) -> count == 1 ? null : count - 1);
+        };
+    }
+
+    /** Returns the memory that one view may use to read ahead. */
+    long readAheadBytes() {
+        return Math.max(0, spareBytes.getAsLong() - tombstones.bytes()) / 4 / (views + 1);
     }
 
     /** Holds the changes of the ledger for a snapshot, even beyond the share of the disk. */

@@ -73,18 +73,22 @@ public final class HistoryLoader {
      * keys to their last changes.
      */
     public History recover(long index, long oldest, long first, KeyTree keys, long revision) {
-        long end = rewind(index);
+        HistoryFiles.Extent stored = rewind(index);
+        long end = stored.end();
         Recovery recovery = new Recovery(keys, revision);
         try (HistoryFiles.Input input = space.files().open()) {
-            ChangeReader reader = new ChangeReader(input, List.of(), ChangeReader.SEQUENTIAL);
+            // The kernel does not read ahead backwards, so the steps are long.
+            ChangeReader reader = new ChangeReader(input, List.of(), (int) space.bufferBytes());
             for (long position = end; recovery.from > first; ) {
                 RecordedChange change = reader.before(position);
                 recovery.prepend(change);
                 position = change.position();
             }
         } catch (IOException e) {
-            // Files that end early are normal: a history is trimmed after its snapshot too.
-            if (recovery.next == null || !(e instanceof UnreadableChange change && change.absent)) {
+            // The oldest files may be gone, because a history is trimmed after its snapshot too.
+            if (!(e instanceof UnreadableChange change
+                    && change.absent
+                    && change.position < stored.certain())) {
                 space.warnings().accept(History.shortened(e, recovery.from));
             }
         }
@@ -97,14 +101,14 @@ public final class HistoryLoader {
         return history;
     }
 
-    private long rewind(long index) {
+    private HistoryFiles.Extent rewind(long index) {
         try {
             return space.files().rewind(index);
         } catch (IOException e) {
             space.warnings()
                     .accept("cannot open the history: " + FileProblem.reason(e)
                             + "; next: check the disk");
-            return 0;
+            return HistoryFiles.Extent.NONE;
         }
     }
 

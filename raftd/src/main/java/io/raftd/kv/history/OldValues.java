@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OldValues {
     private static final int MAX_KEYS = 1024;
+    private static final int MAX_VALUE_BYTES = 128 << 10;
 
     /** The work of one read from the files, after which other readers get their turn. */
     private static final long READ_WORK = 2048L * Quota.KEY;
@@ -57,8 +58,11 @@ public final class OldValues {
         return fileReads;
     }
 
+    /** Returns the memory of the last search, unless the history still has its values anyway. */
     public long heapBytes() {
-        return heapBytes;
+        return heapBytes == 0 || history.log.isRecent(history.log.positionOf(revision + 1))
+                ? 0
+                : heapBytes;
     }
 
     /**
@@ -73,10 +77,14 @@ public final class OldValues {
         long start = log.positionOf(revision + 1);
         ChainSearch.Wanted wanted = search == null ? null : search.get(key);
         if (search == null || wanted == null) {
-            search = new ChainSearch(revision, base, start);
+            long room = history.readAheadBytes() / 2;
+            search = new ChainSearch(revision, base, start, Math.min(MAX_VALUE_BYTES, room));
             wanted = search.add(key, newest);
             if (!log.isRecent(start)) {
-                upcoming.changed(lookahead, search::add, quota);
+                upcoming.changed(
+                        (int) Math.min(lookahead, room / ChainSearch.KEY_BYTES),
+                        search::add,
+                        quota);
                 lookahead = Math.min(MAX_KEYS, 2 * lookahead);
             }
         }

@@ -9,6 +9,7 @@ import io.raftd.kv.tree.Cell;
 import io.raftd.kv.tree.PackedCell;
 import io.raftd.kv.tree.TreeCursor;
 import io.raftd.work.Quota;
+import java.util.Collection;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -82,9 +83,24 @@ public final class KeyCursor {
      * once the revision {@link KeysAt#isLost}.
      */
     public boolean resolve(Quota quota) {
+        return resolved || resolve(this::upcoming, quota);
+    }
+
+    /** Like {@link #resolve(Quota)}, for a reader that comes to the keys of other cursors next. */
+    public boolean resolveBefore(Collection<KeyCursor> others, Quota quota) {
+        return resolve(
+                (count, changed, unused) -> others.stream()
+                        .filter(other ->
+                                other != this && !other.resolved && other.keys.equals(keys))
+                        .limit(count)
+                        .forEach(other -> changed.accept(other.key(), other.position())),
+                quota);
+    }
+
+    private boolean resolve(OldValues.Upcoming upcoming, Quota quota) {
         if (!resolved) {
             OldValues values = requireNonNull(keys.past()).values();
-            resolved = values.find(key(), position(), this::upcoming, quota);
+            resolved = values.find(key(), position(), upcoming, quota);
             Cell old = resolved ? values.cell() : null;
             cell = old == null ? null : PackedCell.of(old);
         }

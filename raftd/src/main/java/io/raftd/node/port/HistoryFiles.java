@@ -25,11 +25,15 @@ public interface HistoryFiles {
     void mark(long index, long end) throws IOException;
 
     /**
-     * Deletes all that follows the history of the snapshot at an index, and returns where that
-     * ends. If there is no such mark, nothing is left and the result is 0. No write may be in
-     * progress.
+     * Deletes all that follows the history of the snapshot at an index, and returns where that is.
+     * If there is no such mark, nothing is left. No write may be in progress.
      */
-    long rewind(long index) throws IOException;
+    Extent rewind(long index) throws IOException;
+
+    /** A history ends at {@code end}, and starts at or somewhere before {@code certain}. */
+    record Extent(long certain, long end) {
+        public static final Extent NONE = new Extent(0, 0);
+    }
 
     /** Returns the free space of the disk. */
     long freeBytes() throws IOException;

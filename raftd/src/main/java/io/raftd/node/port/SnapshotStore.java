@@ -54,7 +54,7 @@ public interface SnapshotStore {
 
     /**
      * Stores what {@link #readHistory} has returned on another node. The parts arrive in order, and
-     * {@code back} 0 starts anew. Returns false if the disk has no room for this part.
+     * {@code back} 0 starts anew. Returns false if the disk does not take this part.
      */
     boolean stageHistory(Snapshot snapshot, long back, byte[] bytes) throws IOException;
 

@@ -1,5 +1,6 @@
 package io.raftd.storage.history;
 
+import io.raftd.files.FileProblem;
 import io.raftd.node.port.HistoryFiles;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DirectoryLayout;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
@@ -41,6 +43,9 @@ public final class HistoryDirectory implements HistoryFiles {
 
     private final DataFiles directory;
     private final int fileBytes;
+    private Consumer<String> warnings = problem -> {
+        throw new IllegalStateException(problem);
+    };
     private DiskRoom room = new DiskRoom(0);
 
     /** Where the node's own history ends. */
@@ -67,6 +72,12 @@ public final class HistoryDirectory implements HistoryFiles {
     public HistoryDirectory(DataFiles directory, int fileBytes) {
         this.directory = directory;
         this.fileBytes = fileBytes;
+    }
+
+    /** Sets who is told of failures that a snapshot must outlive, and returns this directory. */
+    public HistoryDirectory warning(Consumer<String> listener) {
+        warnings = listener;
+        return this;
     }
 
     /** Leaves the log its room. Call this before the first write. */
@@ -207,7 +218,7 @@ public final class HistoryDirectory implements HistoryFiles {
      * it. Nothing reads it meanwhile.
      */
     @Override
-    public long rewind(long index) throws IOException {
+    public Extent rewind(long index) throws IOException {
         received = null;
         deleted = 0;
         durable = 0;
@@ -217,7 +228,8 @@ public final class HistoryDirectory implements HistoryFiles {
             deleteFiles(start -> start >= end);
             written = end;
             durable = end;
-            return end;
+            List<Long> left = starts(files);
+            return new Extent(left.isEmpty() ? end : Math.min(end, left.get(0) + fileBytes), end);
         }
     }
 
@@ -271,7 +283,21 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     /** See {@link SnapshotStore#stageHistory}. It takes at most a quarter of the free space. */
-    public boolean receive(long index, long back, byte[] bytes) throws IOException {
+    public boolean receive(long index, long back, byte[] bytes) {
+        try {
+            return storeReceived(index, back, bytes);
+        } catch (IOException e) {
+            warnOfLoss(e);
+            return false;
+        }
+    }
+
+    private void warnOfLoss(IOException cause) {
+        warnings.accept("cannot store the history that came with a snapshot: "
+                + FileProblem.reason(cause) + "; no key is affected; next: check the disk");
+    }
+
+    private boolean storeReceived(long index, long back, byte[] bytes) throws IOException {
         if (back == 0) {
             dropReceived();
             long end = startOfFile(written + 2 * GAP);
@@ -288,9 +314,13 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     /** Makes what was received for the snapshot at an index durable, as its history. */
-    public void markReceived(long index) throws IOException {
-        if (received != null && received.index == index) {
-            mark(index, received.start, received.end);
+    public void markReceived(long index) {
+        try {
+            if (received != null && received.index == index) {
+                mark(index, received.start, received.end);
+            }
+        } catch (IOException e) {
+            warnOfLoss(e);
         }
     }
 
@@ -303,10 +333,14 @@ public final class HistoryDirectory implements HistoryFiles {
     }
 
     /** Deletes what belongs only to snapshots before the given index. */
-    public void retainFrom(long index) throws IOException {
-        deleteMarks(marked -> marked < index);
-        if (received != null && received.index < index) {
-            dropReceived();
+    public void retainFrom(long index) {
+        try {
+            deleteMarks(marked -> marked < index);
+            if (received != null && received.index < index) {
+                dropReceived();
+            }
+        } catch (IOException e) {
+            warnings.accept("cannot delete old files of the history: " + FileProblem.reason(e));
         }
     }
 }
