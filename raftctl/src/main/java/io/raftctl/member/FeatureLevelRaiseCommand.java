@@ -2,14 +2,21 @@ package io.raftctl.member;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.cluster.FeatureLevelStatus;
+import io.raftd.client.view.ClusterView;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.MembersChanged;
+import io.raftd.protocol.wire.Status;
 import io.raftd.raft.model.Configuration;
 import java.util.concurrent.Callable;
 
 /** {@code raftctl feature-level raise} takes an upgraded cluster to the newest feature level. */
 final class FeatureLevelRaiseCommand extends Verb implements Callable<Integer> {
-    private static final int LEVEL = Configuration.NEWEST_LEVEL;
+    /** A node that supports less does not know this command. */
+    private static final int OLDEST = 3;
+
+    private static final int NEWEST = Configuration.NEWEST_LEVEL;
+
     private static final String FINAL = "Releases that do not support it can never join again.";
 
     private final ChangeOptions options = new ChangeOptions();
@@ -19,8 +26,8 @@ final class FeatureLevelRaiseCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "Raise the feature level, which cannot be undone",
                 "Level 3 lets the history grow beyond 64 MiB, and gives leases an owner. Level 4"
-                        + " keeps the history out of snapshots and frees it from the heap's size, and"
-                        + " checks the owner in the same step as the write. Every"
+                        + " keeps the history out of snapshots and frees it from the heap's size,"
+                        + " and checks the owner in the same step as the write. Every"
                         + " member must support it. " + FINAL,
                 "Only an upgraded cluster needs this command. A cluster that this release founded"
                         + " rises by itself when a feature needs it.");
@@ -30,29 +37,39 @@ final class FeatureLevelRaiseCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ChangeMembers.Builder change = ChangeMembers.newBuilder().setRaiseLevel(LEVEL);
+
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
+            int level = target(changes.view());
+            ChangeMembers.Builder change = ChangeMembers.newBuilder().setRaiseLevel(level);
             MembersChanged result = changes.plan(change);
             if (!result.getUnchanged() && !changes.isDryRun()) {
-                globals().confirmation().ask("Raise the feature level to " + LEVEL + "?", FINAL);
+                globals().confirmation().ask("Raise the feature level to " + level + "?", FINAL);
                 result = changes.request(change);
             }
-            print(result, changes.isDryRun());
+            print(result, level, changes.isDryRun());
         }
         return 0;
     }
 
-    private void print(MembersChanged result, boolean dryRun) {
+    /** Returns the newest level, or the members' own if they all run an older release. */
+    private static int target(ClusterView view) {
+        Status status = FeatureLevelStatus.of(view).node();
+        return status == null || status.getHeldBackByCount() > 0
+                ? NEWEST
+                : Math.max(OLDEST, Math.min(status.getMaxFeatureLevel(), NEWEST));
+    }
+
+    private void print(MembersChanged result, int level, boolean dryRun) {
         String done = dryRun
-                ? "The feature level would rise to " + LEVEL
-                : "The feature level is " + LEVEL;
+                ? "The feature level would rise to " + level
+                : "The feature level is " + level;
         globals()
                 .output()
                 .print(
                         result.getUnchanged() ? "unchanged" : done,
                         json -> json.put("changed", !result.getUnchanged() && !dryRun)
                                 .put("dryRun", dryRun)
-                                .put("featureLevel", LEVEL)
+                                .put("featureLevel", level)
                                 .put("configIndex", result.getConfigIndex()));
     }
 }
