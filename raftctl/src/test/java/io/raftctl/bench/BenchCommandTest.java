@@ -130,6 +130,7 @@ class BenchCommandTest {
 
     @Test
     void withoutServiceNothingIsMeasured() {
+        cluster.expectTimeouts();
         cluster.on(
                 OpCase.BARRIER,
                 (node, request, body) -> Answer.failed(ErrorCode.NO_LEADER, "none"));

@@ -1,7 +1,6 @@
 package io.raftctl.cli;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.cli.FakeNode.Behaviour;
 import io.raftd.protocol.ErrorCode;
@@ -12,7 +11,6 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.Welcome;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,6 +35,7 @@ public final class FakeCluster implements Closeable {
     private final Map<ByteString, Long> lags = new ConcurrentHashMap<>();
     private final Map<Request.OpCase, Behaviour> behaviours = new ConcurrentHashMap<>();
     private volatile String leader = "n1";
+    private String timeout = "20s";
 
     public FakeCluster() {
         List.of("n1", "n2", "n3").forEach(id -> start(id, 1, 0));
@@ -109,7 +108,12 @@ public final class FakeCluster implements Closeable {
 
     /** Returns a command runner that uses the endpoints of this cluster. */
     public Cli cli() {
-        return new Cli().with("RAFTCTL_ENDPOINTS", endpoints()).with("RAFTCTL_TIMEOUT", "2s");
+        return new Cli().with("RAFTCTL_ENDPOINTS", endpoints()).with("RAFTCTL_TIMEOUT", timeout);
+    }
+
+    /** Shortens the timeout of {@link #cli}, for a test in which it runs out. */
+    public void expectTimeouts() {
+        timeout = "2s";
     }
 
     public String endpoints() {

@@ -64,6 +64,7 @@ class HealthCommandTest {
 
     @Test
     void unavailableWhenLeaderServesNoReads() {
+        cluster.expectTimeouts();
         cluster.on(
                 OpCase.BARRIER,
                 (node, request, body) -> Answer.failed(ErrorCode.NO_QUORUM, "no quorum confirmed"));

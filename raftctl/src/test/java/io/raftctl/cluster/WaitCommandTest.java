@@ -101,6 +101,7 @@ class WaitCommandTest {
 
     @Test
     void appliedConditionChecksLeaderUnlessNodeOrAllIsGiven() {
+        cluster.expectTimeouts();
         cluster.on(
                 OpCase.STATUS,
                 (node, request, body) -> Answer.of(Response.newBuilder()

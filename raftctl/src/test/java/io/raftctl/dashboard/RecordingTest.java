@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,6 +147,7 @@ class RecordingTest {
     }
 
     @Test
+    @Tag("slow")
     void readsAllCompleteLinesOfTruncatedFile() throws IOException {
         byte[] whole = Files.readAllBytes(recorded());
         int header = lineEnds(whole, whole.length).get(0);

@@ -267,6 +267,7 @@ class KvCommandTest {
             value = ErrorCode.class,
             names = {"TOO_LARGE", "INVALID", "NO_SPACE", "CORRUPT", "REFUSED"})
     void serverErrorDeterminesExitCode(ErrorCode code) {
+        cluster.expectTimeouts();
         Result result = answering(OpCase.PUT, Answer.failed(code, "because"))
                 .run("kv", "put", "k", "v", "-o", "json");
         assertThat(result.exit()).isEqualTo(code.exit());
@@ -276,6 +277,7 @@ class KvCommandTest {
 
     @Test
     void unknownOutcomeExitsWith10() {
+        cluster.expectTimeouts();
         Result result = answering(OpCase.PUT, Answer.failed(ErrorCode.UNKNOWN_OUTCOME, "lost"))
                 .run("kv", "put", "k", "v");
         assertThat(result.exit()).isEqualTo(10);
@@ -283,6 +285,7 @@ class KvCommandTest {
 
     @Test
     void writeWithoutLeaderExitsWith4() {
+        cluster.expectTimeouts();
         Result result = answering(OpCase.PUT, Answer.failed(ErrorCode.NO_LEADER, "none"))
                 .run("kv", "put", "k", "v");
         assertThat(result.exit()).isEqualTo(4);

@@ -37,6 +37,7 @@ class KvTranscriptTest {
 
     @Test
     void explainsFailedRequests() {
+        cluster.expectTimeouts();
         answer(OpCase.GET, Answer.failed(ErrorCode.NOT_FOUND, ""));
         run("kv get greting");
         Answer different = Answer.failed(ErrorCode.COMPARE_FAILED, "");

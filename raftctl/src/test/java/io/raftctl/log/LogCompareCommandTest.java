@@ -134,6 +134,7 @@ class LogCompareCommandTest {
 
     @Test
     void reportsUnreachableNodes() {
+        cluster.expectTimeouts();
         cluster.node(3).close();
         Result result = cluster.cli().run("log", "compare");
         assertThat(result.exit()).isZero();

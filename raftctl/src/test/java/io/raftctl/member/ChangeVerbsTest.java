@@ -166,6 +166,7 @@ class ChangeVerbsTest {
 
     @Test
     void dryRunNeitherAsksNorChanges() {
+        cluster.expectTimeouts();
         for (List<String> words : List.of(
                 List.of("remove", "n3"),
                 List.of("demote", "n3"),

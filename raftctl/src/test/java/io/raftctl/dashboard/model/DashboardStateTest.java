@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what {@link DashboardState} keeps and drops when a new poll of the cluster arrives. */
@@ -110,6 +111,7 @@ class DashboardStateTest {
     }
 
     @Test
+    @Tag("slow")
     void eventsAndSamplesAreBounded() {
         DashboardState state = DashboardState.EMPTY;
         long seq = 0;
