@@ -18,7 +18,8 @@ import java.util.function.LongSupplier;
  * log's disk thread was busy while that MiB was written: it lasts {@value #WRITE_FACTOR} times as
  * long. The thread pauses in the same way between the chunks that it reads from a snapshot. For
  * reads the factor is only {@value #READ_FACTOR}, because a peer or client is waiting for the data.
- * If the log is idle, snapshots are written and sent at full speed.
+ * If the log is idle, snapshots are written and sent at full speed. So is one for which entries
+ * would have to wait.
  */
 public final class PacedSnapshots implements SnapshotStore {
     private static final int STEP = 1 << 20;
@@ -48,16 +49,18 @@ public final class PacedSnapshots implements SnapshotStore {
 
     @Override
     public Snapshot write(SnapshotPoint point, StateMachine.View state) throws IOException {
-        return snapshots.write(point, out -> state.writeTo(new PacedOutput(out)));
+        return snapshots.write(point, out -> state.writeTo(new PacedOutput(out, state)));
     }
 
     /** An output stream that pauses after each MiB. */
     private final class PacedOutput extends FilterOutputStream {
+        private final StateMachine.View state;
         private long since = busy.getAsLong();
         private int written;
 
-        PacedOutput(OutputStream out) {
+        PacedOutput(OutputStream out, StateMachine.View state) {
             super(out);
+            this.state = state;
         }
 
         @Override
@@ -75,7 +78,9 @@ public final class PacedSnapshots implements SnapshotStore {
         private void advance(int bytes) {
             written += bytes;
             if (written >= STEP) {
-                yieldToLog(WRITE_FACTOR, since);
+                if (!state.isUrgent()) {
+                    yieldToLog(WRITE_FACTOR, since);
+                }
                 written = 0;
                 since = busy.getAsLong();
             }

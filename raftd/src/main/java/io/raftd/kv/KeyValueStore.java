@@ -92,7 +92,19 @@ public final class KeyValueStore implements StateMachine {
         this.sessions = sessions;
         runner = new CommandRunner(keys, restores);
         keys.history().limitHeap(() -> heap.spare(usedBytes() + snapshotBytes()));
-        keys.pauseWhile(() -> !snapshots.isEmpty() && snapshotBytes() > heap.spare(usedBytes()));
+        keys.pauseWhile(this::waitsForSnapshot);
+    }
+
+    /** Returns whether a snapshot keeps too much old data. It is hurried long before that. */
+    private boolean waitsForSnapshot() {
+        if (snapshots.isEmpty()) {
+            return false;
+        }
+        long spare = heap.spare(usedBytes());
+        if (heapBytes() > spare && snapshotBytes() > spare / 16 || snapshotBytes() > spare / 2) {
+            snapshots.forEach(StoreSnapshot::hurry);
+        }
+        return snapshotBytes() > spare;
     }
 
     /** Returns the memory that the store cannot give up. */
@@ -121,9 +133,7 @@ public final class KeyValueStore implements StateMachine {
         return heap.spare(
                 lastTotals != null
                         ? heap.bytes()
-                        : usedBytes()
-                                + snapshotBytes()
-                                + keys.history().tombstones().bytes());
+                        : usedBytes() + snapshotBytes() + keys.pastBytes());
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.raftd.kv.mvcc.KeySpace;
 import io.raftd.node.port.StateMachine;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ final class StoreSnapshot implements StateMachine.View {
     final Sessions sessions;
     final long digest;
     private final KeySpace live;
+    private final AtomicBoolean urgent = new AtomicBoolean();
     private final Consumer<StoreSnapshot> closed;
 
     StoreSnapshot(KeyValueStore store, Consumer<StoreSnapshot> closed) {
@@ -38,6 +40,15 @@ final class StoreSnapshot implements StateMachine.View {
         return keys.retainedBytes(live)
                 + sessions.bytes()
                 + (staging == null ? 0 : staging.table().tree().retainedBytes());
+    }
+
+    void hurry() {
+        urgent.set(true);
+    }
+
+    @Override
+    public boolean isUrgent() {
+        return urgent.get();
     }
 
     @Override

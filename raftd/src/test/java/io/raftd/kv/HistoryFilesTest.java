@@ -11,6 +11,8 @@ import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.MvccCommand;
+import io.raftd.kv.command.Query;
+import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
@@ -317,6 +319,25 @@ class HistoryFilesTest {
     }
 
     @Test
+    void transactionThatReadsTheFilesIsCostly() {
+        start(true);
+        write(400);
+        assertThat(costOfReading(revision - 1).visits()).isLessThan(10);
+        assertThat(costOfReading(10).visits()).isGreaterThan(1_000_000);
+        assertThat(costOfReading(10).excessive()).isFalse();
+    }
+
+    private QueryResult.Cost costOfReading(long at) {
+        return (QueryResult.Cost)
+                node.store.query(new Query.Cost(Transaction.of(new TransactionOp.Range(
+                        KeyRange.of(TestLog.bytes("k0")),
+                        at,
+                        0,
+                        TransactionOp.Detail.FULL,
+                        false))));
+    }
+
+    @Test
     void snapshotWithALedgerIsNeverWrittenFromDamagedFiles() throws IOException {
         start(false);
         byte[] snapshot = node.snapshot();
@@ -357,6 +378,21 @@ class HistoryFilesTest {
         node.finishJobs();
         write(200);
         assertThat(verify(node)).isBetween(1500L, revision - 200);
+    }
+
+    @Test
+    void descriptionsOfChunksStayWithinTheHeap() throws IOException {
+        StoreHeap tight = new StoreHeap(0, 0, Long.MAX_VALUE);
+        node = new FiledStore(new CrashableFiles(), tight);
+        start(true);
+        IntStream.range(0, 1500).forEach(i -> put("k", 1500));
+        byte[] snapshot = node.snapshot();
+        for (FiledStore filed :
+                List.of(new FiledStore(node.disk.killed(), tight).load(snapshot), node)) {
+            filed.store.checkFiles();
+            assertThat(filed.store.keys().history().heapBytes()).isLessThan(2 * FiledStore.BUFFER);
+            assertThat(verify(filed)).isBetween(600L, 800L);
+        }
     }
 
     @Test

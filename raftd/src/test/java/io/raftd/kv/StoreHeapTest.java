@@ -3,11 +3,13 @@ package io.raftd.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.history.HistorySpace;
+import io.raftd.kv.mvcc.KeyView;
 import io.raftd.memory.MemoryPlan;
 import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.StateTooLarge;
@@ -100,14 +102,36 @@ class StoreHeapTest {
     }
 
     @Test
+    void keysCanBeReadAsBeforeADeletionWhoseTombstonesHadNoRoom() {
+        KeyValueStore store = store(new StoreHeap(5 * MIB / 4, 0, Long.MAX_VALUE));
+        IntStream.range(0, 500)
+                .forEach(i -> store.apply(put(i, 2000, 0, TransactionOp.Expiry.NEVER)));
+        long before = store.reader().revision();
+        store.apply(log.command(
+                SessionStamp.NONE,
+                Transaction.of(new TransactionOp.Delete(FiledStore.ALL, false))));
+        store.apply(put(0));
+        assertThat(store.reader().check(before)).isNull();
+        try (KeyView view = store.reader().keys(before)) {
+            assertThat(view.count(FiledStore.ALL).value()).isEqualTo(500);
+        }
+        IntStream.range(0, 500).forEach(i -> store.apply(put(i)));
+        assertThat(store.keys().pastBytes()).isZero();
+        assertThat(store.reader().check(before))
+                .isEqualTo(new Declined(Declined.Cause.COMPACTED, before + 1));
+    }
+
+    @Test
     void writesWaitForASnapshotThatKeepsTooMuch() {
         KeyValueStore store = store(new StoreHeap(3 * MIB / 2, 0, Long.MAX_VALUE));
         IntStream.range(0, 1000).forEach(i -> store.apply(put(i)));
         StateMachine.View view = store.view();
+        assertThat(view.isUrgent()).isFalse();
         int written = 0;
         Entry next = put(0);
         while (written < 1000 && store.apply(next, new Quota(Long.MAX_VALUE)) != null) {
             next = put(++written);
+            assertThat(view.isUrgent() || written < 50).isTrue();
         }
         assertThat(written).isBetween(250, 450);
         view.close();

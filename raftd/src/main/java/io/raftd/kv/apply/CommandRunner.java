@@ -19,10 +19,8 @@ import io.raftd.kv.command.MvccCommand.Renew;
 import io.raftd.kv.command.MvccCommand.Revoke;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.Transaction;
-import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.mvcc.KeySpace;
 import io.raftd.kv.mvcc.LeaseAccess;
-import java.util.List;
 
 /**
  * Turns each command into the task that executes it. The task must run to its end before the next
@@ -81,27 +79,11 @@ public record CommandRunner(KeySpace keys, Restores restores)
     @Override
     public Task<CommandResult> transaction(Transaction transaction) {
         if (!transaction.isReadOnly()
-                && (readsThePast(transaction)
+                && (TransactionCost.oldestRead(transaction) <= keys.revision()
                         || TransactionCost.exceeds(transaction, keys, KeySpace.SMALL_REVISION))) {
             keys.hideChanges();
         }
         return new TransactionRun(keys, transaction);
-    }
-
-    /** Such a transaction may have to wait for the history's files. */
-    private static boolean readsThePast(TransactionOp op) {
-        return op instanceof Transaction nested
-                ? readsThePast(nested.then()) || readsThePast(nested.otherwise())
-                : op instanceof TransactionOp.Range range && range.revision() != 0;
-    }
-
-    private static boolean readsThePast(List<TransactionOp> branch) {
-        for (TransactionOp op : branch) {
-            if (readsThePast(op)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     @Override

@@ -38,7 +38,29 @@ final class TransactionCost {
         long stored = keys.table().size() + keys.history().tombstones().tree().size();
         long limit = ALLOWANCE + PASSES * stored;
         long visits = new TransactionCost(keys, limit).add(0, transaction);
-        return new QueryResult.Cost(visits, visits > limit, keys.revision());
+        // A search of the history's files has a limit of its own, and may use all of it.
+        long oldest = oldestRead(transaction);
+        boolean cold = oldest < keys.revision() && keys.history().isCold(oldest + 1);
+        return new QueryResult.Cost(
+                cold ? Math.max(visits, ALLOWANCE) : visits, visits > limit, keys.revision());
+    }
+
+    /** Returns the oldest revision that an operation names for a read, or Long.MAX_VALUE. */
+    static long oldestRead(TransactionOp op) {
+        if (op instanceof Transaction nested) {
+            return Math.min(oldestRead(nested.then()), oldestRead(nested.otherwise()));
+        }
+        return op instanceof TransactionOp.Range range && range.revision() != 0
+                ? range.revision()
+                : Long.MAX_VALUE;
+    }
+
+    private static long oldestRead(List<TransactionOp> branch) {
+        long oldest = Long.MAX_VALUE;
+        for (TransactionOp op : branch) {
+            oldest = Math.min(oldest, oldestRead(op));
+        }
+        return oldest;
     }
 
     /** Returns whether the estimate is above a limit. It stops adding as soon as it is. */

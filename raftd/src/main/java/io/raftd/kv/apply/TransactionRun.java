@@ -49,7 +49,7 @@ public final class TransactionRun implements Task<CommandResult> {
     private static final byte[] NO_VALUE = {};
 
     /** All later writes wait while a transaction reads the history's files, so there is a limit. */
-    private static final int MAX_FILE_READS = 256;
+    private static final int MAX_FILE_READS = 64;
 
     private final KeySpace keys;
     private final ArrayDeque<Step> steps = new ArrayDeque<>(4);

@@ -91,6 +91,11 @@ public final class ChangeCursor {
                 : nextChunk == log.chunks().size() || log.chunks().get(nextChunk).firstIndex == 0;
     }
 
+    /** Returns the size of the change in the files. */
+    public int storedBytes() {
+        return current().length();
+    }
+
     public byte[] key() {
         return current().key();
     }

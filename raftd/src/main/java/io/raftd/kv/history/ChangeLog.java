@@ -207,6 +207,7 @@ final class ChangeLog {
     void close(Runnable then) {
         chunks.clear();
         recent.clear();
+        cache.clear();
         recentBytes = 0;
         open = null;
         writer.close(then);

@@ -54,6 +54,7 @@ final class ChunkCache {
         Signal loaded = new Signal();
         chunks.forEach(chunk -> loading.put(chunk, loaded));
         reads.submit(
+                false,
                 (sequential, scattered) -> {
                     Map<Chunk, List<RecordedChange>> read = new LinkedHashMap<>();
                     for (Chunk chunk : chunks) {
@@ -76,5 +77,10 @@ final class ChunkCache {
             bytes -= oldest.next().heapBytes;
         }
         cached.put(chunk, changes);
+    }
+
+    void clear() {
+        cached.clear();
+        bytes = 0;
     }
 }

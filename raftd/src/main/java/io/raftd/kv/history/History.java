@@ -111,6 +111,15 @@ public final class History {
         log.seal();
     }
 
+    public long spareBytes() {
+        return spareBytes.getAsLong();
+    }
+
+    /** Returns whether reading the changes from a revision on takes the files. */
+    public boolean isCold(long revision) {
+        return bytesFrom(revision) > 0 && !log.isRecent(log.positionOf(revision));
+    }
+
     public boolean isStarted() {
         return started;
     }
@@ -369,12 +378,14 @@ public final class History {
     }
 
     /**
-     * Drops the oldest changes that exceed the share of the disk, whoever needs them. Those in a
-     * ledger go only if the heap cannot hold them either, because snapshots must contain them.
+     * Drops the oldest changes that exceed the share of the disk or of the heap, whoever needs
+     * them. Those in a ledger go only if the heap cannot hold them either, because snapshots must
+     * contain them.
      */
     private void fitToDisk() {
-        int excess = Math.min(
-                log.chunkAt(log.end() - log.writer.allowance()),
+        long undescribed = log.chunks().size() - log.space.maxChunks(spareBytes());
+        int excess = (int) Math.min(
+                Math.max(undescribed, log.chunkAt(log.end() - log.writer.allowance())),
                 log.chunkOf(ledger == null ? copiedFrom : Math.min(oldest, copiedFrom)));
         long heap = Math.max(log.space.bufferBytes(), spareBytes.getAsLong() / 2);
         if (log.writer.isFailing() && log.writer.unwrittenBytes() > heap) {

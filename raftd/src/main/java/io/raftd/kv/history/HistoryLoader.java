@@ -79,7 +79,9 @@ public final class HistoryLoader {
         try (HistoryFiles.Input input = space.files().open()) {
             // The kernel does not read ahead backwards, so the steps are long.
             ChangeReader reader = new ChangeReader(input, List.of(), (int) space.bufferBytes());
-            for (long position = end; recovery.from > first; ) {
+            long maxChunks = space.maxChunks(spareBytes.getAsLong());
+            for (long position = end;
+                    recovery.from > first && recovery.chunks.size() < maxChunks; ) {
                 RecordedChange change = reader.before(position);
                 recovery.prepend(change);
                 position = change.position();

@@ -31,4 +31,9 @@ public record HistorySpace(HistoryFiles files, long bufferBytes, Consumer<String
     long chunkBytes() {
         return bufferBytes / 16;
     }
+
+    /** Returns how many chunks the heap can describe, if it has that much to spare. */
+    long maxChunks(long spareBytes) {
+        return Math.max(2 * bufferBytes, spareBytes / 2) / Chunk.BYTES;
+    }
 }

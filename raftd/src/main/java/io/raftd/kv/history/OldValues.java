@@ -29,6 +29,9 @@ public final class OldValues {
     private boolean reading;
     private boolean failed;
 
+    /** Whether the reader is a view. Otherwise it is an entry, for which all later ones wait. */
+    private boolean forView;
+
     /** The keys that a reader comes to next. */
     public interface Upcoming {
         /**
@@ -46,6 +49,7 @@ public final class OldValues {
 
     /** Keeps the changes after the revision in the history, until the result is run. */
     public Runnable hold() {
+        forView = true;
         return history.hold(revision + 1);
     }
 
@@ -60,9 +64,7 @@ public final class OldValues {
 
     /** Returns the memory of the last search, unless the history still has its values anyway. */
     public long heapBytes() {
-        return heapBytes == 0 || history.log.isRecent(history.log.positionOf(revision + 1))
-                ? 0
-                : heapBytes;
+        return heapBytes > 0 && history.isCold(revision + 1) ? heapBytes : 0;
     }
 
     /**
@@ -126,6 +128,7 @@ public final class OldValues {
         reading = true;
         fileReads++;
         history.log.reads.submit(
+                !forView,
                 (sequential, scattered) -> {
                     running.run(wanted, sequential, scattered, new Quota(READ_WORK));
                     return running.heapBytes();

@@ -19,6 +19,7 @@ final class ReadQueue {
     private final Consumer<IOException> failures;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
     private Worker worker = Worker.INLINE;
+    private boolean busy;
 
     /** Reads on the worker's thread, from two sources that suit different patterns of access. */
     interface Read<T> {
@@ -38,11 +39,19 @@ final class ReadQueue {
         worker = thread;
     }
 
-    /** Queues a read. {@code done} gets its result, or nothing if it has failed. */
-    <T> void submit(Read<T> read, Consumer<Optional<T>> done) {
-        waiting.add(() -> start(read, done.andThen(unused -> next())));
-        if (waiting.size() == 1) {
-            waiting.element().run();
+    /**
+     * Queues a read, ahead of the others if it is urgent. {@code done} gets its result, or nothing
+     * if it has failed.
+     */
+    <T> void submit(boolean urgent, Read<T> read, Consumer<Optional<T>> done) {
+        Runnable job = () -> start(read, done.andThen(unused -> next()));
+        if (urgent) {
+            waiting.addFirst(job);
+        } else {
+            waiting.addLast(job);
+        }
+        if (!busy) {
+            next();
         }
     }
 
@@ -61,9 +70,9 @@ final class ReadQueue {
     }
 
     private void next() {
-        waiting.remove();
-        if (!waiting.isEmpty()) {
-            waiting.element().run();
+        busy = !waiting.isEmpty();
+        if (busy) {
+            waiting.remove().run();
         }
     }
 }

@@ -33,6 +33,7 @@ public final class Tombstones {
         Tombstones copy = new Tombstones();
         copy.tree = tree.pin();
         copy.since = since;
+        copy.bytes = bytes;
         return copy;
     }
 

@@ -1,5 +1,7 @@
 package io.raftd.kv.mvcc;
 
+import static java.util.Objects.requireNonNull;
+
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Declined.Cause;
 import io.raftd.kv.command.Item;
@@ -52,6 +54,12 @@ public final class KeySpace {
     /** What readers see while a large revision is being written. */
     private @Nullable KeySpace beforeChanges;
 
+    /**
+     * The state before the last large revision, if the tombstones had no room beside it. It shows
+     * the older revisions in their place, for as long as memory allows.
+     */
+    private @Nullable KeySpace beforeDeletion;
+
     public KeySpace(History empty) {
         this(new KeyTable(), new LeaseTable(0, 0), empty, 0, 0);
     }
@@ -81,13 +89,19 @@ public final class KeySpace {
     /** Returns how much memory this pinned copy holds that the original has let go. */
     public long retainedBytes(KeySpace original) {
         return table.tree().retainedBytes()
-                + tombstones.tree().retainedBytes()
+                + Math.min(tombstones.bytes(), tombstones.tree().retainedBytes())
                 + leases.retainedBytes(original.leases);
     }
 
     /** Returns the memory that only the readers of the state before a large revision need. */
     public long hiddenBytes() {
         return beforeChanges == null ? 0 : beforeChanges.retainedBytes(this);
+    }
+
+    /** Returns the memory that only reads at old revisions need. */
+    public long pastBytes() {
+        return tombstones.bytes()
+                + (beforeDeletion == null ? 0 : beforeDeletion.retainedBytes(this));
     }
 
     /** Sets when writers have to wait for memory. */
@@ -140,7 +154,19 @@ public final class KeySpace {
 
     /** Returns the oldest revision at which this replica can show the keys. */
     public long oldestViewable() {
-        return Math.min(revision, Math.max(oldestReadable() - 1, tombstones.since()));
+        long since = bridge() == null
+                ? tombstones.since()
+                : requireNonNull(beforeDeletion).tombstones.since();
+        return Math.min(revision, Math.max(oldestReadable() - 1, since));
+    }
+
+    /** Returns {@link #beforeDeletion} if it still joins up with the tombstones. */
+    private @Nullable KeySpace bridge() {
+        return beforeDeletion != null
+                        && tombstones.since() == beforeDeletion.revision + 1
+                        && oldestReadable() <= tombstones.since()
+                ? beforeDeletion
+                : null;
     }
 
     /** Returns the sum of the hashes of the keys, the leases and the history. */
@@ -169,6 +195,9 @@ public final class KeySpace {
     public KeysAt at(long wanted) {
         if (history.isClosed()) {
             throw new IllegalStateException("the store was discarded at revision " + revision);
+        }
+        if (beforeDeletion != null && wanted != 0 && wanted <= beforeDeletion.revision) {
+            return beforeDeletion.at(wanted);
         }
         return wanted == 0 || wanted == revision
                 ? new KeysAt(revision, table.tree(), base, null)
@@ -228,6 +257,7 @@ public final class KeySpace {
     public void discard(Runnable then) {
         revision = visible().revision;
         showChanges();
+        forgetDeletion();
         table.tree().discard(table.bytes());
         table = new KeyTable();
         leases = leases.emptied();
@@ -282,6 +312,7 @@ public final class KeySpace {
 
     /** Hides the coming revision from readers until it ends, so that its writer can pause. */
     public void hideChanges() {
+        forgetDeletion();
         beforeChanges = pin();
     }
 
@@ -311,13 +342,23 @@ public final class KeySpace {
         changing = false;
         history.endRevision();
         showChanges();
+        if (beforeDeletion != null && (bridge() == null || pastBytes() > history.spareBytes())) {
+            forgetDeletion();
+        }
         return true;
     }
 
     private void showChanges() {
         if (beforeChanges != null) {
-            beforeChanges.unpin();
+            beforeDeletion = beforeChanges;
             beforeChanges = null;
+        }
+    }
+
+    private void forgetDeletion() {
+        if (beforeDeletion != null) {
+            beforeDeletion.unpin();
+            beforeDeletion = null;
         }
     }
 }

@@ -131,6 +131,13 @@ public interface StateMachine {
             return true;
         }
 
+        /**
+         * Returns, on any thread, whether entries are going to wait for this view to be written.
+         */
+        default boolean isUrgent() {
+            return false;
+        }
+
         /** Frees the view, on the event loop. The machine may apply nothing more until then. */
         default void close() {}
     }

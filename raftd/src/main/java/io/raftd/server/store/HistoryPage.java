@@ -30,6 +30,9 @@ public final class HistoryPage extends PageAnswer {
 
     private static final int EXAMINED = 8192;
 
+    /** A large change counts as one more for each such size, because it may have to be read. */
+    private static final int EXAMINED_BYTES = 4096;
+
     private final LocalStore store;
     private final HistoryOp.Read read;
     private final KeyRange keys;
@@ -88,7 +91,7 @@ public final class HistoryPage extends PageAnswer {
                         .build()
                         .toByteString());
             }
-            examined++;
+            examined += 1 + cursor.storedBytes() / EXAMINED_BYTES;
             quota.spend(Quota.KEY / 4);
             index++;
             if (cursor.endsRevision()) {
