@@ -4,11 +4,11 @@ import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.DiskHeadroom;
 import io.raftd.client.view.Health;
+import io.raftd.client.view.NodeAlarm;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Reason;
 import io.raftd.text.Phrases;
-import io.raftd.text.Remedy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -85,14 +85,15 @@ public final class ClusterProblems {
     private static ClusterProblem explain(ProblemAdvice advice, Reason reason) {
         ClusterView view = advice.view();
         String brief = capitalize(view, reason.message());
-        Remedy remedy = reason.remedy();
-        if (remedy != null) {
+        NodeAlarm alarm = NodeAlarm.behind(reason, view);
+        if (alarm != null) {
             // A monitoring system shows only the brief message. For a TLS warning, the brief
             // message therefore includes the warning's code and the remedy.
             String line = reason.code().isTlsWarning()
-                    ? reason.code() + ": " + reason.message() + "; " + remedy.firstStep()
+                    ? reason.code() + ": " + reason.message() + "; "
+                            + alarm.remedy().firstStep()
                     : brief;
-            return new ClusterProblem(reason.critical(), line, brief, remedy);
+            return new ClusterProblem(alarm.critical(), line, brief, alarm.remedy());
         }
         NodeView node = MemberLookup.subject(view, reason);
         String message = switch (reason.code()) {
@@ -104,7 +105,8 @@ public final class ClusterProblems {
                 brief + " (its log, plus " + Phrases.size(DiskHeadroom.SPARE_BYTES) + ")";
             default -> brief;
         };
-        return new ClusterProblem(reason.critical(), brief, message, advice.of(reason));
+        boolean critical = reason.code().isFatal() || reason.code() == Reason.Code.DIVERGED;
+        return new ClusterProblem(critical, brief, message, advice.of(reason));
     }
 
     /** Makes the first letter upper case, unless the message starts with a node's id. */

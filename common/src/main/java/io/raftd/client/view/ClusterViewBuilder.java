@@ -6,7 +6,6 @@ import io.raftd.client.view.NodeView.Membership;
 import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.NodeView.Transfer;
 import io.raftd.client.view.Reason.Code;
-import io.raftd.names.AlarmCode;
 import io.raftd.names.MemberState;
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.Uuids;
@@ -15,7 +14,6 @@ import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.SnapshotTransfer;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
-import io.raftd.text.Remedy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -473,15 +471,7 @@ final class ClusterViewBuilder {
     }
 
     private void checkAlarms(Status node) {
-        for (String alarm : node.getAlarmsList()) {
-            Code code = switch (AlarmCode.of(alarm)) {
-                case NO_SPACE, UNKNOWN -> Code.ALARM;
-                default -> Code.valueOf(AlarmCode.of(alarm).name());
-            };
-            AlarmText text = AlarmText.of(alarm, node);
-            Remedy remedy = AlarmText.remedy(alarm, node);
-            reasons.add(new Reason(code, node.getNode(), text.message(), text.critical(), remedy));
-        }
+        NodeAlarm.raised(node).forEach(alarm -> reasons.add(alarm.reason()));
     }
 
     private void checkLowDisk(Status node) {

@@ -1,25 +1,13 @@
 package io.raftd.client.view;
 
-import io.raftd.text.Remedy;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A reason why a cluster is not healthy.
  *
  * @param node the affected node, or null if the whole cluster is affected
- * @param critical whether requests fail or data is at risk
- * @param remedy what to do about a node's own alarm or warning; null for any other problem
  */
-public record Reason(
-        Code code,
-        @Nullable String node,
-        String message,
-        boolean critical,
-        @Nullable Remedy remedy) {
-    public Reason(Code code, @Nullable String node, String message) {
-        this(code, node, message, code.isFatal() || code == Code.DIVERGED, null);
-    }
-
+public record Reason(Code code, @Nullable String node, String message) {
     /**
      * The kind of problem. The order matters: the codes up to and including NOT_SERVING mean that
      * the cluster is unavailable.

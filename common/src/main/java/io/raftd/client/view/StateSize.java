@@ -3,7 +3,6 @@ package io.raftd.client.view;
 import io.raftd.client.view.Reason.Code;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
-import io.raftd.text.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -60,11 +59,7 @@ public record StateSize(long bytes, long limit) {
                     "the state uses " + size + "; at 100%, writes that grow it fail"));
         }
         for (Status node : nodes) {
-            for (Status.Warning warning : node.getMemoryWarningsList()) {
-                Remedy remedy = new Remedy().next(warning.getNext());
-                reasons.add(new Reason(
-                        Code.STATE_SIZE, node.getNode(), warning.getProblem(), false, remedy));
-            }
+            NodeAlarm.ofMemory(node).forEach(alarm -> reasons.add(alarm.reason()));
             if (node.getStateLimit() > 0 && node.getStateSize() > node.getStateTwice()) {
                 reasons.add(new Reason(
                         Code.STATE_SIZE,
