@@ -29,6 +29,7 @@ public final class Pool {
     private final LongSupplier limits;
     private final boolean inBytes;
     private final Map<String, Client> clients = new HashMap<>();
+    private long current;
     private long used;
     private long refusals;
 
@@ -52,8 +53,14 @@ public final class Pool {
         return new Pool(name, () -> limit, false);
     }
 
+    /**
+     * Returns the limit. A lower one takes effect only as fast as the pool drains, because streams
+     * that stay open would otherwise lock everybody out.
+     */
     public long limit() {
-        return limits.getAsLong();
+        long planned = limits.getAsLong();
+        current = Math.max(planned, Math.min(current, used + used / 8 + planned));
+        return current;
     }
 
     public long used() {

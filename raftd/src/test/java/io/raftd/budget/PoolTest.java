@@ -75,4 +75,19 @@ class PoolTest {
         assertThat(memory.account(Caller.ANYONE).take(20_000)).isFalse();
         assertThat(memory.account(Caller.ANYONE).take(2000)).isTrue();
     }
+
+    @Test
+    void lowerLimitLeavesRoomBesideWhatIsInUse() {
+        long[] planned = {32 << 20};
+        Pool memory = Pool.ofBytes("requests", () -> planned[0]);
+        Pool.Account streams = memory.account(Caller.ANYONE);
+        Pool.Account other = memory.account(Caller.ANYONE);
+        assertThat(streams.take(16 << 20)).isTrue();
+        planned[0] = 2 << 20;
+        assertThat(other.take(4 << 20)).isFalse();
+        assertThat(other.take(1 << 20)).isTrue();
+        other.release(1 << 20);
+        streams.release(16 << 20);
+        assertThat(memory.limit()).isEqualTo(2 << 20);
+    }
 }
