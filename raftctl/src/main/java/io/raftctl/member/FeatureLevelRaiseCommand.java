@@ -37,7 +37,6 @@ final class FeatureLevelRaiseCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             int level = target(changes.view());
             ChangeMembers.Builder change = ChangeMembers.newBuilder().setRaiseLevel(level);

@@ -4,7 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.raftd.kv.mvcc.LocalStore;
 import io.raftd.work.Lane;
+import io.raftd.work.Quota;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -17,6 +19,9 @@ import java.util.function.LongSupplier;
  * much further back than it does.
  */
 final class PastScans {
+    /** A scan takes up and hands back all of its watches in one turn each. */
+    static final int MAX_GROUP = 16_384;
+
     private final LocalStore store;
     private final Lane lane;
     private final long cacheBytes;
@@ -63,11 +68,13 @@ final class PastScans {
     }
 
     private void scan(int distance) {
-        Set<Watch> group = requireNonNull(waiting.remove(distance));
-        if (group.isEmpty()) {
+        Set<Watch> due = requireNonNull(waiting.get(distance));
+        if (due.isEmpty()) {
+            waiting.remove(distance);
             return;
         }
-        waiting.put(distance, new LinkedHashSet<>());
+        List<Watch> group = due.stream().limit(MAX_GROUP).toList();
+        group.forEach(due::remove);
         WatchIndex ranges = new WatchIndex();
         long from = horizon.getAsLong() + 1;
         for (Watch watch : group) {
@@ -86,6 +93,7 @@ final class PastScans {
                     scanned.accept(watch);
                 }
             }
+            quota.spend((long) group.size() * Quota.KEY);
             lane.execute(() -> scan(distance));
             return false;
         });

@@ -232,6 +232,19 @@ class WatchesTest {
     }
 
     @Test
+    void crowdResumesInGroups() {
+        store.put(1, "a");
+        List<Recorder> crowd = Stream.generate(() -> new Recorder("b", 2))
+                .limit(2L * PastScans.MAX_GROUP)
+                .toList();
+        services.runTurn(now);
+        assertThat(crowd.stream().filter(recorder -> recorder.watch.isCurrent()).count())
+                .isEqualTo(PastScans.MAX_GROUP);
+        settle();
+        assertThat(crowd).allMatch(recorder -> recorder.watch.isCurrent());
+    }
+
+    @Test
     void watchesThatResumeTogetherShareOneScan() {
         fill("busy", 20_000);
         fill("host", 1000);
