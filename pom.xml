@@ -354,6 +354,35 @@
         <test.sampled>false</test.sampled>
         <test.jvm.compilers/>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- The users of a changed file keep their old classes. Without its list of sources, the next ordinary
+                 build compiles everything. -->
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>partly-compiled</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets combine.self="override">
+                    <fileset>
+                      <directory>${project.build.directory}/maven-status</directory>
+                      <includes>
+                        <include>**/inputFiles.lst</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- mvn verify -Dit.test=CLASS runs one class of tests with real processes. -->
