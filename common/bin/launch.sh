@@ -355,10 +355,16 @@ run_maven() {
         done
 }
 
+# Succeeds if process $1 exists. For another user's, kill fails, and the ps of busybox lacks -p.
+is_alive() { kill -0 "$1" || [ -d "/proc/$1" ] || ps -p "$1" >/dev/null; }
+
+# Succeeds if directory $1 can hold a lock. Only then does a failed try_lock mean that it is taken.
+can_lock() { ln -sf $$ "$1/probe.$$" 2>/dev/null && rm "$1/probe.$$"; }
+
 # Takes the lock $1, a link that holds the id of this process, or fails. Deleting it releases it.
 # The lock of a dead process is deleted under a second lock, so that only one successor does that.
 try_lock() (
-    if holder=$(readlink "$1") && { [ "$holder" = $$ ] || ! kill -0 "$holder"; } &&
+    if holder=$(readlink "$1") && { [ "$holder" = $$ ] || ! is_alive "$holder"; } &&
         try_lock "$1.$holder"; then
         [ "$(readlink "$1")" != "$holder" ] || rm "$1"
         rm "$1.$holder"
@@ -373,6 +379,8 @@ build() {
     # Use "true" instead of ":", because a failed redirection of a special built-in exits the shell.
     { mkdir -p "$target" && true >>"$target/build.log"; } 2>/dev/null ||
         cannot_build "$target is not writable" "switch to a user who can write there"
+    can_lock "$target" || cannot_build "no symbolic link can be created in $target" \
+        "check its permissions and its file system"
     lock=$target/build.pid
     if ! try_lock "$lock"; then
         say "another build is running; waiting for it (if none is, delete $lock)"

@@ -139,6 +139,29 @@ class LauncherIT {
     }
 
     @Test
+    void waitsForABuildThatItMayNotSignal() throws Exception {
+        checkout.java("jvm/a", "17", PRINT_ARGS);
+        checkout.maven(BUILD);
+        var target = Files.createDirectories(checkout.root.resolve("raftctl/target"));
+        // As with another user's process, kill fails for this id, but ps knows it.
+        Files.createSymbolicLink(target.resolve("build.pid"), Path.of("99999999"));
+        checkout.tool("ps", "[ \"$*\" = '-p 99999999' ]");
+        checkout.tool("sleep", "rm raftctl/target/build.pid");
+
+        assertThat(checkout.run(CTL).err()).containsSubsequence("waiting for it", "building now");
+    }
+
+    @Test
+    void doesNotWaitForALockThatItCannotCreate() throws Exception {
+        checkout.java("jvm/a", "17", PRINT_ARGS);
+        checkout.maven(BUILD);
+        checkout.tool("ln", "exit 1");
+        checkout.tool("sleep", "kill $PPID");
+
+        assertRefused(checkout.run(CTL), "no symbolic link can be created");
+    }
+
+    @Test
     void killedBuildDoesNotBlockTheNext() throws Exception {
         checkout.java("jvm/a", "17", PRINT_ARGS);
         checkout.maven("kill -9 $(readlink raftctl/target/build.pid)");
