@@ -323,7 +323,6 @@ class DaemonProcessIT {
     }
 
     @Test
-    @Tag("smoke")
     void clusterSurvivesLossOfOneNodeOrDisk() throws Exception {
         int[] ports = {port, DaemonProcess.freePort(), DaemonProcess.freePort()};
         DaemonProcess[] nodes = members(ports);

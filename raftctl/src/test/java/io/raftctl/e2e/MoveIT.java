@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftctl.e2e.Launchers.Ended;
 import io.raftd.fixture.LiveNode;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -23,7 +22,6 @@ class MoveIT {
      * addresses.
      */
     @Test
-    @Tag("smoke")
     void allMembersFindEachOtherAtTheirNewAddresses() {
         daemons.bootstrap(2);
         daemons.awaitHealthy();

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -50,7 +49,6 @@ class SnapshotIT {
     private final NumberedKeys large = new NumberedKeys(daemons, "large-", LARGE);
 
     @Test
-    @Tag("smoke")
     void nodeThatNeedsCompactedEntriesReceivesSnapshot() throws IOException {
         daemons.bootstrap(3);
         small.write(MORE_THAN_KEPT);
