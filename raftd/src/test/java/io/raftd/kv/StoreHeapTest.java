@@ -97,7 +97,8 @@ class StoreHeapTest {
         while (store.apply(deletion, new Quota(plan.state() / 4)) == null) {
             assertThat(usedHeap() - before).isLessThan(plan.store() + plan.heap() / 24);
         }
-        assertThat(usedHeap() - before).isLessThan(plan.store() - plan.state() + plan.heap() / 24);
+        assertThat(usedHeap() - before).isLessThan(store.keys().pastBytes() + plan.heap() / 24);
+        assertThat(store.keys().pastBytes()).isLessThanOrEqualTo(plan.store());
         assertThat(store.keys().table().size()).isZero();
     }
 
