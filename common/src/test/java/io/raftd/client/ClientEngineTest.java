@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import io.raftd.client.ScriptedNode.Exchange;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.wire.Get;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
+import io.raftd.testing.ScriptedNode;
+import io.raftd.testing.ScriptedNode.Exchange;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Selector;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import io.raftd.client.ScriptedNode.Exchange;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -20,6 +19,8 @@ import io.raftd.protocol.wire.Session;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.protocol.wire.Written;
+import io.raftd.testing.ScriptedNode;
+import io.raftd.testing.ScriptedNode.Exchange;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Welcome;
+import io.raftd.testing.ScriptedNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -7,6 +7,7 @@ import io.raftd.client.RequestOutcome.Verdict;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.wire.Response;
+import io.raftd.testing.ScriptedNode;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

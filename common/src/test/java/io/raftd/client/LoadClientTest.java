@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.raftd.client.LoadClient.Aim;
-import io.raftd.client.ScriptedNode.Exchange;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -13,6 +12,8 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Session;
 import io.raftd.protocol.wire.Welcome;
+import io.raftd.testing.ScriptedNode;
+import io.raftd.testing.ScriptedNode.Exchange;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

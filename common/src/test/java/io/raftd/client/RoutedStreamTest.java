@@ -11,6 +11,7 @@ import io.raftd.protocol.wire.Increment;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.protocol.wire.Welcome;
+import io.raftd.testing.ScriptedNode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.ByteBuffer;

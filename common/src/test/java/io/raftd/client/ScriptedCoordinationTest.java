@@ -31,6 +31,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TxnResult;
+import io.raftd.testing.ScriptedNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

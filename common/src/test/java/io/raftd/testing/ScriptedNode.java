@@ -1,4 +1,4 @@
-package io.raftd.client;
+package io.raftd.testing;
 
 import static java.util.Objects.requireNonNull;
 
@@ -17,6 +17,7 @@ import io.raftd.protocol.wire.Welcome;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -28,17 +29,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A fake node for client tests. It speaks the wire protocol over real sockets and answers according
- * to a script. Each connection has its own thread.
+ * A fake node for the tests of the client and of raftctl. It speaks the wire protocol over real
+ * sockets and answers according to a script. Each connection has its own thread.
  */
-final class ScriptedNode implements Closeable {
+public class ScriptedNode implements Closeable {
     /** Handles one request. */
-    interface Script {
+    public interface Script {
         void handle(Request request, byte[] body, Exchange exchange) throws IOException;
     }
 
-    final String id;
-    final List<Request> requests = new CopyOnWriteArrayList<>();
+    public final String id;
+    public final List<Request> requests = new CopyOnWriteArrayList<>();
     private final ServerSocket server;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
@@ -49,27 +50,37 @@ final class ScriptedNode implements Closeable {
     private volatile Welcome.Builder welcome = Welcome.newBuilder();
 
     /** Returns the number of connections that have sent HELLO. */
-    int greetings() {
+    public int greetings() {
         return greetings.get();
     }
 
     /** Responds to HELLO, the first frame that a client sends on a connection. */
-    interface Greeter {
+    public interface Greeter {
         void greet(Exchange exchange) throws IOException;
     }
 
-    ScriptedNode(String id) throws IOException {
+    public ScriptedNode(String id) throws IOException {
+        this(id, 0);
+        listen();
+    }
+
+    /** Port 0 picks any free port. */
+    protected ScriptedNode(String id, int port) throws IOException {
         this.id = id;
-        server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        server = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
+    }
+
+    /** Starts to accept connections. A subclass calls this once it is constructed. */
+    protected final void listen() {
         start(this::accept);
     }
 
-    ScriptedNode script(Script to) {
+    public ScriptedNode script(Script to) {
         script = to;
         return this;
     }
 
-    ScriptedNode greeter(Greeter to) {
+    public ScriptedNode greeter(Greeter to) {
         greeter = to;
         return this;
     }
@@ -77,16 +88,20 @@ final class ScriptedNode implements Closeable {
     /**
      * Sets the WELCOME frame that answers a client's HELLO. The node adds its own id and address.
      */
-    ScriptedNode welcome(Welcome.Builder to) {
+    public ScriptedNode welcome(Welcome.Builder to) {
         welcome = to;
         return this;
     }
 
-    Endpoint endpoint() {
+    public Endpoint endpoint() {
         return new Endpoint("127.0.0.1", server.getLocalPort());
     }
 
-    MemberInfo info() {
+    public boolean isClosed() {
+        return server.isClosed();
+    }
+
+    public MemberInfo info() {
         return MemberInfo.newBuilder()
                 .setNode(id)
                 .setAddress(endpoint().toString())
@@ -122,20 +137,30 @@ final class ScriptedNode implements Closeable {
                 throw new IOException("the connection does not begin with a client's HELLO");
             }
             greetings.incrementAndGet();
-            greeter.greet(new Exchange(this, socket, 0));
+            greet(new Exchange(this, socket, 0));
             while (!socket.isClosed()) {
                 Frame frame = read(in);
-                Request request = Request.parseFrom(frame.header());
-                requests.add(request);
-                script.handle(request, frame.body(), new Exchange(this, socket, frame.id()));
+                handle(
+                        Request.parseFrom(frame.header()),
+                        frame.body(),
+                        new Exchange(this, socket, frame.id()));
             }
         } catch (IOException e) {
             sockets.remove(socket);
         }
     }
 
+    protected void greet(Exchange exchange) throws IOException {
+        greeter.greet(exchange);
+    }
+
+    protected void handle(Request request, byte[] body, Exchange exchange) throws IOException {
+        requests.add(request);
+        script.handle(request, body, exchange);
+    }
+
     /** Returns the number of connections that this node was asked to relay. */
-    int relayed() {
+    public int relayed() {
         return relayed.get();
     }
 
@@ -170,7 +195,7 @@ final class ScriptedNode implements Closeable {
     }
 
     /** Resets all connections but keeps accepting new ones. */
-    void hangUp() {
+    public void hangUp() {
         for (Socket socket : sockets) {
             reset(socket);
         }
@@ -195,13 +220,17 @@ final class ScriptedNode implements Closeable {
     }
 
     /** Resets all connections and stops listening. */
-    void down() throws IOException {
-        server.close();
+    public void down() {
+        try {
+            server.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         hangUp();
     }
 
     @Override
-    public void close() throws IOException {
+    public void close() {
         down();
         boolean interrupted = Thread.interrupted();
         try {
@@ -217,7 +246,7 @@ final class ScriptedNode implements Closeable {
     }
 
     /** Lets a script respond to one request on its connection. */
-    static final class Exchange {
+    public static final class Exchange {
         private final ScriptedNode node;
         private final Socket socket;
         private final long request;
@@ -228,11 +257,11 @@ final class ScriptedNode implements Closeable {
             this.request = request;
         }
 
-        void welcome(Welcome welcome) throws IOException {
+        public void welcome(Welcome welcome) throws IOException {
             raw(Frame.encode(FrameKind.WELCOME, 0, welcome, Frame.EMPTY));
         }
 
-        void refuse(ErrorCode code, String message) throws IOException {
+        public void refuse(ErrorCode code, String message) throws IOException {
             Refused refused = Refused.newBuilder()
                     .setCode(code.number())
                     .setMessage(message)
@@ -241,12 +270,12 @@ final class ScriptedNode implements Closeable {
             socket.close();
         }
 
-        void answer(ErrorCode code, String message) throws IOException {
+        public void answer(ErrorCode code, String message) throws IOException {
             Response.Builder response = Response.newBuilder().setCode(code.number());
             answer(response.setMessage(message), Frame.EMPTY);
         }
 
-        void notLeader(ScriptedNode leader) throws IOException {
+        public void notLeader(ScriptedNode leader) throws IOException {
             answer(
                     Response.newBuilder()
                             .setCode(ErrorCode.NOT_LEADER.number())
@@ -255,15 +284,15 @@ final class ScriptedNode implements Closeable {
                     Frame.EMPTY);
         }
 
-        void answer(Response.Builder response, byte[] body) throws IOException {
+        public void answer(Response.Builder response, byte[] body) throws IOException {
             raw(encoded(response, body));
         }
 
-        byte[] encoded(Response.Builder response, byte[] body) {
+        public byte[] encoded(Response.Builder response, byte[] body) {
             return Frame.encode(FrameKind.RESPONSE, request, response.build(), body);
         }
 
-        void raw(byte[] bytes) throws IOException {
+        public void raw(byte[] bytes) throws IOException {
             synchronized (socket) {
                 socket.getOutputStream().write(bytes);
             }
@@ -273,11 +302,11 @@ final class ScriptedNode implements Closeable {
          * Closes the connection without a reset, so that the client still receives everything that
          * was written.
          */
-        void close() throws IOException {
+        public void close() throws IOException {
             socket.close();
         }
 
-        void hangUp() {
+        public void hangUp() {
             node.sockets.remove(socket);
             reset(socket);
         }
