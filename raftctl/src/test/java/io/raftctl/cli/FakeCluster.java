@@ -65,7 +65,7 @@ public final class FakeCluster implements Closeable {
 
     /** Restarts a node at the same address with an empty disk, and returns the new node. */
     public FakeNode wipe(FakeNode node) {
-        node.close();
+        node.discard();
         nodes.remove(node);
         return start(node.id(), 2, node.port());
     }
@@ -216,6 +216,6 @@ public final class FakeCluster implements Closeable {
 
     @Override
     public void close() {
-        nodes.forEach(FakeNode::close);
+        nodes.forEach(FakeNode::discard);
     }
 }

@@ -10,6 +10,10 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.testing.ScriptedNode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +37,7 @@ public final class FakeNode extends ScriptedNode {
 
     private final ByteString disk;
     private final FakeCluster cluster;
+    private final Socket reservation = new Socket();
 
     private volatile UnaryOperator<Message> filter = UnaryOperator.identity();
     private volatile @Nullable String denial;
@@ -79,6 +84,33 @@ public final class FakeNode extends ScriptedNode {
     /** Returns the node's current status in a new builder, which the test may modify. */
     public Status.Builder status() {
         return cluster.status(this);
+    }
+
+    /**
+     * Stops the node, but keeps its port from the nodes of other tests, which would answer for it.
+     */
+    @Override
+    public void close() {
+        boolean listening = !isClosed();
+        super.close();
+        if (listening) {
+            try {
+                reservation.setReuseAddress(true);
+                reservation.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port()));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    /** Stops the node and frees its port. */
+    void discard() {
+        super.close();
+        try {
+            reservation.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override
