@@ -39,4 +39,15 @@ class RequestOutcomeTest {
         assertThat(sentTwice(RetryPolicy.READ).answered(ErrorCode.DENIED, "needs reader"))
                 .isEqualTo(Verdict.FINAL);
     }
+
+    @Test
+    void writeInDoubtIsNotRepeatedInANewSession() {
+        RequestOutcome write = new RequestOutcome(RetryPolicy.WRITE);
+        write.sent();
+        write.lost(true, "reset");
+        write.sent();
+        assertThat(write.answered(ErrorCode.SESSION_EXPIRED, "expired"))
+                .isEqualTo(RequestOutcome.Verdict.FINAL);
+        assertThat(write.code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
+    }
 }
