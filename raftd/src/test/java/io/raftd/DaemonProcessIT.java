@@ -178,6 +178,8 @@ class DaemonProcessIT {
         DaemonProcess first = start(alone("--pid-file=" + pid)).awaitReady();
         await().atMost(DaemonProcess.SOON).until(() -> Files.exists(pid));
 
+        // A node's first answer loads many classes, which a probe of its port does not wait for.
+        put("0", port);
         DaemonProcess sameData = start(alone("--pid-file=" + pid));
         assertThat(sameData.exitCode()).isEqualTo(64);
         assertThat(sameData.err())
