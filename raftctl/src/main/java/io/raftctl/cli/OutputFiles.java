@@ -3,6 +3,7 @@ package io.raftctl.cli;
 import io.raftd.files.AtomicFile;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
+
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;

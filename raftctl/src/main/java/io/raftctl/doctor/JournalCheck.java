@@ -8,6 +8,7 @@ import io.raftctl.events.timeline.LeaderChange.Cause;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

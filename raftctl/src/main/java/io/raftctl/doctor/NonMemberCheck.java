@@ -7,6 +7,7 @@ import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Membership;
 import io.raftd.names.MemberState;
 import io.raftd.text.WireText;
+
 import java.util.List;
 
 /**

@@ -4,6 +4,7 @@ import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.events.timeline.SlowWriteText;
 import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

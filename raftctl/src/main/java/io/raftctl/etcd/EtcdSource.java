@@ -1,6 +1,7 @@
 package io.raftctl.etcd;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.KeyCursor;
 import io.raftd.etcd.grpc.GrpcException;
@@ -17,6 +18,7 @@ import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.protocol.wire.TxnResult;
+
 import java.util.HashMap;
 import java.util.Map;
 

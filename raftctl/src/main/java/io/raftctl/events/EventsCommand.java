@@ -8,6 +8,7 @@ import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.output.Listing;
 import io.raftd.names.EventType;
 import io.raftd.text.Spelling;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

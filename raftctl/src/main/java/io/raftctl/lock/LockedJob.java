@@ -18,6 +18,7 @@ import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -8,6 +8,7 @@ import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.protocol.wire.Status;
 import io.raftd.raft.model.Configuration;
+
 import java.util.concurrent.Callable;
 
 /** {@code raftctl feature-level raise} takes an upgraded cluster to the newest feature level. */

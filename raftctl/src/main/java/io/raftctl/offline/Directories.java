@@ -1,6 +1,7 @@
 package io.raftctl.offline;
 
 import io.raftd.protocol.ErrorCode;
+
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

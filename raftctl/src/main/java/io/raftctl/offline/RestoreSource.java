@@ -4,6 +4,7 @@ import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Pair;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

@@ -7,6 +7,7 @@ import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

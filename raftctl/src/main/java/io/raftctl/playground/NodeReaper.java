@@ -1,6 +1,7 @@
 package io.raftctl.playground;
 
 import io.raftctl.process.Host;
+
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -1,6 +1,7 @@
 package io.raftctl.process;
 
 import io.raftd.text.RawBytes;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.raftctl.shell;
 
 import io.raftd.files.AtomicFile;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

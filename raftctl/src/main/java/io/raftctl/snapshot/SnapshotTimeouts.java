@@ -2,6 +2,7 @@ package io.raftctl.snapshot;
 
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
+
 import java.time.Duration;
 
 /**

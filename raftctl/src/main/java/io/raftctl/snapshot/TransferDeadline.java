@@ -4,6 +4,7 @@ import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftd.text.Phrases;
+
 import java.time.Duration;
 
 /**

@@ -1,6 +1,7 @@
 package io.raftctl.cli;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.cli.FakeNode.Behaviour;
 import io.raftd.protocol.ErrorCode;
@@ -11,6 +12,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.Welcome;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,7 @@
 package io.raftctl.storm;
 
 import com.google.protobuf.ByteString;
+
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;

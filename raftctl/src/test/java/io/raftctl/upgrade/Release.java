@@ -4,6 +4,7 @@ import io.raftctl.e2e.Launchers;
 import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.e2e.ProcessCluster;
 import io.raftd.fixture.Releases;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

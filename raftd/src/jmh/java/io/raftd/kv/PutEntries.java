@@ -1,6 +1,7 @@
 package io.raftd.kv;
 
 import io.raftd.raft.model.Entry;
+
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;

@@ -5,6 +5,7 @@ import io.raftd.security.Caller;
 import io.raftd.text.Phrases;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.Certificates;
+
 import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.Map;

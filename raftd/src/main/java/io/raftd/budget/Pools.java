@@ -3,6 +3,7 @@ package io.raftd.budget;
 import io.raftd.memory.MemoryPlan;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.PoolUsage;
+
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;

@@ -4,6 +4,7 @@ import io.raftd.memory.MemoryPlan;
 import io.raftd.node.StateBudget;
 import io.raftd.protocol.wire.Status.Warning;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,6 +6,7 @@ import io.raftd.node.Node;
 import io.raftd.node.NodeStatus;
 import io.raftd.server.store.StoreServices;
 import io.raftd.watch.Watches;
+
 import java.util.UUID;
 
 /**

@@ -2,6 +2,7 @@ package io.raftd.etcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+
 import io.raftd.budget.Pool;
 import io.raftd.etcd.rpc.RpcCall;
 import io.raftd.etcd.rpc.RpcStatus;
@@ -18,6 +19,7 @@ import io.raftd.security.Permissions;
 import io.raftd.server.LocalRequests;
 import io.raftd.watch.WatchFeed;
 import io.raftd.work.Scheduler;
+
 import java.util.function.Consumer;
 
 /**

@@ -1,6 +1,7 @@
 package io.raftd.etcd;
 
 import com.google.protobuf.Message;
+
 import io.raftd.etcd.rpc.LargeMessage;
 import io.raftd.etcd.rpc.RpcResponse;
 import io.raftd.etcd.rpc.RpcResponse.Small;
@@ -16,6 +17,7 @@ import io.raftd.etcd.wire.TxnResponse;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.read.KeySource;
 import io.raftd.work.Quota;
+
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -5,6 +5,7 @@ import io.raftd.kv.command.CommandResult.CompareFailed;
 import io.raftd.kv.command.CommandResult.Written;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.tree.StateHash;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,6 +4,7 @@ import io.raftd.metrics.RequestType;
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Status;
+
 import java.util.EnumSet;
 import java.util.Objects;
 import java.util.Set;

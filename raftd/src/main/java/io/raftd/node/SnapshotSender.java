@@ -8,6 +8,7 @@ import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
+
 import java.util.HashMap;
 import java.util.Map;
 

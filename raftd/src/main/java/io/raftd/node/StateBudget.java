@@ -1,6 +1,7 @@
 package io.raftd.node;
 
 import io.raftd.memory.MemoryPlan;
+
 import java.util.function.BooleanSupplier;
 
 /**

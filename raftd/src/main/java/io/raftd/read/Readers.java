@@ -1,6 +1,7 @@
 package io.raftd.read;
 
 import io.raftd.kv.mvcc.LocalStore;
+
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

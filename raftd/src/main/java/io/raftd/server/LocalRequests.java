@@ -13,6 +13,7 @@ import io.raftd.server.call.ClientOutput;
 import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.call.RequestOrigin;
+
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;

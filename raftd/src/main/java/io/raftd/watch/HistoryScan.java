@@ -3,6 +3,7 @@ package io.raftd.watch;
 import io.raftd.kv.history.ChangeCursor;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.work.Quota;
+
 import java.util.LinkedHashMap;
 import java.util.Map;
 

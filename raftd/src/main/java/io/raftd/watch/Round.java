@@ -1,6 +1,7 @@
 package io.raftd.watch;
 
 import io.raftd.work.Quota;
+
 import java.util.LinkedHashSet;
 import java.util.function.Consumer;
 

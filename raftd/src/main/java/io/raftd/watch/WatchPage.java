@@ -5,6 +5,7 @@ import io.raftd.kv.command.Change;
 import io.raftd.kv.history.ChangeCursor;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.work.Quota;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

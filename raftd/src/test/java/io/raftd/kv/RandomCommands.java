@@ -8,6 +8,7 @@ import io.raftd.kv.command.Command.Increment;
 import io.raftd.kv.command.Command.Put;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.SessionStamp;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

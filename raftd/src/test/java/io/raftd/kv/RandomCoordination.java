@@ -21,6 +21,7 @@ import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.command.TransactionOp.Detail;
 import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.kv.command.TransactionOp.Range;
+
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;

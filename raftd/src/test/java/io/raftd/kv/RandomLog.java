@@ -22,6 +22,7 @@ import io.raftd.kv.command.TransactionOp.Detail;
 import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.kv.command.TransactionOp.Range;
 import io.raftd.raft.model.Entry;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,7 @@
 package io.raftd.kv;
 
 import io.raftd.kv.command.Item;
+
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 

@@ -1,6 +1,7 @@
 package io.raftd.kv;
 
 import io.raftd.kv.history.History;
+
 import java.util.function.LongSupplier;
 
 /** Lets tests in other packages see how far a store has got within an entry. */

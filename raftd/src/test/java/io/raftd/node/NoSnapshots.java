@@ -4,6 +4,7 @@ import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

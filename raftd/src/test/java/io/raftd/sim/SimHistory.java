@@ -6,6 +6,7 @@ import io.raftd.kv.history.HistorySpace;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.storage.history.HistoryDirectory;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

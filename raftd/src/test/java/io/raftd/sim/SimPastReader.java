@@ -8,6 +8,7 @@ import io.raftd.read.KeySource;
 import io.raftd.read.Reader;
 import io.raftd.read.Walk;
 import io.raftd.server.store.StoreServices;
+
 import java.util.Iterator;
 import java.util.List;
 

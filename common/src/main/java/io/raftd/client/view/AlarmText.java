@@ -5,6 +5,7 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import io.raftd.text.Remedy;
 import io.raftd.text.WireText;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.raftd.client.view;
 
 import io.raftd.protocol.wire.Status;
+
 import java.util.List;
 
 /** Checks that the history of changes reaches back far enough for watches and paged reads. */

@@ -3,6 +3,7 @@ package io.raftd.client.view;
 import io.raftd.client.Contact;
 import io.raftd.names.MemberState;
 import io.raftd.protocol.wire.Status;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,6 +5,7 @@ import io.raftctl.events.timeline.EventText;
 import io.raftctl.events.timeline.FoldedEvent;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.output.Text;
+
 import java.util.List;
 
 /** A row of the dashboard's Events view. */

@@ -1,6 +1,7 @@
 package io.raftctl.events.timeline;
 
 import io.raftd.names.EventType;
+
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeSet;

@@ -1,6 +1,7 @@
 package io.raftd.etcd.client;
 
 import com.google.protobuf.Parser;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
@@ -10,6 +11,7 @@ import io.raftd.etcd.http2.InputBuffer;
 import io.raftd.etcd.http2.LinkStream;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcStatus;
+
 import org.jspecify.annotations.Nullable;
 
 /**

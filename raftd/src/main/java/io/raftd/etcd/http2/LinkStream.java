@@ -3,6 +3,7 @@ package io.raftd.etcd.http2;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
+
 import org.jspecify.annotations.Nullable;
 
 /**

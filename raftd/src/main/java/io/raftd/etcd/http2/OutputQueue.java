@@ -1,6 +1,7 @@
 package io.raftd.etcd.http2;
 
 import io.netty.buffer.ByteBuf;
+
 import java.util.ArrayDeque;
 import java.util.function.LongConsumer;
 

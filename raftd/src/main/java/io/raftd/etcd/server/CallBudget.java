@@ -3,6 +3,7 @@ package io.raftd.etcd.server;
 import io.raftd.budget.Pool;
 import io.raftd.budget.Pools;
 import io.raftd.security.Caller;
+
 import java.util.function.LongSupplier;
 
 /**

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.grpc.GrpcFormat;
 import io.raftd.etcd.rpc.RpcCode;
+
 import org.jspecify.annotations.Nullable;
 
 /** Finds the JSON objects in a request body that arrives in pieces. It looks at each byte once. */

@@ -2,6 +2,7 @@ package io.raftd.kv.apply;
 
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.tree.Cell;
+
 import java.util.UUID;
 
 /**

@@ -13,6 +13,7 @@ import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.mvcc.KeySpace;
 import io.raftd.kv.mvcc.LeaseTable;
 import io.raftd.kv.tree.PackedCell;
+
 import java.util.List;
 import java.util.function.ToLongFunction;
 

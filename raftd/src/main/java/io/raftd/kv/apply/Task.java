@@ -1,6 +1,7 @@
 package io.raftd.kv.apply;
 
 import io.raftd.work.Quota;
+
 import org.jspecify.annotations.Nullable;
 
 /** A computation that can pause when its quota is used up, and continue later. */

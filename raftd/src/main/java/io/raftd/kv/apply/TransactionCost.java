@@ -8,6 +8,7 @@ import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.mvcc.KeySpace;
 import io.raftd.kv.tree.PackedCell;
 import io.raftd.work.Quota;
+
 import java.util.List;
 
 /**

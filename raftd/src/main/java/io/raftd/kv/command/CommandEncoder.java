@@ -18,6 +18,7 @@ import io.raftd.kv.command.RestoreStep.Commit;
 import io.raftd.kv.command.TransactionOp.Delete;
 import io.raftd.kv.command.TransactionOp.Put;
 import io.raftd.kv.command.TransactionOp.Range;
+
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;

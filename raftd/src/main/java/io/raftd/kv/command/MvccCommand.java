@@ -1,6 +1,7 @@
 package io.raftd.kv.command;
 
 import io.raftd.raft.model.Snapshot;
+
 import java.util.List;
 
 /**

@@ -14,6 +14,7 @@ import io.raftd.kv.command.TransactionOp.Detail;
 import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.kv.command.TransactionOp.Put;
 import io.raftd.kv.command.TransactionOp.Range;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.raftd.kv.history;
 
 import io.raftd.node.port.HistoryFiles;
+
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.NavigableMap;

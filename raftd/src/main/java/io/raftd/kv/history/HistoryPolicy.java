@@ -2,6 +2,7 @@ package io.raftd.kv.history;
 
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.raft.model.Snapshot;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,6 +2,7 @@ package io.raftd.kv.history;
 
 import io.raftd.node.port.HistoryFiles;
 import io.raftd.node.port.Worker;
+
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.raftd.kv.mvcc;
 
 import io.raftd.work.Quota;
+
 import org.jspecify.annotations.Nullable;
 
 /**

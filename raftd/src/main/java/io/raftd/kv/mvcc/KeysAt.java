@@ -3,6 +3,7 @@ package io.raftd.kv.mvcc;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.history.OldValues;
 import io.raftd.kv.tree.KeyTree;
+
 import org.jspecify.annotations.Nullable;
 
 /**

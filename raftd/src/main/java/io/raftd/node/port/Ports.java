@@ -1,6 +1,7 @@
 package io.raftd.node.port;
 
 import io.raftd.raft.model.Event;
+
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;

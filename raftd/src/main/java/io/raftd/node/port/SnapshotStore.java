@@ -2,6 +2,7 @@ package io.raftd.node.port;
 
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
+
 import java.io.IOException;
 import java.util.List;
 

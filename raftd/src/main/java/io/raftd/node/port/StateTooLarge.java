@@ -3,6 +3,7 @@ package io.raftd.node.port;
 import io.raftd.memory.MemoryPlan;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
+
 import java.io.Serial;
 
 /** Thrown instead of building a state that cannot fit into this node's heap. */

@@ -1,6 +1,7 @@
 package io.raftd.server.admin;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+
 import io.raftd.node.port.JournalPage;
 import io.raftd.protocol.wire.EventsPage;
 import io.raftd.protocol.wire.EventsRead;

@@ -1,6 +1,7 @@
 package io.raftd.server.admin;
 
 import io.raftd.raft.model.ReplicaId;
+
 import org.jspecify.annotations.Nullable;
 
 /** Overrides the addresses at which a node connects to its peers. */

@@ -8,6 +8,7 @@ import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
 import io.raftd.protocol.ErrorCode;
+
 import java.util.function.Function;
 
 /**

@@ -23,6 +23,7 @@ import io.raftd.server.call.ClientRequest.Kind;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.events.EventJournal;
 import io.raftd.text.Phrases;
+
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;

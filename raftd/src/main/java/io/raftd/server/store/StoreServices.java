@@ -10,6 +10,7 @@ import io.raftd.read.Readers;
 import io.raftd.watch.Watches;
 import io.raftd.work.MemoryPool;
 import io.raftd.work.Scheduler;
+
 import java.util.TreeMap;
 import java.util.function.Supplier;
 

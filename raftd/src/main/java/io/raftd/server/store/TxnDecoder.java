@@ -9,6 +9,7 @@ import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Txn;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;

@@ -1,6 +1,7 @@
 package io.raftd.storage.file;
 
 import io.raftd.storage.file.DataFiles.NoSpaceException;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

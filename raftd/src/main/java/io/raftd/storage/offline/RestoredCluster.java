@@ -21,6 +21,7 @@ import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.storage.log.SegmentedLog;
 import io.raftd.storage.snapshot.SnapshotDirectory;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;

@@ -14,6 +14,7 @@ import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.raftd.etcd.grpc.GrpcFormat;
 import io.raftd.etcd.rpc.RpcStatus;
+
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
