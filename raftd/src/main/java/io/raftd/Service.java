@@ -8,6 +8,7 @@ import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
 import io.raftd.config.Setting;
 import io.raftd.config.SettingValues;
+import io.raftd.disk.DiskThread;
 import io.raftd.host.DataPathProblem;
 import io.raftd.host.MarkerFile;
 import io.raftd.host.NativeLibraries;
@@ -220,7 +221,9 @@ final class Service {
 
     private Daemon.Start recover(DataFiles files) {
         MemoryPlan memory = MemoryPlan.ofThisProcess();
-        HistoryDirectory history = new HistoryDirectory(files).warning(log::warn);
+        HistoryDirectory history = new HistoryDirectory(files)
+                .warning(log::warn)
+                .flushingOn(new DiskThread("raftd-flush", this::fail));
         KeyValueStore empty = new KeyValueStore(
                         new HistorySpace(history, memory.historyBuffer(), log::warn),
                         StoreHeap.of(memory))

@@ -287,6 +287,25 @@ class HistoryFilesTest {
     }
 
     @Test
+    void completeFilesReachTheDiskBeforeAnySnapshot() {
+        List<String> fsynced = new ArrayList<>();
+        List<Runnable> flushes = new ArrayList<>();
+        node.directory.flushingOn(flushes::add);
+        node.disk.watch((operation, file) -> {
+            if (operation.equals("fsync")) {
+                fsynced.add(file);
+            }
+        });
+        start(true);
+        write(400);
+        assertThat(fsynced).isEmpty();
+        flushes.forEach(Runnable::run);
+        assertThat(fsynced)
+                .isNotEmpty()
+                .isEqualTo(node.files().subList(0, node.files().size() - 1));
+    }
+
+    @Test
     void filesOfAnotherStoreAreNotBelieved() throws IOException {
         HistoryFilesTest other = new HistoryFilesTest();
         other.random.setSeed(2);

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
@@ -46,6 +47,7 @@ public final class HistoryDirectory implements HistoryFiles {
     private Consumer<String> warnings = problem -> {
         throw new IllegalStateException(problem);
     };
+    private Executor flusher = job -> {};
     private DiskRoom room = new DiskRoom(0);
 
     /** Where the node's own history ends. */
@@ -78,6 +80,26 @@ public final class HistoryDirectory implements HistoryFiles {
     public HistoryDirectory warning(Consumer<String> listener) {
         warnings = listener;
         return this;
+    }
+
+    /**
+     * Has each complete file fsynced on a thread for which nobody waits, and returns this
+     * directory. Otherwise a mark would write all of them in one burst, and hold up the fsyncs of
+     * the log.
+     */
+    public HistoryDirectory flushingOn(Executor thread) {
+        flusher = thread;
+        return this;
+    }
+
+    private void flushLater(long start) {
+        flusher.execute(() -> {
+            try (DataFiles files = directory.forAnotherThread()) {
+                fsyncUnlessDeleted(files, start);
+            } catch (IOException e) {
+                warnings.accept("cannot fsync " + file(start) + ": " + FileProblem.reason(e));
+            }
+        });
     }
 
     /** Leaves the log its room. Call this before the first write. */
@@ -134,6 +156,9 @@ public final class HistoryDirectory implements HistoryFiles {
     public void write(long position, ByteBuffer bytes) throws IOException {
         written = position + bytes.remaining();
         store(position, bytes);
+        for (long start = startOfFile(position); start < startOfFile(written); start += fileBytes) {
+            flushLater(start);
+        }
     }
 
     private void store(long position, ByteBuffer bytes) throws IOException {
@@ -309,6 +334,9 @@ public final class HistoryDirectory implements HistoryFiles {
             return false;
         }
         store(sofar.end - total, ByteBuffer.wrap(bytes));
+        if (total / fileBytes > back / fileBytes) {
+            flushLater(sofar.end - startOfFile(total));
+        }
         received = new Received(index, sofar.end - total, sofar.end);
         return true;
     }
