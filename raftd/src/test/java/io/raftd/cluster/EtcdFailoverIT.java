@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.raftd.client.ClusterClient;
 import io.raftd.etcd.client.GrpcStream;
 import io.raftd.etcd.wire.PutRequest;
 import io.raftd.etcd.wire.PutResponse;
@@ -51,6 +52,11 @@ class EtcdFailoverIT {
             try (EtcdTestClient client = EtcdTestClient.connect(cluster.port(followers.get(0)))) {
                 var watch = client.watch("k/", WatchCreateRequest.newBuilder());
                 long lease = client.grant(0, 60).getID();
+                // On a slow machine, loading the classes for these first calls can cause an
+                // election.
+                try (ClusterClient operator = cluster.client(BOUND)) {
+                    await().atMost(BOUND).until(() -> operator.transfer(leader).ok());
+                }
                 List<CompletableFuture<PutResponse>> writes = new ArrayList<>();
                 for (int i = 0; i < WRITES; i++) {
                     writes.add(client.grpc()
