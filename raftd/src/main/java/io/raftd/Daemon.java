@@ -57,7 +57,6 @@ import io.raftd.transport.PeerLinks;
 import io.raftd.transport.Sockets;
 import io.raftd.work.RunningClock;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -323,7 +322,8 @@ final class Daemon {
                 start.opened.recovered().self(),
                 new JournalDirectory(start.events, JournalDirectory.Limits.DEFAULT),
                 new DiskThread("raftd-events", broken),
-                this::answerOnLoop);
+                this::answerOnLoop,
+                System::currentTimeMillis);
     }
 
     /**
@@ -344,27 +344,6 @@ final class Daemon {
                 files.unidentified(),
                 FrameLimits.request(config.limits().maxRequest()),
                 Math.max(5000, 4 * config.timing().electionTimeout().toMillis()));
-    }
-
-    /**
-     * Records a "started" event with the recovered state, so that the journal shows each restart.
-     */
-    private void recordStart() {
-        NodeStatus now = status();
-        Map<String, @Nullable Object> values = new LinkedHashMap<>();
-        values.put("version", version);
-        values.put("disk", now.self().disk());
-        values.put("cluster", now.cluster());
-        values.put("state", now.state().name().toLowerCase(Locale.ROOT));
-        values.put("lastIndex", now.log().lastIndex());
-        values.put("lastTerm", now.log().lastTerm());
-        values.put(
-                "snapshotIndex",
-                now.snapshots().newest() == null
-                        ? null
-                        : now.snapshots().newest().index());
-        values.put("notes", notes);
-        journal.record(EventType.STARTED, now.term(), values);
     }
 
     /**
@@ -429,7 +408,7 @@ final class Daemon {
                 links.open();
                 links.askToJoin(config.seeds().join());
                 housekeeping.observe(status());
-                recordStart();
+                journal.started(status(), version, notes);
                 nodeLoop.request();
                 loop.scheduleWithFixedDelay(
                                 this::checkStatus, CHECK_MS, CHECK_MS, TimeUnit.MILLISECONDS)

@@ -111,6 +111,11 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
     }
 
     @Override
+    public long wallTimeMs() {
+        return System.currentTimeMillis();
+    }
+
+    @Override
     public long logBytes() {
         LogUsage stats = storage.stats();
         return stats == null ? 0 : stats.bytes();

@@ -8,12 +8,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedSelectorException;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The engine has no thread of its own. Callers wait in {@link #execute}, and one of them polls
  * on behalf of all. When the polling thread's own request finishes, another waiting thread
  * continues the polling. One lock guards the pipelines, their requests and the routing table. The
- * polling thread releases the lock while it waits in the selector. Times are System.nanoTime
- * values.
+ * polling thread releases the lock while it waits in the selector. Times are in ns, on the clock of
+ * the {@link Network}.
  */
 final class ClientEngine implements Closeable {
     /** The engine counts as idle if it has not polled for this long, in ns. */
@@ -44,15 +41,15 @@ final class ClientEngine implements Closeable {
 
     private final RoutingTable routes;
     private final ClusterMemory memory;
-    private final ByteStream.Factory sockets;
+    private final Network network;
     private final TlsStream.@Nullable Layer tls;
-    private final Selector selector;
+
     private final List<RequestPipeline> pipelines = new ArrayList<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition polled = lock.newCondition();
     private boolean selecting;
     private boolean closed;
-    private long now = System.nanoTime();
+    private long now;
 
     /**
      * Creates an engine.
@@ -64,21 +61,26 @@ final class ClientEngine implements Closeable {
             @Nullable UUID only,
             ClusterMemory memory,
             ByteStream.Factory sockets) {
+        this(options, only, memory, new SocketNetwork(sockets));
+    }
+
+    ClientEngine(
+            ClientOptions options, @Nullable UUID only, ClusterMemory memory, Network network) {
         this.memory = memory;
-        this.sockets = sockets;
+        this.network = network;
+        now = network.nanoTime();
         tls = options.tls() == null ? null : new TlsStream.Layer(options.tls());
         ByteString required = only == null ? ByteString.EMPTY : Uuids.bytes(only);
-        routes = memory.newRoutingTable(options.endpoints(), required);
+        routes = memory.newRoutingTable(options.endpoints(), required, now);
         dialTimeout = options.dialTimeout().toNanos();
         hello = Hello.newBuilder()
                 .setPurpose(Hello.Purpose.CLIENT)
                 .setCluster(required)
                 .build();
-        try {
-            selector = Selector.open();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    }
+
+    long nanoTime() {
+        return network.nanoTime();
     }
 
     RoutingTable routes() {
@@ -93,7 +95,7 @@ final class ClientEngine implements Closeable {
     }
 
     ByteStream socket(Endpoint endpoint, NodeConnection connection) {
-        return sockets.create(endpoint, selector, connection);
+        return network.stream(endpoint, connection);
     }
 
     /** Adds TLS to a stream that leads to the endpoint, if this client uses TLS. */
@@ -108,7 +110,7 @@ final class ClientEngine implements Closeable {
             if (closed) {
                 throw new ClosedSelectorException();
             }
-            if (!selecting && System.nanoTime() - now > IDLE) {
+            if (!selecting && nanoTime() - now > IDLE) {
                 catchUp();
             }
             pipeline.submit(call);
@@ -126,8 +128,10 @@ final class ClientEngine implements Closeable {
      */
     private void catchUp() {
         try {
-            for (int i = 0; i < CATCH_UP_READS && selector.selectNow() > 0; i++) {
-                readSelected();
+            boolean more = true;
+            for (int i = 0; i < CATCH_UP_READS && more; i++) {
+                network.await(Long.MIN_VALUE);
+                more = readSelected();
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -147,7 +151,7 @@ final class ClientEngine implements Closeable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            pipeline.release(call, System.nanoTime());
+            pipeline.release(call, nanoTime());
             wakePoller();
         }
     }
@@ -167,20 +171,20 @@ final class ClientEngine implements Closeable {
         try {
             poll(until);
             sendDue();
-            now = System.nanoTime();
+            now = nanoTime();
         } finally {
             lock.unlock();
         }
     }
 
-    private void readSelected() {
-        for (SelectionKey key : selector.selectedKeys()) {
-            if (key.isValid() && key.isReadable()) {
-                now = System.nanoTime();
-                ((NodeConnection) key.attachment()).read(now);
-            }
+    /** Returns whether there was anything to read. */
+    private boolean readSelected() {
+        List<NodeConnection> readable = network.takeReadable();
+        for (NodeConnection connection : readable) {
+            now = nanoTime();
+            connection.read(now);
         }
-        selector.selectedKeys().clear();
+        return !readable.isEmpty();
     }
 
     private void poll(long until) {
@@ -196,7 +200,7 @@ final class ClientEngine implements Closeable {
 
     /** Runs all pipelines. Returns the time at which they must run again. */
     private long sendDue() {
-        now = System.nanoTime();
+        now = nanoTime();
         long next = Long.MAX_VALUE;
         for (RequestPipeline pipeline : pipelines) {
             next = Math.min(next, pipeline.run(now));
@@ -208,18 +212,13 @@ final class ClientEngine implements Closeable {
         selecting = true;
         lock.unlock();
         try {
-            long start = System.nanoTime();
-            if (until <= start) {
-                selector.selectNow();
-            } else {
-                selector.select(TimeUnit.NANOSECONDS.toMillis(until - start) + 1);
-            }
+            network.await(until);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
             lock.lock();
             selecting = false;
-            now = System.nanoTime();
+            now = nanoTime();
             // The other callers resume after this thread handles the events and releases the lock.
             polled.signalAll();
         }
@@ -232,7 +231,7 @@ final class ClientEngine implements Closeable {
 
     /** Makes the current or the next poll return without waiting. */
     void wake() {
-        selector.wakeup();
+        network.wake();
     }
 
     int maxRequest() {
@@ -269,7 +268,7 @@ final class ClientEngine implements Closeable {
     @Override
     public void close() {
         lock.lock();
-        try (selector) {
+        try (network) {
             closed = true;
             while (selecting) {
                 wake();

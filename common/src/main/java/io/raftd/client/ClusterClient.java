@@ -43,8 +43,13 @@ public final class ClusterClient implements Closeable {
      * @param memory the cluster id and members learned by earlier clients in this process
      */
     public ClusterClient(ClientOptions options, @Nullable UUID only, ClusterMemory memory) {
+        this(options, only, memory, new SocketNetwork(TcpStream.FACTORY));
+    }
+
+    ClusterClient(
+            ClientOptions options, @Nullable UUID only, ClusterMemory memory, Network network) {
         this.options = options;
-        engine = new ClientEngine(options, only, memory, TcpStream.FACTORY);
+        engine = new ClientEngine(options, only, memory, network);
         pipeline = engine.newPipeline();
     }
 
@@ -161,7 +166,7 @@ public final class ClusterClient implements Closeable {
 
     private Outcome attempt(
             Request request, ByteString body, @Nullable String node, Duration timeout) {
-        long now = System.nanoTime();
+        long now = engine.nanoTime();
         RetryingRequest retrying = new RetryingRequest(
                 engine.routes(), RetryPolicy.of(request), node, now, timeout.toNanos());
         execute(retrying, request, body, now + timeout.toNanos());
@@ -187,7 +192,7 @@ public final class ClusterClient implements Closeable {
     }
 
     private Broadcast broadcast(Request request, Duration timeout) {
-        long now = System.nanoTime();
+        long now = engine.nanoTime();
         Broadcast broadcast =
                 new Broadcast(engine.routes(), request.hasStatus(), now, timeout.toNanos());
         execute(broadcast, request, ByteString.EMPTY, now + timeout.toNanos());

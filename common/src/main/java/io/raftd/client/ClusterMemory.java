@@ -1,9 +1,7 @@
 package io.raftd.client;
 
 import com.google.protobuf.ByteString;
-
 import io.raftd.protocol.Endpoint;
-
 import java.util.List;
 
 /**
@@ -19,9 +17,10 @@ public final class ClusterMemory {
      * Creates a routing table for the cluster with the id {@code required}. An empty id selects the
      * remembered cluster.
      */
-    synchronized RoutingTable newRoutingTable(List<Endpoint> endpoints, ByteString required) {
+    synchronized RoutingTable newRoutingTable(
+            List<Endpoint> endpoints, ByteString required, long seed) {
         ByteString wanted = required.isEmpty() ? cluster : required;
-        RoutingTable routes = new RoutingTable(endpoints, wanted, System.nanoTime());
+        RoutingTable routes = new RoutingTable(endpoints, wanted, seed);
         if (wanted.equals(cluster)) {
             for (Endpoint member : members) {
                 routes.peer(member);

@@ -38,7 +38,7 @@ final class NodeConnection {
     private final RoutedStream route;
     private final ByteStream stream;
     private final long dialTimeout;
-    private final long createdAt = System.nanoTime();
+    private final long createdAt;
     private boolean connected;
     private boolean closed;
     private @Nullable Welcome welcome;
@@ -52,6 +52,7 @@ final class NodeConnection {
         this.endpoint = endpoint;
         this.pipeline = pipeline;
         dialTimeout = engine.dialTimeout;
+        createdAt = engine.nanoTime();
         route = new RoutedStream(engine, engine.routes().peer(endpoint), this);
         stream = engine.secure(route, endpoint);
         send(FrameKind.HELLO, 0, engine.hello, Frame.EMPTY);

@@ -288,7 +288,7 @@ final class RequestPipeline {
 
     /** Reports every unanswered attempt on a failed connection as lost. */
     void failed(NodeConnection connection, ErrorCode code, String cause) {
-        long now = System.nanoTime();
+        long now = engine.nanoTime();
         routes.failed(connection.endpoint, code, cause, now);
         for (PendingCall call : calls.values()) {
             int attempt = call.attemptOn(connection);

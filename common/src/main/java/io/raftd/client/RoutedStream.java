@@ -42,7 +42,7 @@ final class RoutedStream implements ByteStream {
 
     private ByteStream startDirect() {
         directFailure = null;
-        headStartEnd = System.nanoTime() + HEAD_START;
+        headStartEnd = engine.nanoTime() + HEAD_START;
         return engine.socket(peer.endpoint, connection);
     }
 
@@ -55,7 +55,7 @@ final class RoutedStream implements ByteStream {
             closeRelayed();
             return choose(direct, null);
         }
-        boolean overdue = System.nanoTime() >= headStartEnd;
+        boolean overdue = engine.nanoTime() >= headStartEnd;
         headStartEnd = overdue ? Long.MIN_VALUE : headStartEnd;
         if ((directFailure != null || overdue) && connectRelayed()) {
             direct.close();

@@ -5,7 +5,6 @@ import io.raftd.client.ClusterClient;
 import io.raftd.client.ClusterMemory;
 import io.raftd.client.api.RaftdClient;
 import io.raftd.protocol.Endpoint;
-
 import java.time.Duration;
 import java.util.List;
 
@@ -73,7 +72,7 @@ public final class Clients {
     }
 
     private ClusterClient watchedClient(ClientOptions options, ClusterMemory known) {
-        ClusterClient client = new ClusterClient(options, connection.cluster(), known);
+        ClusterClient client = globals.machine().connect(options, connection.cluster(), known);
         interruptNotice.watch(client, globals);
         return client;
     }

@@ -21,13 +21,23 @@ import picocli.CommandLine.ParameterException;
  */
 public final class CommandRunner {
     private final Supplier<Verb> root;
+    private final Machine machine;
 
     /**
      * Creates a runner that calls {@code root} to get a new top-level command for each command
      * line.
      */
     public CommandRunner(Supplier<Verb> root) {
+        this(root, Machine.LOCAL);
+    }
+
+    public CommandRunner(Supplier<Verb> root, Machine machine) {
         this.root = root;
+        this.machine = machine;
+    }
+
+    Machine machine() {
+        return machine;
     }
 
     /** Runs the command line of the process and returns its exit code. */

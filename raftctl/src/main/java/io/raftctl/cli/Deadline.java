@@ -1,7 +1,6 @@
 package io.raftctl.cli;
 
 import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** The end of a bounded wait. An interrupt ends a wait with a {@link Failure}, and stays set. */
@@ -10,12 +9,19 @@ public final class Deadline {
 
     private final long nanoTime;
 
-    private Deadline(long nanoTime) {
+    private final Machine machine;
+
+    private Deadline(Machine machine, long nanoTime) {
+        this.machine = machine;
         this.nanoTime = nanoTime;
     }
 
     public static Deadline after(Duration time) {
-        return new Deadline(System.nanoTime() + time.toNanos());
+        return after(Machine.LOCAL, time);
+    }
+
+    public static Deadline after(Machine machine, Duration time) {
+        return new Deadline(machine, machine.nanoTime() + time.toNanos());
     }
 
     public boolean isOver() {
@@ -24,7 +30,7 @@ public final class Deadline {
 
     /** Returns the time that is left, which is never negative. */
     public Duration left() {
-        return Duration.ofNanos(Math.max(0, nanoTime - System.nanoTime()));
+        return Duration.ofNanos(Math.max(0, nanoTime - machine.nanoTime()));
     }
 
     /** Returns the time that is left, within the bounds for the timeout of one request. */
@@ -45,7 +51,7 @@ public final class Deadline {
             if (isOver()) {
                 return false;
             }
-            after(interval).sleep();
+            after(machine, interval).sleep();
         }
         return true;
     }
@@ -53,7 +59,7 @@ public final class Deadline {
     /** Waits until the time is up. */
     public void sleep() {
         do {
-            LockSupport.parkNanos(left().toNanos());
+            machine.park(left().toNanos());
             Failure.checkInterrupted();
         } while (!isOver());
     }

@@ -121,6 +121,14 @@ public final class Globals {
         return runner;
     }
 
+    public Machine machine() {
+        return runner.machine();
+    }
+
+    public Deadline deadline(Duration time) {
+        return Deadline.after(machine(), time);
+    }
+
     public Invocation invocation() {
         return invocation;
     }
@@ -203,7 +211,7 @@ public final class Globals {
     /** Flushes the output and waits between two polls. Throws a failure if interrupted. */
     public void pause(Duration interval) {
         output().flush();
-        Deadline.after(interval).sleep();
+        deadline(interval).sleep();
     }
 
     /** Prints an informational message to standard error, unless {@code --quiet} is set. */

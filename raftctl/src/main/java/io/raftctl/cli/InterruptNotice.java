@@ -2,7 +2,6 @@ package io.raftctl.cli;
 
 import io.raftd.client.ClusterClient;
 import io.raftd.protocol.ErrorCode;
-
 import java.util.Map;
 import java.util.WeakHashMap;
 
@@ -22,8 +21,7 @@ final class InterruptNotice {
     synchronized void watch(ClusterClient client, Globals line) {
         if (!installed) {
             try {
-                Runtime.getRuntime()
-                        .addShutdownHook(new Thread(this::warnIfPending, "interrupt notice"));
+                line.machine().addShutdownHook(new Thread(this::warnIfPending, "interrupt notice"));
             } catch (IllegalStateException shuttingDown) {
                 throw new Failure(ErrorCode.INTERRUPTED, "interrupted").unchanged();
             }

@@ -1,9 +1,9 @@
 package io.raftctl.cluster;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.Machine;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.NodeReply;
 import io.raftd.client.Outcome;
@@ -17,7 +17,6 @@ import io.raftd.protocol.wire.Barrier;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
-
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,13 +38,19 @@ public final class ClusterProbe implements Closeable {
             Request.newBuilder().setBarrier(Barrier.getDefaultInstance()).build();
 
     private final ClusterClient client;
+    private final Machine machine;
 
     public ClusterProbe(Globals globals, Duration timeout) {
-        this(globals.clients().create(timeout));
+        this(globals.machine(), globals.clients().create(timeout));
     }
 
     /** Uses the given client, and closes it when the probe is closed. */
     public ClusterProbe(ClusterClient client) {
+        this(Machine.LOCAL, client);
+    }
+
+    public ClusterProbe(Machine machine, ClusterClient client) {
+        this.machine = machine;
         this.client = client;
     }
 
@@ -87,8 +92,8 @@ public final class ClusterProbe implements Closeable {
 
     /** Asks every node for its status, and returns each node's answer or error. */
     public List<Sighting> statuses(Duration timeout) {
-        long startMs = System.currentTimeMillis();
-        long start = System.nanoTime();
+        long startMs = machine.currentTimeMillis();
+        long start = machine.nanoTime();
         List<NodeReply> replies = new ArrayList<>();
         List<Sighting> sightings = new ArrayList<>();
         for (TimedReply timed : client.askAllTimed(QUERY, timeout)) {
@@ -133,9 +138,9 @@ public final class ClusterProbe implements Closeable {
 
     /** Returns the status of one node. Fails if the node does not answer. */
     Sighting ask(String node) {
-        long before = System.currentTimeMillis();
+        long before = machine.currentTimeMillis();
         Outcome outcome = Failure.check(client.ask(node, QUERY));
-        return sighting(node, outcome, before + (System.currentTimeMillis() - before) / 2);
+        return sighting(node, outcome, before + (machine.currentTimeMillis() - before) / 2);
     }
 
     private static Sighting sighting(String address, Outcome outcome, long ourTimeMs) {

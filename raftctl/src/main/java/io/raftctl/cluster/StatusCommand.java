@@ -8,7 +8,6 @@ import io.raftctl.cli.Verb;
 import io.raftctl.output.Output;
 import io.raftctl.output.OutputFormat;
 import io.raftd.client.view.ClusterView;
-
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
@@ -84,6 +83,6 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
 
     private StatusDocument document(ClusterView view) {
         return new StatusDocument(
-                view, System.currentTimeMillis(), SuggestedCommands.of(globals()));
+                view, globals().machine().currentTimeMillis(), SuggestedCommands.of(globals()));
     }
 }

@@ -11,7 +11,6 @@ import io.raftd.client.view.NodeView;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.units.Quantities;
-
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,7 +72,8 @@ final class FactCollector implements Closeable {
         int last = polls.size() - 1;
         TimedView latest = polls.get(last);
         polls.set(last, new TimedView(latest.atMs(), probe.checkService(latest.view(), timeout)));
-        return new ClusterFacts(System.currentTimeMillis(), polls, clocks(), journals, maxLag);
+        return new ClusterFacts(
+                globals.machine().currentTimeMillis(), polls, clocks(), journals, maxLag);
     }
 
     private void poll(Duration wait) {
@@ -93,11 +93,11 @@ final class FactCollector implements Closeable {
     private List<ClockOffset> clocks() {
         List<ClockOffset> clocks = new ArrayList<>();
         for (Answer member : ClusterFacts.members(polls.get(polls.size() - 1).view())) {
-            long beforeMs = System.currentTimeMillis();
-            long before = System.nanoTime();
+            long beforeMs = globals.machine().currentTimeMillis();
+            long before = globals.machine().nanoTime();
             Outcome outcome = probe.client().ask(member.node().address(), QUERY, shortTimeout);
             Failure.checkInterrupted();
-            long tripMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - before);
+            long tripMs = TimeUnit.NANOSECONDS.toMillis(globals.machine().nanoTime() - before);
             if (outcome.ok()) {
                 long theirs = outcome.response().getStatus().getWallTimeMs();
                 clocks.add(new ClockOffset(
@@ -107,8 +107,8 @@ final class FactCollector implements Closeable {
         return clocks;
     }
 
-    private static long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    private long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(globals.machine().nanoTime());
     }
 
     @Override

@@ -67,7 +67,7 @@ final class CatchUp {
     void await(Name learner) {
         samples.clear();
         bytesPerEntry = null;
-        Deadline stall = Deadline.after(stallTimeout);
+        Deadline stall = globals.deadline(stallTimeout);
         Reached reached = new Reached(0, 0);
         try (ProgressReporter progress = globals.progress()) {
             while (true) {
@@ -78,10 +78,10 @@ final class CatchUp {
                 }
                 Reached next = reached(node);
                 if (next.isBeyond(reached)) {
-                    stall = Deadline.after(stallTimeout);
+                    stall = globals.deadline(stallTimeout);
                 }
                 reached = next;
-                show(progress, view, node, System.nanoTime());
+                show(progress, view, node, globals.machine().nanoTime());
                 check(stall, learner.getNode(), node);
                 globals.pause(INTERVAL);
             }

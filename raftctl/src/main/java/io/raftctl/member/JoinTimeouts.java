@@ -3,7 +3,6 @@ package io.raftctl.member;
 import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
-
 import java.time.Duration;
 
 /** The options that limit how long a command waits for a joining node to catch up. */
@@ -24,7 +23,7 @@ final class JoinTimeouts {
      * {@code --timeout} is given, that option limits the total time.
      */
     JoinProcedure startJoin(Globals globals, ChangeRequester changes) {
-        Deadline deadline = Deadline.after(globals.timeout(NO_LIMIT));
+        Deadline deadline = globals.deadline(globals.timeout(NO_LIMIT));
         return new JoinProcedure(
                 changes, new CatchUp(globals, changes.probe(), stallTimeout, deadline));
     }

@@ -4,6 +4,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
+import io.raftd.client.ClusterMemory;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -47,7 +48,7 @@ record JoiningNode(Endpoint address, Status status) {
                 timeout,
                 globals.connection().dialTimeout(),
                 globals.connection().tls().credentials());
-        try (ClusterClient client = new ClusterClient(reach)) {
+        try (ClusterClient client = globals.machine().connect(reach, null, new ClusterMemory())) {
             Outcome outcome =
                     client.ask(address.toString(), QUERY, reported == null ? timeout : BRIEFLY);
             if (reported != null && outcome.code() == ErrorCode.UNREACHABLE) {

@@ -1,7 +1,6 @@
 package io.raftctl.process;
 
 import io.raftctl.cli.Globals;
-
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,6 +32,6 @@ public final class UnguardedCommand {
             builder.redirectInput(new File("/dev/null"));
         }
         CallerEnvironment.apply(environment, builder);
-        return builder.start();
+        return globals.machine().start(builder);
     }
 }

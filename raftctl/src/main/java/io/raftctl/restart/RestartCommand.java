@@ -95,7 +95,8 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
             globals().say("The command names no node: it has no {id}, {host} or {address}");
         }
         Duration request = Globals.REQUEST_TIMEOUT;
-        try (ClusterProbe probe = new ClusterProbe(globals().clients().within(request))) {
+        try (ClusterProbe probe =
+                new ClusterProbe(globals().machine(), globals().clients().within(request))) {
             RollingRestart run =
                     new RollingRestart(globals(), probe, command, globals().timeout(TIMEOUT));
             ClusterView view = probe.view(ClusterProbe.MAX_LAG, request);

@@ -37,7 +37,7 @@ final class RollingRestart {
     private final Duration timeout;
 
     /** The wall clock at nanoTime 0, so that a step of the clock cannot fake a restart. */
-    private final long originMs = System.currentTimeMillis() - System.nanoTime() / 1_000_000;
+    private final long originMs;
 
     private @Nullable ClusterView latest;
     private @Nullable String leader;
@@ -50,10 +50,11 @@ final class RollingRestart {
         this.probe = probe;
         this.command = command;
         this.timeout = timeout;
+        originMs = globals.machine().currentTimeMillis() - globals.machine().nanoTime() / 1_000_000;
     }
 
     long nowMs() {
-        return originMs + System.nanoTime() / 1_000_000;
+        return originMs + globals.machine().nanoTime() / 1_000_000;
     }
 
     ClusterPoll poll() {
@@ -215,7 +216,7 @@ final class RollingRestart {
 
     /** Polls until {@code obstacle} returns null, and returns that poll's view. */
     private ClusterView await(Duration limit, Function<ClusterPoll, @Nullable String> obstacle) {
-        Deadline deadline = Deadline.after(limit);
+        Deadline deadline = globals.deadline(limit);
         while (true) {
             boolean last = deadline.isOver();
             ClusterPoll poll = poll();

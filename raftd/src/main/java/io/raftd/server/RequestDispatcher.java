@@ -105,7 +105,7 @@ public final class RequestDispatcher {
         return meters;
     }
 
-    void execute(Arrival arrival, Request request, byte[] body) {
+    public void execute(Arrival arrival, Request request, byte[] body) {
         String excess = excess(request, body);
         if (excess != null) {
             arrival.answer(ClientResponse.failed(ErrorCode.TOO_LARGE, excess));

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 /** Tests how a node records events in its journal, and how clients read them. */
 class EventJournalTest {
     private final ServerFixture server = new ServerFixture();
-    private final EventJournal journal =
-            new EventJournal(N1, server.journal, server.writes::add, Runnable::run);
+    private final EventJournal journal = new EventJournal(
+            N1, server.journal, server.writes::add, Runnable::run, System::currentTimeMillis);
 
     private void write() {
         while (!server.writes.isEmpty()) {

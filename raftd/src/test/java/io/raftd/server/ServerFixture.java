@@ -150,7 +150,8 @@ final class ServerFixture {
                 report,
                 services,
                 faults,
-                new EventJournal(N1, journal, writes::add, Runnable::run),
+                new EventJournal(
+                        N1, journal, writes::add, Runnable::run, System::currentTimeMillis),
                 new ArchiveRequests(
                         new ArchiveDirectory(new CrashableFiles(), Retention.NONE, () -> false),
                         Runnable::run,
@@ -267,6 +268,11 @@ final class ServerFixture {
         @Override
         public List<Member> elsewhere() {
             return List.of(new Member(N2, "127.0.0.1:7009"));
+        }
+
+        @Override
+        public long wallTimeMs() {
+            return System.currentTimeMillis();
         }
 
         @Override

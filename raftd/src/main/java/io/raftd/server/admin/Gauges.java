@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 public interface Gauges {
     long uptimeMs();
 
+    long wallTimeMs();
+
     /** Returns the size of the log on disk. */
     long logBytes();
 

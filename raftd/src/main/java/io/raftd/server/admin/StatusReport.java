@@ -286,7 +286,7 @@ public final class StatusReport {
         status.setLogBytes(gauges.logBytes())
                 .setDiskFreeBytes(gauges.diskFreeBytes())
                 .setOpsPerSecond(gauges.opsPerSecond())
-                .setWallTimeMs(System.currentTimeMillis())
+                .setWallTimeMs(gauges.wallTimeMs())
                 .setUptimeMs(gauges.uptimeMs())
                 .setVersion(version)
                 .addAllProblems(gauges.problems())

@@ -2,6 +2,7 @@ package io.raftd.server.events;
 
 import io.raftd.files.FileProblem;
 import io.raftd.names.EventType;
+import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Journal;
 import io.raftd.node.port.JournalPage;
 import io.raftd.node.port.Refusal;
@@ -9,13 +10,18 @@ import io.raftd.node.port.Reply;
 import io.raftd.protocol.wire.JournalEvent;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
 import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +44,7 @@ public final class EventJournal implements Consumer<Event> {
     private final Journal journal;
     private final Executor writer;
     private final Executor loop;
+    private final LongSupplier wallClock;
     private final RepeatedEvents repeats = new RepeatedEvents();
     private final AtomicLong waiting = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
@@ -52,8 +59,15 @@ public final class EventJournal implements Consumer<Event> {
      *
      * @param writer a single thread that makes all calls to {@code journal}. These calls may block.
      * @param loop the event loop, on which reads are answered
+     * @param wallClock gives the time of an event, in ms since the epoch
      */
-    public EventJournal(ReplicaId self, Journal journal, Executor writer, Executor loop) {
+    public EventJournal(
+            ReplicaId self,
+            Journal journal,
+            Executor writer,
+            Executor loop,
+            LongSupplier wallClock) {
+        this.wallClock = wallClock;
         this.self = self;
         this.journal = journal;
         this.writer = writer;
@@ -81,6 +95,25 @@ public final class EventJournal implements Consumer<Event> {
         add(EventFields.of(type, term, values));
     }
 
+    /**
+     * Records the state with which the node starts, so that the journal shows each restart.
+     *
+     * @param notes the repairs that were made when the data directory was opened
+     */
+    public void started(NodeStatus now, String version, List<String> notes) {
+        Snapshot snapshot = now.snapshots().newest();
+        Map<String, @Nullable Object> values = new LinkedHashMap<>();
+        values.put("version", version);
+        values.put("disk", now.self().disk());
+        values.put("cluster", now.cluster());
+        values.put("state", now.state().word());
+        values.put("lastIndex", now.log().lastIndex());
+        values.put("lastTerm", now.log().lastTerm());
+        values.put("snapshotIndex", snapshot == null ? null : snapshot.index());
+        values.put("notes", notes);
+        record(EventType.STARTED, now.term(), values);
+    }
+
     private void add(JournalEvent.Builder event) {
         byte[] bytes = encode(event);
         if (waiting.addAndGet(bytes.length) > MAX_WAITING) {
@@ -103,7 +136,7 @@ public final class EventJournal implements Consumer<Event> {
 
     private byte[] encode(JournalEvent.Builder event) {
         return event.setNode(self.node())
-                .setTimeMs(System.currentTimeMillis())
+                .setTimeMs(wallClock.getAsLong())
                 .build()
                 .toByteArray();
     }
