@@ -31,7 +31,6 @@ import io.raftd.storage.offline.OfflineReplica;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import io.raftd.text.TerminalText;
-
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
@@ -82,7 +81,7 @@ final class StartupCheck {
                             err.println("raftd: warning: " + TerminalText.escape(warning)));
         }
         for (Status.Warning memory : MemoryWarnings.of(config)) {
-            Advice advice = new Advice(memory.getProblem(), List.of(memory.getNext()));
+            Advice advice = Advice.of(memory.getProblem(), memory.getNext());
             err.println("raftd: warning: " + advice.text());
         }
         directory();

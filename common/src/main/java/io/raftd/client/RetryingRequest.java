@@ -445,7 +445,7 @@ final class RetryingRequest implements RequestDriver {
             String problem = target + " does not answer" + (isWaiting() ? within : "");
             outcome = Outcome.of(
                     ErrorCode.UNREACHABLE,
-                    Advice.join(problem, "check that node, or run raftctl doctor"),
+                    Advice.join(problem, "check that node, or run: raftctl doctor"),
                     List.of(new EndpointCause(only.endpoint, cause(only))));
         } else {
             end(isWaiting() ? "no answer" + within : "no node answers");

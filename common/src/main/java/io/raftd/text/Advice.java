@@ -7,7 +7,7 @@ import java.util.List;
  * A problem and the steps that solve it. On a terminal, the steps go below the problem. In a log
  * and on the wire, both share one line: {@code problem; next: step; step}.
  */
-public record Advice(String problem, List<String> steps) implements Serializable {
+public record Advice(String problem, List<Step> steps) implements Serializable {
     /** The words with which a problem ends if the request had no effect. */
     public static final String UNCHANGED = "nothing changed";
 
@@ -19,7 +19,11 @@ public record Advice(String problem, List<String> steps) implements Serializable
     }
 
     public static Advice of(String problem, String... steps) {
-        return new Advice(problem, List.of(steps));
+        return new Advice(problem, Steps.prose(steps));
+    }
+
+    public static Advice of(String problem, Step step) {
+        return new Advice(problem, List.of(step));
     }
 
     /** Returns the one-line message for a problem and its steps. */
@@ -36,8 +40,8 @@ public record Advice(String problem, List<String> steps) implements Serializable
     public String text() {
         StringBuilder text = new StringBuilder(TerminalText.escape(problem));
         String prefix = "\n  next: ";
-        for (String step : steps) {
-            text.append(prefix).append(TerminalText.escape(step));
+        for (Step step : steps) {
+            text.append(prefix).append(TerminalText.escape(step.toString()));
             prefix = "\n        ";
         }
         return text.toString();
@@ -46,6 +50,8 @@ public record Advice(String problem, List<String> steps) implements Serializable
     /** Returns the one-line message. */
     @Override
     public String toString() {
-        return steps.isEmpty() ? problem : problem + NEXT + String.join(SEPARATOR, steps);
+        return steps.isEmpty()
+                ? problem
+                : problem + NEXT + String.join(SEPARATOR, Steps.lines(steps));
     }
 }

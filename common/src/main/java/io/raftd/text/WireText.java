@@ -3,7 +3,10 @@ package io.raftd.text;
 import static io.raftd.text.Advice.NEXT;
 import static io.raftd.text.Advice.SEPARATOR;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Reads the messages that the protocol carries as plain text: in a response, a status, an event, or
@@ -14,6 +17,13 @@ import java.util.List;
  */
 public final class WireText {
     private static final String UNCHANGED = SEPARATOR + Advice.UNCHANGED;
+
+    /** A word as {@link ShellWord} writes it. A comma before a space belongs to prose. */
+    private static final String WORD = "(?:[\\p{L}\\p{N}_./@%+=\\[\\]-]|[,:](?! )|'[^']*'|\\\\.)++";
+
+    /** A step that ends in a command: what leads up to the command, and its words. */
+    private static final String COMMAND =
+            "(|[^;]*?: )raftctl((?: " + WORD + ")++)(?=; |, then |\\z)";
 
     /** A node's reason for having no connection to a peer. */
     public record LinkProblem(String peer, String cause) {}
@@ -26,8 +36,39 @@ public final class WireText {
         return at < 0
                 ? Advice.of(message)
                 : new Advice(
-                        message.substring(0, at),
-                        List.of(message.substring(at + NEXT.length()).split(SEPARATOR)));
+                        message.substring(0, at), steps(message.substring(at + NEXT.length())));
+    }
+
+    private static List<Step> steps(String text) {
+        List<Step> steps = new ArrayList<>();
+        Matcher command = Pattern.compile(COMMAND).matcher(text);
+        int at = 0;
+        while (at < text.length()) {
+            int end;
+            if (command.region(at, text.length()).lookingAt()) {
+                end = command.end();
+                steps.add(step(command.group(1).strip()).command(words(command.group(2))));
+            } else {
+                int separator = text.indexOf(SEPARATOR, at);
+                end = separator < 0 ? text.length() : separator;
+                steps.add(step(text.substring(at, end)));
+            }
+            at = end + SEPARATOR.length();
+        }
+        return steps;
+    }
+
+    /** The wire carries no deeds, so a person must judge a condition or an alternative. */
+    private static Step step(String text) {
+        return text.matches("(if|or|then)\\b.*") ? Step.note(text) : Step.of(text);
+    }
+
+    private static List<String> words(String command) {
+        return Pattern.compile(WORD)
+                .matcher(command)
+                .results()
+                .map(word -> word.group().replaceAll("'([^']*)'|\\\\(.)", "$1$2"))
+                .toList();
     }
 
     /** Returns a message without its steps. */
@@ -54,8 +95,9 @@ public final class WireText {
     }
 
     /** Returns whether the steps of a message include this command. */
-    public static boolean suggests(String message, String command) {
-        return advice(message).steps().stream().anyMatch(step -> step.contains(command));
+    public static boolean suggests(String message, Step command) {
+        return advice(message).steps().stream()
+                .anyMatch(step -> step.arguments().equals(command.arguments()));
     }
 
     /** Returns whether a node's error in an older recording means that the node stayed silent. */

@@ -11,6 +11,7 @@ import io.raftd.client.ClusterClient;
 import io.raftd.client.ClusterMemory;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -106,9 +107,9 @@ final class BenchSession {
             List<String> details = new ArrayList<>(failure.details());
             details.add(String.valueOf(leftovers.getMessage()));
             details.addAll(leftovers.details());
-            List<String> next = new ArrayList<>(failure.next());
+            List<Step> next = new ArrayList<>(failure.next());
             next.addAll(leftovers.next());
-            return failure.withDetails(details).withNext(next.toArray(String[]::new));
+            return failure.withDetails(details).withNext(next);
         }
     }
 
@@ -157,9 +158,10 @@ final class BenchSession {
      * measures for only 1 ms. That benchmark first overwrites all the leftover keys, and then
      * deletes them in its own cleanup.
      */
-    private String deleteAdvice() {
-        return "to delete them later: raftctl bench get --keys " + keys
-                + (emptyValues ? " --size 0" : "") + " --duration 1ms";
+    private Step deleteAdvice() {
+        List<String> size = emptyValues ? List.of("--size", "0") : List.of();
+        return Step.note("to delete them later:")
+                .command("bench", "get", "--keys", keys, size, "--duration", "1ms");
     }
 
     private ClientOptions reach() {

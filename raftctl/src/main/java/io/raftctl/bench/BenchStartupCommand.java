@@ -12,8 +12,8 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 import io.raftd.tls.TlsFiles;
-
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
@@ -139,14 +139,14 @@ final class BenchStartupCommand extends Verb implements Callable<Integer> {
                 throw new Failure(
                                 ErrorCode.WAIT_TIMED_OUT,
                                 command.get(0) + " has not exited after " + TIMEOUT_SECONDS + " s")
-                        .withNext("raftctl doctor");
+                        .withNext(Step.run("doctor"));
             }
             long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - start);
             if (process.exitValue() != 0) {
                 throw new Failure(
                                 ErrorCode.FAILED,
                                 command.get(0) + " exited with code " + process.exitValue())
-                        .withNext("raftctl doctor");
+                        .withNext(Step.run("doctor"));
             }
             return micros;
         } catch (IOException e) {

@@ -7,6 +7,7 @@ import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -137,15 +138,16 @@ record LoadReport(
                             Phrases.count(verification.wrong(), "read") + " returned wrong data")
                     .withDetails(List.of(verification.firstProblem()))
                     .withNext(
-                            "raftctl log compare",
-                            "if several benchmarks ran at once, repeat them with --keep");
+                            Step.run("log", "compare"),
+                            Step.note(
+                                    "if several benchmarks ran at once, repeat them with --keep"));
         }
         if (verification != null && verification.cause() != null) {
             throw new Failure(
                             verification.cause(),
                             "cannot verify " + Phrases.count(verification.unread(), "key") + ": "
                                     + verification.cause().cause())
-                    .withNext("raftctl doctor");
+                    .withNext(Step.run("doctor"));
         }
     }
 }

@@ -9,6 +9,7 @@ import io.raftd.client.ClientOptions;
 import io.raftd.client.LoadClient.Aim;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -94,8 +95,8 @@ final class LoadRun {
                                     + filled.cause().cause())
                     .withNext(
                             filled.cause() == ErrorCode.TOO_LARGE
-                                    ? "use a smaller --size"
-                                    : "raftctl doctor");
+                                    ? Step.of("use a smaller --size")
+                                    : Step.run("doctor"));
         }
     }
 

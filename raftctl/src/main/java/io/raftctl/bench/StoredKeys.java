@@ -1,7 +1,6 @@
 package io.raftctl.bench;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.KeyCursor;
@@ -10,8 +9,7 @@ import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Item;
 import io.raftd.protocol.wire.Scan;
-import io.raftd.text.ShellWord;
-
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -55,7 +53,8 @@ final class StoredKeys {
                                     ErrorCode.REFUSED,
                                     "bench would overwrite your key '" + key + "'")
                             .unchanged()
-                            .withNext("if you do not need it: raftctl kv del " + ShellWord.of(key));
+                            .withNext(
+                                    Step.note("if you do not need it:").command("kv", "del", key));
                 });
     }
 

@@ -1,7 +1,7 @@
 package io.raftctl.cli;
 
 import io.raftd.protocol.ErrorCode;
-
+import io.raftd.text.Step;
 import java.util.List;
 
 /**
@@ -14,14 +14,14 @@ import java.util.List;
 public abstract class CodedException extends RuntimeException {
     private final ErrorCode code;
     private final transient List<String> details;
-    private final transient List<String> next;
+    private final transient List<Step> next;
 
     protected CodedException(ErrorCode code, String message) {
         this(code, message, List.of(), List.of());
     }
 
     protected CodedException(
-            ErrorCode code, String message, List<String> details, List<String> next) {
+            ErrorCode code, String message, List<String> details, List<Step> next) {
         super(message);
         this.code = code;
         this.details = List.copyOf(details);
@@ -33,8 +33,8 @@ public abstract class CodedException extends RuntimeException {
         return details;
     }
 
-    /** Returns the lines of advice that are printed after {@code next:}. */
-    public final List<String> next() {
+    /** Returns the steps of advice that are printed after {@code next:}. */
+    public final List<Step> next() {
         return next;
     }
 

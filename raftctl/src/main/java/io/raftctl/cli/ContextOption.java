@@ -5,7 +5,6 @@ import io.raftctl.cli.config.ContextFile;
 import io.raftctl.cli.config.NodeFile;
 import io.raftd.protocol.Endpoint;
 import io.raftd.text.InvalidInputException;
-import io.raftd.text.ShellWord;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -86,12 +85,9 @@ public final class ContextOption implements Consumer<String> {
         return name != null && !name.equals(ContextFile.NONE) || given != null;
     }
 
-    /**
-     * Returns the option with a leading space, ready to append to a suggested command. Returns ""
-     * if the user did not type the option.
-     */
-    public String typed() {
-        return name == null ? "" : " --context " + ShellWord.of(name);
+    /** Returns the words of the option, or none if the user did not type it. */
+    public List<String> typedWords() {
+        return name == null ? List.of() : List.of("--context", name);
     }
 
     /** Returns the user's contexts. */

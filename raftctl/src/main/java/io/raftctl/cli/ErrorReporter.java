@@ -3,6 +3,7 @@ package io.raftctl.cli;
 import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.output.OutputException;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Step;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -25,7 +26,7 @@ record ErrorReporter(Globals globals) {
         }
         if (failure.code() == ErrorCode.USAGE && failure.next().isEmpty()) {
             failure = failure.withNext(verb.qualifiedName() + " --help");
-        } else if (failure.endsWith(Failure.Step.CHECK_ENDPOINTS)) {
+        } else if (failure.endsWith(GeneralSteps.CHECK_ENDPOINTS)) {
             failure = withSourceOfEndpoints(failure);
         }
         return report(failure);
@@ -61,8 +62,8 @@ record ErrorReporter(Globals globals) {
         }
         return failure.withMessage("no node answers at the default addresses")
                 .withNext(
-                        "name your nodes with -e HOST:PORT or RAFTCTL_ENDPOINTS",
-                        "or start a test cluster: raftctl playground --detach");
+                        Step.of("name your nodes with -e HOST:PORT or RAFTCTL_ENDPOINTS"),
+                        Step.note("or start a test cluster:").command("playground", "--detach"));
     }
 
     int report(Failure failure) {
@@ -92,6 +93,6 @@ record ErrorReporter(Globals globals) {
     private Failure withConnectionOptions(Failure failure) {
         return failure.code() == ErrorCode.USAGE
                 ? failure
-                : failure.addressed(SuggestedCommands.of(globals));
+                : failure.withNext(SuggestedCommands.of(globals).address(failure.next()));
     }
 }

@@ -2,6 +2,7 @@ package io.raftctl.cli;
 
 import io.raftctl.output.Json;
 import io.raftctl.output.OutputException;
+import io.raftctl.output.StepJson;
 import io.raftctl.output.TextPage;
 import io.raftd.client.NodeReply;
 import io.raftd.client.Outcome;
@@ -10,6 +11,8 @@ import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Advice;
 import io.raftd.text.InvalidInputException;
+import io.raftd.text.Step;
+import io.raftd.text.Steps;
 import io.raftd.text.TerminalText;
 import io.raftd.text.WireText;
 import java.io.IOException;
@@ -28,18 +31,6 @@ import org.jspecify.annotations.Nullable;
 public final class Failure extends CodedException {
     /** An endpoint that could not serve the request, and the reason. */
     public record Endpoint(String endpoint, String cause) {}
-
-    /** A general last step, which the code that shows the failure may put in its own words. */
-    public enum Step {
-        CHECK_ENDPOINTS("check the network, and the addresses in RAFTCTL_ENDPOINTS"),
-        RUN_AGAIN("run this command again");
-
-        private final String text;
-
-        Step(String text) {
-            this.text = text;
-        }
-    }
 
     /** What the failed command has changed. */
     enum Effect {
@@ -62,15 +53,12 @@ public final class Failure extends CodedException {
     private final transient List<Endpoint> endpoints;
     private final @Nullable CommandExit commandExit;
 
-    /** The general step with which {@link #next} ends, if any. */
-    private final @Nullable Step last;
-
     public Failure(ErrorCode code, String problem) {
         this(code, problem, List.of());
     }
 
     public Failure(ErrorCode code, String problem, List<Endpoint> endpoints) {
-        this(code, problem, null, endpoints, List.of(), List.of(), null, null);
+        this(code, problem, null, endpoints, List.of(), List.of(), null);
     }
 
     private Failure(
@@ -79,14 +67,13 @@ public final class Failure extends CodedException {
             @Nullable Effect effect,
             List<Endpoint> endpoints,
             List<String> details,
-            List<String> next,
-            @Nullable Step last,
+            List<Step> next,
             @Nullable CommandExit commandExit) {
         super(code, effect == null ? problem : problem + "; " + effect.text, details, next);
         this.problem = problem;
         this.effect = effect;
         this.endpoints = List.copyOf(endpoints);
-        this.last = last;
+
         this.commandExit = commandExit;
     }
 
@@ -102,7 +89,7 @@ public final class Failure extends CodedException {
 
     /** Returns a copy of this failure with another message. */
     public Failure withMessage(String text) {
-        return new Failure(code(), text, null, endpoints, details(), next(), last, commandExit);
+        return new Failure(code(), text, null, endpoints, details(), next(), commandExit);
     }
 
     /** Returns a copy of this failure whose message adds that nothing changed. */
@@ -116,54 +103,44 @@ public final class Failure extends CodedException {
     }
 
     private Failure withEffect(@Nullable Effect actual) {
-        return new Failure(
-                code(), problem, actual, endpoints, details(), next(), last, commandExit);
+        return new Failure(code(), problem, actual, endpoints, details(), next(), commandExit);
     }
 
     /** Returns a copy of this failure with lines that explain the message. */
     public Failure withDetails(List<String> lines) {
-        return new Failure(code(), problem, effect, endpoints, lines, next(), last, commandExit);
+        return new Failure(code(), problem, effect, endpoints, lines, next(), commandExit);
+    }
+
+    /** Returns a copy of this failure with advice in prose. A command needs a {@link Step}. */
+    public Failure withNext(String... steps) {
+        return withNext(Steps.prose(steps));
+    }
+
+    public Failure withNext(Step... steps) {
+        return withNext(List.of(steps));
     }
 
     /** Returns a copy of this failure that advises the user to take these steps. */
-    public Failure withNext(String... steps) {
-        return withSteps(List.of(steps), null);
-    }
-
-    /** Returns a copy of this failure with the steps of another. */
-    public Failure withNextOf(Failure other) {
-        return withSteps(other.next(), other.last);
+    public Failure withNext(List<Step> steps) {
+        return new Failure(code(), problem, effect, endpoints, details(), steps, commandExit);
     }
 
     /** Returns a copy of this failure with one more step. */
     public Failure then(Step step) {
-        List<String> steps = new ArrayList<>(next());
-        steps.add(step.text);
-        return withSteps(steps, step);
+        List<Step> steps = new ArrayList<>(next());
+        steps.add(step);
+        return withNext(steps);
     }
 
     boolean endsWith(Step step) {
-        return last == step;
+        return !next().isEmpty() && next().get(next().size() - 1).equals(step);
     }
 
     /** If the steps end with this one, returns a copy that has {@code text} in its place. */
     public Failure reword(Step step, String text) {
-        if (!endsWith(step)) {
-            return this;
-        }
-        List<String> steps = new ArrayList<>(next());
-        steps.set(steps.size() - 1, text);
-        return withSteps(steps, null);
-    }
-
-    /** Returns a copy of this failure whose suggested commands have the connection options. */
-    Failure addressed(SuggestedCommands commands) {
-        return withSteps(next().stream().map(commands::address).toList(), last);
-    }
-
-    private Failure withSteps(List<String> steps, @Nullable Step general) {
-        return new Failure(
-                code(), problem, effect, endpoints, details(), steps, general, commandExit);
+        return endsWith(step)
+                ? withNext(next().subList(0, next().size() - 1)).then(Step.of(text))
+                : this;
     }
 
     /**
@@ -174,7 +151,7 @@ public final class Failure extends CodedException {
     public Failure withExit(CommandExit exit) {
         return commandExit != null
                 ? this
-                : new Failure(code(), problem, effect, endpoints, details(), next(), last, exit);
+                : new Failure(code(), problem, effect, endpoints, details(), next(), exit);
     }
 
     int exit() {
@@ -193,22 +170,23 @@ public final class Failure extends CodedException {
                         .toList(),
                 List.of(),
                 reported.steps(),
-                null,
                 null);
         return reported.steps().isEmpty() ? failure.withGeneralAdvice() : failure;
     }
 
     private Failure withGeneralAdvice() {
         return switch (code()) {
-            case UNREACHABLE -> then(Step.CHECK_ENDPOINTS);
+            case UNREACHABLE -> then(GeneralSteps.CHECK_ENDPOINTS);
             case NO_LEADER, NO_QUORUM, NOT_LEADER, DEGRADED, WAIT_TIMED_OUT, DIVERGED ->
-                withNext("raftctl doctor");
-            case CORRUPT -> withNext("raftctl help recovery");
+                withNext(Step.run("doctor"));
+            case CORRUPT -> withNext(Step.run("help", "recovery"));
             case UNKNOWN_OUTCOME -> withNext("check whether it took effect before you try again");
-            case PARTLY_DONE -> then(Step.RUN_AGAIN);
+            case PARTLY_DONE -> then(GeneralSteps.RUN_AGAIN);
             case BUSY, SESSION_EXPIRED -> withNext("try again");
-            case NO_SPACE -> withNext("raftctl leader transfer");
-            case STATE_FULL -> withNext("delete keys that you no longer need: raftctl kv del KEY");
+            case NO_SPACE -> withNext(Step.run("leader", "transfer"));
+            case STATE_FULL ->
+                withNext(Step.of("delete keys that you no longer need:")
+                        .command("kv", "del", "KEY"));
             case MISMATCH -> withNext("check that all your endpoints belong to the right cluster");
             case REMOVED -> withNext("remove that node from your endpoints");
             case DENIED -> this;
@@ -285,7 +263,6 @@ public final class Failure extends CodedException {
                     List.of(),
                     coded.details(),
                     coded.next(),
-                    null,
                     null);
         }
         if (e instanceof InvalidInputException input) {
@@ -331,8 +308,7 @@ public final class Failure extends CodedException {
     public String text() {
         if (code() == ErrorCode.DENIED && details().isEmpty()) {
             // Every node gives the same reason, so the endpoints are not listed one by one.
-            return TerminalText.escape(
-                            Advice.join("raftctl: " + getMessage(), next().toArray(String[]::new)))
+            return TerminalText.escape(new Advice("raftctl: " + getMessage(), next()).toString())
                     + (commandExit == CommandExit.NOT_STARTED ? "\n" + usualCode() : "");
         }
         List<String> lines = new ArrayList<>(explanation());
@@ -348,7 +324,7 @@ public final class Failure extends CodedException {
         if (commandExit == CommandExit.NOT_STARTED) {
             lines.add(usualCode());
         }
-        lines.addAll(TextPage.advice(next()));
+        lines.addAll(TextPage.advice(Steps.lines(next())));
         lines.replaceAll(TerminalText::escape);
         return lines;
     }
@@ -370,11 +346,12 @@ public final class Failure extends CodedException {
         return Json.object(json -> codes(json)
                 .put("message", getMessage())
                 .strings("details", details())
-                .put("next", next().isEmpty() ? null : String.join("\n", next()))
+                .put("next", next().isEmpty() ? null : String.join("\n", Steps.lines(next())))
                 .put("exitCode", exit())
                 .array(
                         "endpoints",
                         endpoints,
-                        (entry, e) -> entry.put("endpoint", e.endpoint()).put("cause", e.cause())));
+                        (entry, e) -> entry.put("endpoint", e.endpoint()).put("cause", e.cause()))
+                .array("steps", next(), StepJson::write));
     }
 }

@@ -1,5 +1,6 @@
 package io.raftctl.cli;
 
+import io.raftd.text.Step;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,9 +43,10 @@ public final class NodeArgument {
         if (parameter.startsWith("/") || parameter.startsWith(".")) {
             throw Failure.usage("'" + parameter + "' is a path, not a node")
                     .withNext(
-                            "name a node, such as n1",
-                            "to read a stopped node, use --data-dir DIR",
-                            "to write a backup, use raftctl snapshot save FILE");
+                            Step.of("name a node, such as n1"),
+                            Step.note("to read a stopped node, use --data-dir DIR"),
+                            Step.note("to write a backup, use")
+                                    .command("snapshot", "save", "FILE"));
         }
         if (option != null && !option.equals(parameter)) {
             throw Failure.usage("two nodes are named: '" + parameter + "' and '" + option + "'")

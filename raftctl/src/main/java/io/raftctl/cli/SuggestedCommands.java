@@ -1,9 +1,10 @@
 package io.raftctl.cli;
 
-import io.raftd.text.ShellWord;
+import io.raftd.text.Step;
 import io.raftd.text.TypedText;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,65 +13,67 @@ import org.jspecify.annotations.Nullable;
  * original command.
  *
  * @param endpoints the value of {@code --endpoints}, or null if it was not given
- * @param tls the option {@code --context} and the TLS options, as the user typed them. A space
- *     precedes each option.
+ * @param options the words of {@code --context} and the TLS options, as the user typed them
  */
-public record SuggestedCommands(@Nullable String endpoints, String tls) {
-    /**
-     * Matches the start of a command that contacts a cluster. If the command already has the option
-     * {@code -e}, group 1 captures that option.
-     */
-    private static final String ONLINE_COMMAND = "raftctl( -e \\S+)?"
-            + "(?= (?:status|health|doctor|dashboard|events|elections|member|leader|read-lease"
-            + "|locks|leases|feature-level|trace"
-            + "|wait|kv|bench|debug|log(?! rebuild| repair)|snapshot(?! inspect| verify))\\b)"
-            + "(?!(?:(?!raftctl ).)* --(?:data-dir|help|replay)\\b)";
-
+public record SuggestedCommands(@Nullable String endpoints, List<String> options) {
     public static SuggestedCommands of(Globals globals) {
         // The endpoints are not parsed. Parsing could fail, and this code runs while another error
         // is being reported.
         String typed = globals.connection().endpointsOption();
+        List<String> options = new ArrayList<>(globals.connection().contexts().typedWords());
+        options.addAll(globals.connection().tls().typedWords());
         return new SuggestedCommands(
-                typed == null ? null : String.join(",", TypedText.items(typed)),
-                globals.connection().contexts().typed()
-                        + globals.connection().tls().typed());
+                typed == null ? null : String.join(",", TypedText.items(typed)), options);
+    }
+
+    public List<Step> address(List<Step> steps) {
+        return steps.stream().map(this::address).toList();
     }
 
     /**
-     * Finds each command in the line that contacts a cluster, and adds the connection options to
-     * it. If a command already has the option {@code -e}, its endpoints stay unchanged.
+     * Adds the connection options if the step's command contacts a cluster. A command that starts
+     * with {@code -e} keeps its endpoints.
      */
-    public String address(String line) {
-        if (endpoints == null && tls.isEmpty()) {
-            return line;
+    public Step address(Step step) {
+        List<String> words = step.arguments();
+        List<String> target = endpoints == null ? List.of() : List.of("-e", endpoints);
+        if (words.size() > 2 && words.get(0).equals("-e")) {
+            target = words.subList(0, 2);
+            words = words.subList(2, words.size());
         }
-        String option = endpoints == null ? "" : " -e " + ShellWord.of(endpoints);
-        StringBuilder result = new StringBuilder();
-        Matcher start = Pattern.compile(ONLINE_COMMAND).matcher(line);
-        boolean inCommand = false;
-        int done = 0;
-        while (start.find()) {
-            String before = line.substring(done, start.start());
-            // A quoted argument of the previous command, such as a key, must stay as it is.
-            if (!inCommand || !endsInQuotes(before)) {
-                result.append(before).append(start.group());
-                result.append(start.group(1) == null ? option : "").append(tls);
-                inCommand = true;
-                done = start.end();
-            }
-        }
-        return result.append(line, done, line.length()).toString();
+        return needsOptions(words) ? step.command(target, options, words) : step;
     }
 
-    private static boolean endsInQuotes(String words) {
-        boolean open = false;
-        for (int at = 0; at < words.length(); at++) {
-            char c = words.charAt(at);
-            // An apostrophe within a word of prose opens nothing.
-            boolean inProse = !open && at > 0 && Character.isLetterOrDigit(words.charAt(at - 1));
-            open ^= c == '\'' && !inProse;
-            at += c == '\\' && !open ? 1 : 0;
+    /** Advice to run {@code restart} repeats the typed line, which has its options already. */
+    private static boolean needsOptions(List<String> command) {
+        int end = command.indexOf("--");
+        List<String> words = end < 0 ? command : command.subList(0, end);
+        if (words.isEmpty()
+                || !Collections.disjoint(words, List.of("--data-dir", "--help", "--replay"))) {
+            return false;
         }
-        return open;
+        String second = words.size() > 1 ? words.get(1) : "";
+        return switch (words.get(0)) {
+            case "status",
+                    "health",
+                    "doctor",
+                    "dashboard",
+                    "events",
+                    "elections",
+                    "member",
+                    "leader",
+                    "read-lease",
+                    "locks",
+                    "leases",
+                    "feature-level",
+                    "trace",
+                    "wait",
+                    "kv",
+                    "bench",
+                    "debug" -> true;
+            case "log" -> !second.equals("rebuild") && !second.equals("repair");
+            case "snapshot" -> !second.equals("inspect") && !second.equals("verify");
+            default -> false;
+        };
     }
 }

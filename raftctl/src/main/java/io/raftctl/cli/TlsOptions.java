@@ -3,12 +3,12 @@ package io.raftctl.cli;
 import io.raftctl.cli.config.ClusterContext;
 import io.raftd.files.TypedPath;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.text.ShellWord;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -63,19 +63,21 @@ public final class TlsOptions {
         key = outer.key;
     }
 
-    /**
-     * Returns the TLS options that the user typed, ready to append to a suggested command. A space
-     * precedes each option.
-     */
-    public String typed() {
-        return typed("--tls", directory)
-                + typed("--cacert", ca)
-                + typed("--cert", certificate)
-                + typed("--key", key);
+    /** Returns the words of the TLS options that the user typed. */
+    public List<String> typedWords() {
+        List<String> words = new ArrayList<>();
+        add(words, "--tls", directory);
+        add(words, "--cacert", ca);
+        add(words, "--cert", certificate);
+        add(words, "--key", key);
+        return words;
     }
 
-    private static String typed(String option, @Nullable Object value) {
-        return value == null ? "" : " " + option + " " + ShellWord.of(value);
+    private static void add(List<String> words, String option, @Nullable Object value) {
+        if (value != null) {
+            words.add(option);
+            words.add(value.toString());
+        }
     }
 
     /**

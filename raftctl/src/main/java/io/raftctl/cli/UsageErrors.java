@@ -3,6 +3,7 @@ package io.raftctl.cli;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Phrases;
 import io.raftd.text.Spelling;
+import io.raftd.text.Step;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,7 +133,9 @@ final class UsageErrors {
     private Failure missingVerb(VerbGroup group) {
         return verb.parent() == null
                 ? Failure.usage("a verb is missing")
-                        .withNext("raftctl status", "to list all verbs: raftctl --help")
+                        .withNext(
+                                Step.run("status"),
+                                Step.note("to list all verbs:").command("--help"))
                 : Failure.usage(verb.name() + " needs a verb").withNext(Phrases.or(group.names()));
     }
 

@@ -2,6 +2,7 @@ package io.raftctl.cluster;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Machine;
 import io.raftd.client.ClusterClient;
@@ -81,7 +82,7 @@ public final class ClusterProbe implements Closeable {
                                 .map(n -> new Failure.Endpoint(
                                         n.address(), String.valueOf(n.error())))
                                 .toList())
-                .then(Failure.Step.CHECK_ENDPOINTS);
+                .then(GeneralSteps.CHECK_ENDPOINTS);
     }
 
     /** Returns the current view of the cluster, even if no node answers. */

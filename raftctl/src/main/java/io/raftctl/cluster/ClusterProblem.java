@@ -1,7 +1,7 @@
 package io.raftctl.cluster;
 
-import io.raftd.text.Remedy;
-
+import io.raftd.text.Step;
+import io.raftd.text.Steps;
 import java.util.List;
 
 /**
@@ -10,11 +10,11 @@ import java.util.List;
  * @param critical whether requests fail or data is at risk
  * @param brief the short form of the message, for {@code status} and {@code health}
  * @param message the full message, for the dashboard
- * @param remedy what to do; without lines if the remedy of another problem also solves this one
+ * @param steps what to do; none if the steps of another problem also solve this one
  */
-public record ClusterProblem(boolean critical, String brief, String message, Remedy remedy) {
-    /** Returns the lines of the remedy. */
+public record ClusterProblem(boolean critical, String brief, String message, List<Step> steps) {
+    /** Returns the lines of the steps. */
     public List<String> advice() {
-        return remedy.lines();
+        return Steps.labelled(steps);
     }
 }

@@ -9,6 +9,8 @@ import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Reason;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
+import io.raftd.text.Steps;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -91,9 +93,9 @@ public final class ClusterProblems {
             // message therefore includes the warning's code and the remedy.
             String line = reason.code().isTlsWarning()
                     ? reason.code() + ": " + reason.message() + "; "
-                            + alarm.remedy().firstStep()
+                            + Steps.firstLine(alarm.steps())
                     : brief;
-            return new ClusterProblem(alarm.critical(), line, brief, alarm.remedy());
+            return new ClusterProblem(alarm.critical(), line, brief, alarm.steps());
         }
         NodeView node = MemberLookup.subject(view, reason);
         String message = switch (reason.code()) {
@@ -140,20 +142,20 @@ public final class ClusterProblems {
     }
 
     /** Returns the lines that follow the list of problems during an outage. */
-    public static List<String> notes(ClusterView view) {
+    public static List<Step> notes(ClusterView view) {
         if (!view.isAnswered()) {
             boolean silent = view.nodes().stream()
                     .anyMatch(node -> node.contact().obstacle() == Obstacle.SILENCE);
             return silent
-                    ? List.of("No answer means: the host or the network is down,"
-                            + " or a firewall drops packets.")
+                    ? List.of(Step.note("No answer means: the host or the network is down,"
+                            + " or a firewall drops packets."))
                     : List.of();
         }
         Quorum quorum = view.quorum();
         if (quorum == null || !view.has(Reason.Code.NO_QUORUM)) {
             return List.of();
         }
-        String stale = "Stale reads still work: raftctl kv get KEY --stale";
+        Step stale = Step.note("Stale reads still work:").command("kv", "get", "KEY", "--stale");
         if (!MemberLookup.reportsNoLeader(view)) {
             return List.of(stale);
         }
@@ -165,6 +167,8 @@ public final class ClusterProblems {
                         ? "the disk of " + missing.get(0) + " is"
                         : "the disks of " + Phrases.and(missing)
                                 + (fatal == 2 ? " are both" : " are all");
-        return List.of(stale, "Only if " + disks + " lost for good: raftctl recover --help");
+        return List.of(
+                stale,
+                Step.note("Only if " + disks + " lost for good:").command("recover", "--help"));
     }
 }

@@ -1,5 +1,6 @@
 package io.raftctl.cluster;
 
+import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import io.raftd.client.view.ClusterView;
@@ -7,6 +8,7 @@ import io.raftd.client.view.NodeView;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.Status.Laggard;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,12 +58,13 @@ public record FeatureLevelStatus(@Nullable Status node) {
      * Lists the members whose raftd does not support the cluster's current feature level. Wide
      * output also lists the other members that prevent a higher level.
      */
-    void details(TextPage page) {
+    void details(TextPage page, SuggestedCommands commands) {
         if (node == null) {
             return;
         }
         if (awaitsOperator()) {
-            page.line("to make the upgrade final: raftctl feature-level raise");
+            Step raise = Step.note("to make the upgrade final:").command("feature-level", "raise");
+            page.line(commands.address(raise).toString());
         }
         for (Laggard by : node.getHeldBackByList()) {
             int level = by.getFeatureLevel();

@@ -2,10 +2,12 @@ package io.raftctl.cluster;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
+import io.raftctl.output.StepJson;
 import io.raftctl.output.TextPage;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -13,7 +15,7 @@ import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
-
+import io.raftd.text.Steps;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -129,7 +131,11 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
                                         "next",
                                         failure.next().isEmpty()
                                                 ? null
-                                                : String.join("\n", failure.next()))
+                                                : String.join("\n", Steps.lines(failure.next())))
+                                .array(
+                                        "steps",
+                                        SuggestedCommands.of(globals()).address(failure.next()),
+                                        StepJson::write)
                                 .put("exitCode", NAGIOS_UNKNOWN));
     }
 

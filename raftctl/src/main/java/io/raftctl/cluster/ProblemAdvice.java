@@ -5,15 +5,18 @@ import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Reason;
+import io.raftd.names.AlarmCode;
 import io.raftd.names.MemberState;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
-import io.raftd.text.Remedy;
-import io.raftd.text.ShellWord;
+import io.raftd.text.Step;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 record ProblemAdvice(
         ClusterView view, boolean dashboard, Function<NodeView, @Nullable Long> silentMs) {
-    private static final Remedy REMEDY = new Remedy();
 
     /**
      * A node that has been silent for less than this time may just be restarting, so the advice
@@ -43,37 +45,47 @@ record ProblemAdvice(
         this(view, false, node -> null);
     }
 
-    Remedy of(Reason reason) {
+    List<Step> of(Reason reason) {
         NodeView node = MemberLookup.subject(view, reason);
         return switch (reason.code()) {
             case NOT_FORMED -> notFormed();
             case NO_QUORUM, NO_LEADER -> unlessMoved(view.members(), noLeader());
-            case WRITES_REFUSED -> REMEDY.thenWait("free disk space there", "healthy");
-            case NOT_SERVING -> REMEDY.run("elections history --since 10m");
+            case WRITES_REFUSED ->
+                List.of(Step.deed(
+                                Deed.FREE_DISK,
+                                "free disk space there",
+                                view.alarms().stream()
+                                        .filter(alarm ->
+                                                AlarmCode.of(alarm.code()) == AlarmCode.NO_SPACE)
+                                        .map(alarm -> alarm.node())
+                                        .toList())
+                        .thenRun("wait", "healthy"));
+            case NOT_SERVING -> List.of(Step.run("elections", "history", "--since", "10m"));
             case UNREACHABLE ->
-                node == null ? new Remedy() : unlessMoved(List.of(node), unreachable(node));
-            case CUT_OFF -> node == null ? new Remedy() : unlessMoved(List.of(node), cutOff(node));
-            case LAGGING, REBUILDING -> REMEDY.await("caught-up=" + reason.node());
+                node == null ? List.of() : unlessMoved(List.of(node), unreachable(node));
+            case CUT_OFF -> node == null ? List.of() : unlessMoved(List.of(node), cutOff(node));
+            case LAGGING, REBUILDING -> List.of(Step.run("wait", "caught-up=" + reason.node()));
             case ALARM,
                     CERTIFICATE_EXPIRES,
                     CERTIFICATE_UNUSABLE,
                     ACCEPTS_PLAIN,
                     CERTIFICATE_CONSTRAINT,
                     RELOAD_FAILED,
-                    RULE_MATCHES_NOTHING -> new Remedy();
-            case DIVERGED -> REMEDY.run("log compare");
+                    RULE_MATCHES_NOTHING -> List.of();
+            case DIVERGED -> List.of(Step.run("log", "compare"));
             case BACKUP_OVERDUE ->
-                REMEDY.next("find the cause: systemctl status raftd-backup.timer raftd-backup")
-                        .line("to make a backup now:", "snapshot save backups/");
+                List.of(
+                        Step.of("find the cause: systemctl status raftd-backup.timer raftd-backup"),
+                        Step.note("to make a backup now:").command("snapshot", "save", "backups/"));
             case STATE_SIZE -> stateSize(node);
             case HISTORY_SHORT ->
-                REMEDY.next("give all nodes more free disk space")
-                        .line(
-                                "below feature level 4, the heap limits it too:",
-                                "feature-level raise");
+                List.of(
+                        Step.of("give all nodes more free disk space"),
+                        Step.note("below feature level 4, the heap limits it too:")
+                                .command("feature-level", "raise"));
             case OTHER_CLUSTER ->
-                REMEDY.next("stop that node, or remove its address from your endpoints");
-            case LOW_DISK -> node == null ? new Remedy() : lowDisk(node);
+                List.of(Step.of("stop that node, or remove its address from your endpoints"));
+            case LOW_DISK -> node == null ? List.of() : lowDisk(node);
         };
     }
 
@@ -81,87 +93,97 @@ record ProblemAdvice(
      * If one of the members has moved, returns the advice to update that member's address.
      * Otherwise returns {@code advice}.
      */
-    private Remedy unlessMoved(List<NodeView> members, Remedy advice) {
+    private List<Step> unlessMoved(List<NodeView> members, List<Step> advice) {
         for (NodeView member : members) {
             String address = MemberLookup.newAddress(view, member);
             if (address != null) {
-                return REMEDY.run("member update " + member.name() + " " + address);
+                return List.of(Step.run("member", "update", member.name(), address));
             }
         }
         return advice;
     }
 
-    private Remedy notFormed() {
+    private List<Step> notFormed() {
         List<NodeView> waiting = view.nodes().stream()
                 .filter(node -> node.status() != null
                         && MemberState.WAITING.is(node.status().getState()))
                 .toList();
         if (waiting.isEmpty()) {
-            return REMEDY.thenWait("start every node of the --bootstrap list", "leader");
+            return List.of(
+                    Step.of("start every node of the --bootstrap list").thenRun("wait", "leader"));
         }
-        Remedy remedy = REMEDY.line("It waits to be added. CLUSTER is the address of any member.");
+        List<Step> steps = new ArrayList<>();
+        steps.add(Step.note("It waits to be added. CLUSTER is the address of any member."));
         for (NodeView node : waiting) {
-            remedy = remedy.run("-e CLUSTER member add " + ShellWord.of(node.name()) + " "
-                    + ShellWord.of(node.address()));
+            steps.add(Step.run("-e", "CLUSTER", "member", "add", node.name(), node.address()));
         }
-        return remedy;
+        return steps;
     }
 
-    private Remedy noLeader() {
+    private List<Step> noLeader() {
         int votes = MemberLookup.missingVotes(view);
         if (votes == 0) {
-            return REMEDY.line("If this lasts, check the network between the voters.")
-                    .run("events --since 5m --type election_timeout,prevote,vote");
+            return List.of(
+                    Step.note("If this lasts, check the network between the voters."),
+                    Step.run("events", "--since", "5m", "--type", "election_timeout,prevote,vote"));
         }
         List<String> stopped = MemberLookup.voters(
                 view, node -> !node.isReachable() && MemberLookup.onEmptyDisk(view, node) == null);
         if (stopped.size() < votes && !MemberLookup.reportsNoLeader(view)) {
-            return REMEDY.run("status");
+            return List.of(Step.run("status"));
         }
         if (stopped.size() < votes) {
-            return REMEDY.line("Too few voters still have their logs to elect a leader.")
-                    .next("if the logs are lost for good:", "recover survey --help");
+            return List.of(
+                    Step.note("Too few voters still have their logs to elect a leader."),
+                    Step.deed(Deed.RECOVER, "if the logs are lost for good:")
+                            .command("recover", "survey", "--help"));
         }
         String nodes = stopped.size() == votes
                 ? Phrases.and(stopped)
                 : votes == 1
                         ? Phrases.or(stopped) + " (one is enough)"
                         : "any " + votes + " of " + Phrases.and(stopped);
-        return REMEDY.thenWait("start raftd on " + nodes, "leader");
+        return List.of(Step.deed(Deed.START, "start raftd on " + nodes, stopped)
+                .thenRun("wait", "leader"));
     }
 
-    private Remedy unreachable(NodeView node) {
+    private List<Step> unreachable(NodeView node) {
         if (node.contact().obstacle() == Obstacle.DENIAL) {
-            return REMEDY.next("compare its certificate with yours:", "tls show " + node.address());
+            return List.of(Step.of("compare its certificate with yours:")
+                    .command("tls", "show", node.address()));
         }
         if (node.witness() != null) {
-            return REMEDY.next("check your network path to it, or upgrade " + node.witness()
-                    + " so that it relays");
+            return List.of(Step.of("check your network path to it, or upgrade " + node.witness()
+                    + " so that it relays"));
         }
         if (MemberLookup.missingVotes(view) > 0) {
-            return new Remedy();
+            return List.of();
         }
         String id = node.name();
         String caughtUp = "caught-up=" + id;
-        String replace = node.isVoter() ? "member replace " + id + " " + id : "member remove " + id;
+        List<String> replace = node.isVoter()
+                ? List.of("member", "replace", id, id)
+                : List.of("member", "remove", id);
         if (MemberLookup.onEmptyDisk(view, node) != null) {
-            return REMEDY.next("mount its old disk, or:", replace);
+            return List.of(Step.of("mount its old disk, or:").command(replace));
         }
         if (answersLeader(node)) {
-            return REMEDY.line("It still answers the leader.")
-                    .thenWait("check your network path to it", caughtUp);
+            return List.of(
+                    Step.note("It still answers the leader."),
+                    Step.of("check your network path to it").thenRun("wait", caughtUp));
         }
         NodeView learner = spareLearner(id);
         if (node.isVoter() && learner != null) {
-            return REMEDY.next(
-                    "let " + learner.name() + " take its place:",
-                    "member replace " + id + " " + learner.name());
+            return List.of(Step.of("let " + learner.name() + " take its place:")
+                    .command("member", "replace", id, learner.name()));
         }
-        Remedy start = REMEDY.thenWait("start raftd on that host", caughtUp);
+        Step start =
+                Step.deed(Deed.START, "start raftd on that host", id).thenRun("wait", caughtUp);
         Long silent = silentMs.apply(node);
         return silent != null && silent < RESTART_MS
-                ? start
-                : start.line("if its disk is lost:", replace);
+                ? List.of(start)
+                : List.of(
+                        start, Step.of("if its disk is lost:").command(replace).otherwise());
     }
 
     private static boolean answersLeader(NodeView node) {
@@ -183,10 +205,16 @@ record ProblemAdvice(
                 .orElse(null);
     }
 
-    private Remedy cutOff(NodeView node) {
-        return REMEDY.next("check the network between " + node.name() + " and " + view.leader())
-                .line("then:", "-e " + node.address() + " health --local")
-                .line("before you stop another voter:", "member can-stop ID");
+    private List<Step> cutOff(NodeView node) {
+        return List.of(
+                Step.deed(
+                        Deed.MEND_LINK,
+                        "check the network between " + node.name() + " and " + view.leader(),
+                        Stream.of(node.name(), view.leader())
+                                .filter(Objects::nonNull)
+                                .toList()),
+                Step.run("-e", node.address(), "health", "--local"),
+                Step.note("before you stop another voter:").command("member", "can-stop", "ID"));
     }
 
     /** Returns whether leases without keys take at least a quarter of the state. */
@@ -200,34 +228,45 @@ record ProblemAdvice(
         return withoutKeys * LEASE_BYTES > status.getStateSize() / 4;
     }
 
-    private Remedy stateSize(@Nullable NodeView node) {
+    private List<Step> stateSize(@Nullable NodeView node) {
         if (node == null && view.members().stream().anyMatch(ProblemAdvice::hasLeakedLeases)) {
-            return REMEDY.line(
-                            "Leases without keys take much of it. A program may be leaking them.")
-                    .run("leases")
-                    .line("then:", "leases revoke --empty");
+            return List.of(
+                    Step.note(
+                            "Leases without keys take much of it. A program may be leaking them."),
+                    Step.run("leases"),
+                    Step.run("leases", "revoke", "--empty"));
         }
         return node == null
-                ? REMEDY.next("delete keys, or give all nodes more heap or a larger --max-state")
-                : REMEDY.line("A snapshot or a restore may need that copy.")
-                        .next("restart " + node.name() + " with a larger -Xmx in RAFTD_JAVA_OPTS");
+                ? List.of(
+                        Step.of("delete keys, or give all nodes more heap or a larger --max-state"))
+                : List.of(
+                        Step.note("A snapshot or a restore may need that copy."),
+                        Step.deed(
+                                Deed.ADD_MEMORY,
+                                "restart " + node.name() + " with a larger -Xmx in RAFTD_JAVA_OPTS",
+                                node.name()));
     }
 
-    private Remedy lowDisk(NodeView node) {
+    private List<Step> lowDisk(NodeView node) {
         String free = "free space on " + MemberLookup.host(node);
         if (!node.equals(view.leaderNode())) {
-            return REMEDY.next(free);
+            return List.of(Step.deed(Deed.FREE_DISK, free, node.name()));
         }
         String risk = "It is the leader: when its disk is full, ";
         String successor = successor();
         if (successor == null) {
-            return REMEDY.line(risk + "writes fail.").next(free);
+            return List.of(
+                    Step.note(risk + "writes fail."), Step.deed(Deed.FREE_DISK, free, node.name()));
         }
         risk += "writes fail until it hands over.";
         return dashboard
-                ? REMEDY.line(risk)
-                        .next("press T to hand leadership to " + successor + ", then " + free)
-                : REMEDY.line(risk).run("leader transfer " + successor).line("then: " + free);
+                ? List.of(
+                        Step.note(risk),
+                        Step.of("press T to hand leadership to " + successor + ", then " + free))
+                : List.of(
+                        Step.note(risk),
+                        Step.run("leader", "transfer", successor),
+                        Step.deed(Deed.FREE_DISK, free, node.name()));
     }
 
     /**
@@ -243,7 +282,7 @@ record ProblemAdvice(
                 .orElse(null);
     }
 
-    Remedy noSpare() {
+    List<Step> noSpare() {
         List<NodeView> usable = view.usableVoters();
         List<String> failed = MemberLookup.voters(view, node -> !usable.contains(node));
         String until = Phrases.or(failed) + " is back";
@@ -252,22 +291,22 @@ record ProblemAdvice(
         } else if (spareLearner(failed.get(0)) != null) {
             until = (usable.size() == 2 ? "a third" : "another") + " voter is up";
         }
-        return REMEDY.next("do not stop " + Phrases.or(MemberLookup.voters(view, usable::contains))
-                + " until " + until);
+        return List.of(Step.of("do not stop "
+                + Phrases.or(MemberLookup.voters(view, usable::contains)) + " until " + until));
     }
 
     /** Returns the error of each address, followed by the advice. */
-    Remedy noAnswer() {
-        Remedy errors = new Remedy();
+    List<Step> noAnswer() {
+        List<Step> steps = new ArrayList<>();
         for (NodeView node : view.nodes()) {
-            errors = errors.line(node.address() + "  " + node.error());
+            steps.add(Step.note(node.address() + "  " + node.error()));
         }
-        Remedy remedy = errors.next("check the VPN, the network and the addresses (raftctl -e)");
-        return view.nodes().stream()
+        steps.add(Step.of("check the VPN, the network and the addresses (raftctl -e)"));
+        view.nodes().stream()
                 .min(Comparator.comparingLong(
                         node -> Objects.requireNonNullElse(silentMs.apply(node), Long.MAX_VALUE)))
-                .map(node -> remedy.next(
-                        "log in to a node and run:", "-e " + node.address() + " health --local"))
-                .orElse(remedy);
+                .ifPresent(node -> steps.add(Step.of("log in to a node and run:")
+                        .command("-e", node.address(), "health", "--local")));
+        return steps;
     }
 }

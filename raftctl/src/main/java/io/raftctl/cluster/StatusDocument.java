@@ -18,7 +18,8 @@ import io.raftd.client.view.StateSize;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
-import io.raftd.text.ShellWord;
+import io.raftd.text.Step;
+import io.raftd.text.Steps;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -74,10 +75,11 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
     }
 
     /** A joiner with a member's id has lost that member's disk. */
-    private String joinCommand(Joiner joiner) {
-        String id = ShellWord.of(joiner.getNode());
-        String verb = view.member(joiner.getNode()) == null ? "add " : "replace " + id + " ";
-        return "raftctl member " + verb + id + " " + ShellWord.of(joiner.getAddress());
+    private Step joinCommand(Joiner joiner) {
+        String id = joiner.getNode();
+        return view.member(id) == null
+                ? Step.run("member", "add", id, joiner.getAddress())
+                : Step.run("member", "replace", id, id, joiner.getAddress());
     }
 
     private void overview(TextPage page) {
@@ -95,7 +97,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
         if (!limits.isEmpty()) {
             page.line(limits);
         }
-        level.details(page);
+        level.details(page, commands);
         List<String> versions = new ArrayList<>();
         view.versions()
                 .forEach((version, ids) -> versions.add(version + " on " + Phrases.and(ids)));
@@ -137,11 +139,12 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
         for (ClusterProblem problem : problems) {
             page.line(problem.brief());
             if (problem.critical()) {
-                problem.advice().forEach(line -> page.line("  " + commands.address(line)));
+                Steps.labelled(commands.address(problem.steps()))
+                        .forEach(line -> page.line("  " + line));
             }
         }
         if (problems.stream().noneMatch(ClusterProblem::critical)) {
-            page.next(commands.address("raftctl doctor"));
+            page.next(commands.address(Step.run("doctor")));
         }
     }
 
@@ -172,7 +175,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
                 view.joiners(),
                 (entry, joiner) -> entry.put("id", joiner.getNode())
                         .put("address", joiner.getAddress())
-                        .put("next", commands.address(joinCommand(joiner))));
+                        .put("next", commands.address(joinCommand(joiner)).toString()));
     }
 
     private static void lease(Json json, @Nullable Lease lease) {

@@ -8,6 +8,7 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,7 +106,7 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
         }
         String message = Phrases.and(missing.stream().map(WaitCondition::unmet).toList()) + after;
         List<String> details = new ArrayList<>();
-        String next = "raftctl doctor";
+        Step next = Step.run("doctor");
         if (view.has(Reason.Code.NO_QUORUM)) {
             message += ": " + view.quorum();
         } else {
@@ -114,7 +115,7 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
         for (WaitCondition condition : missing) {
             if (condition.node() != null && view.member(condition.node()) == null) {
                 details.add("no member '" + condition.node() + "'");
-                next = "raftctl member list";
+                next = Step.run("member", "list");
             }
         }
         return new Failure(ErrorCode.WAIT_TIMED_OUT, message)

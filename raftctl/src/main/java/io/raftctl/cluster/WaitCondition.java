@@ -7,6 +7,7 @@ import io.raftd.client.view.Reason;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Phrases;
 import io.raftd.text.Spelling;
+import io.raftd.text.Step;
 import io.raftd.units.Quantities;
 import java.util.List;
 import java.util.Locale;
@@ -145,7 +146,7 @@ public record WaitCondition(
                         "condition '" + text + (hasValue ? "' needs a value" : "' takes no value"))
                 : unknown;
         return failure.withNext(
-                "raftctl wait " + (hasValue && !value.isEmpty() ? meant + "=" + value : form));
+                Step.run("wait", hasValue && !value.isEmpty() ? meant + "=" + value : form));
     }
 
     /**

@@ -13,7 +13,7 @@ import io.raftctl.dashboard.terminal.TextRenderer;
 import io.raftctl.dashboard.terminal.UiEventQueue;
 import io.raftctl.dashboard.ui.Dashboard;
 import io.raftd.protocol.ErrorCode;
-
+import io.raftd.text.Step;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -55,7 +55,7 @@ final class DashboardRunner {
             };
         } catch (IOException e) {
             throw new Failure(ErrorCode.FAILED, "cannot use the terminal: " + e.getMessage())
-                    .withNext("raftctl dashboard --once");
+                    .withNext(Step.run("dashboard", "--once"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Failure(ErrorCode.INTERRUPTED, "interrupted");

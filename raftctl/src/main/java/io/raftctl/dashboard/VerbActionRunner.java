@@ -2,6 +2,7 @@ package io.raftctl.dashboard;
 
 import io.raftctl.cli.Console;
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Invocation;
 import io.raftctl.cli.VerbThread;
@@ -159,7 +160,7 @@ final class VerbActionRunner implements ActionRunner, Closeable {
                     ? null
                     : new Problem(
                             TerminalText.escape(failure.reason()),
-                            failure.reword(Failure.Step.RUN_AGAIN, "try again").explanation());
+                            failure.reword(GeneralSteps.RUN_AGAIN, "try again").explanation());
             return new Answer(action, planned, exit, lines(), page, problem);
         }
 

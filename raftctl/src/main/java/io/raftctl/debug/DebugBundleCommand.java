@@ -6,7 +6,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.files.AtomicFile;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Step;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +46,7 @@ final class DebugBundleCommand extends Verb implements Callable<Integer> {
         if (file.toString().equals("-")) {
             if (globals().console().isTerminal("STDOUT")) {
                 throw Failure.usage("cannot write a bundle to a terminal")
-                        .withNext("raftctl debug bundle support.tar.gz");
+                        .withNext(Step.run("debug", "bundle", "support.tar.gz"));
             }
             globals().output().indivisible().write(collect().archive());
             globals().output().flush();

@@ -2,7 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftctl.cluster.MemberLookup;
 import io.raftd.client.view.NodeView;
-
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,7 +22,7 @@ final class AddressCheck implements DoctorCheck {
                                 member.name(),
                                 member.name() + " is at " + address
                                         + ", but its configured address is " + member.address(),
-                                "member update " + member.name() + " " + address)
+                                Step.run("member", "update", member.name(), address))
                         .with("address", address)
                         .with("configAddress", member.address()));
             }

@@ -3,7 +3,7 @@ package io.raftctl.doctor;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.protocol.wire.PoolUsage;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,8 +35,8 @@ final class BudgetCheck implements DoctorCheck {
                         node + " uses " + amount(pool, pool.getUsed()) + " of its "
                                 + amount(pool, pool.getLimit())
                                 + (pool.getInBytes() ? " for " : " ") + pool.getName(),
-                        "doctor")
-                .first("look there for a leak, or " + more)
+                        Step.run("doctor"))
+                .first(Step.of("look there for a leak, or " + more))
                 .explained("The largest part, " + amount(pool, pool.getLargestUsed()) + ", goes to "
                         + pool.getLargest() + ".")
                 .with("pool", pool.getName())

@@ -1,7 +1,8 @@
 package io.raftctl.doctor;
 
+import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -40,8 +41,11 @@ final class ClockCheck implements DoctorCheck {
                         "the clock of " + clock.node() + " is "
                                 + Phrases.duration(Math.abs(offset))
                                 + (offset > 0 ? " ahead of " : " behind ") + others,
-                        "status -o json")
-                .first("synchronize that clock, for example with NTP")
+                        Step.run("status", "-o", "json"))
+                .first(Step.deed(
+                        Deed.SET_CLOCK,
+                        "synchronize that clock, for example with NTP",
+                        clock.node()))
                 .explained("Only the timestamps of events and log entries are affected.")
                 .with("offsetMs", offset)
                 .with("errorMs", clock.errorMs() + median.errorMs())

@@ -8,6 +8,7 @@ import io.raftd.client.view.Quorum;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +38,7 @@ final class ConfigurationCheck implements DoctorCheck {
                             List.of(),
                             "a member change is still in progress after "
                                     + Phrases.duration(facts.elapsedMs()),
-                            "member list")
+                            Step.run("member", "list"))
                     .explained("It needs a majority of both the old and the new voters.")
                     .with("configIndex", Objects.requireNonNull(facts.now().configIndex()))
                     .with("elapsedMs", facts.elapsedMs()));
@@ -83,7 +84,7 @@ final class ConfigurationCheck implements DoctorCheck {
                         FindingCode.OTHER_CONFIGURATION,
                         member.name(),
                         member.name() + what,
-                        "-e " + member.node().address() + " member list")
+                        Step.run("-e", member.node().address(), "member", "list"))
                 .with("configIndex", member.status().getConfigIndex())
                 .with("leaderConfigIndex", Objects.requireNonNull(facts.now().configIndex()))
                 .with(
@@ -105,27 +106,28 @@ final class ConfigurationCheck implements DoctorCheck {
     private static void checkFaultTolerance(
             ClusterView view, Quorum quorum, List<Finding> findings) {
         int voters = quorum.voters();
-        String add = "raftctl member add ID HOST:PORT";
+        List<String> add = List.of("member", "add", "ID", "HOST:PORT");
         if (voters == 1) {
             findings.add(with(view, FindingCode.SINGLE_VOTER, "the cluster has only one voter")
                     .advising(List.of(
-                            "If it fails, the cluster stops. If its disk fails, data is lost.",
-                            "next: add two more voters: " + add)));
+                            Step.note("If it fails, the cluster stops."
+                                    + " If its disk fails, data is lost."),
+                            Step.of("add two more voters:").command(add))));
         } else if (voters % 2 == 0) {
             String message = voters + " voters tolerate no more failures than " + (voters - 1);
             findings.add(with(view, FindingCode.EVEN_VOTERS, message)
-                    .advising(List.of("next: add one more voter: " + add)));
+                    .advising(List.of(Step.of("add one more voter:").command(add))));
         }
         ClusterProblem noSpare = ClusterProblems.noSpare(view);
         if (noSpare != null) {
             findings.add(with(view, FindingCode.NO_SPARE, noSpare.brief().toLowerCase(Locale.ROOT))
-                    .advising(noSpare.advice()));
+                    .advising(noSpare.steps()));
         }
     }
 
     private static Finding with(ClusterView view, FindingCode code, String message) {
         Quorum quorum = Objects.requireNonNull(view.quorum());
-        return Finding.of(code, List.of(), message, "member list")
+        return Finding.of(code, List.of(), message, Step.run("member", "list"))
                 .with("voters", quorum.voters())
                 .with("needed", quorum.needed())
                 .with("reachable", quorum.reachable())

@@ -2,6 +2,8 @@ package io.raftctl.doctor;
 
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Deed;
+import io.raftd.text.Step;
 import io.raftd.text.WireText;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,8 +66,12 @@ final class ConnectionCheck implements DoctorCheck {
                         FindingCode.NO_CONNECTION,
                         List.of(from.name(), to),
                         from.name() + " cannot connect to " + to + ": " + cause,
-                        "-e " + from.node().address() + " status -o wide")
-                .first("check the network and the firewalls between them")
+                        Step.run("-e", from.node().address(), "status", "-o", "wide"))
+                .first(Step.deed(
+                        Deed.MEND_LINK,
+                        "check the network and the firewalls between them",
+                        from.name(),
+                        to))
                 .explained("The opposite direction " + (oneWay ? "works." : "fails too."))
                 .with("from", from.name())
                 .with("to", to)

@@ -4,13 +4,14 @@ import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cluster.ClusterSummary;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
+import io.raftctl.output.StepJson;
 import io.raftctl.output.TextPage;
 import io.raftctl.output.Tone;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Verdict;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Steps;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -67,7 +68,7 @@ record DiagnosisDocument(Diagnosis diagnosis, SuggestedCommands commands) implem
     }
 
     private List<String> advice(Finding finding) {
-        return finding.advice().stream().map(commands::address).toList();
+        return Steps.labelled(commands.address(finding.steps()));
     }
 
     private static String evidence(Finding finding) {
@@ -116,7 +117,8 @@ record DiagnosisDocument(Diagnosis diagnosis, SuggestedCommands commands) implem
                         "evidence",
                         () -> finding.evidence().forEach((name, value) -> put(json, name, value)))
                 .put("next", finding.command(commands))
-                .strings("advice", advice(finding));
+                .strings("advice", advice(finding))
+                .array("steps", commands.address(finding.steps()), StepJson::write);
     }
 
     private static void put(Json json, String name, Object value) {

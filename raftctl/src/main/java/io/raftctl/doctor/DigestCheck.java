@@ -2,7 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -86,7 +86,7 @@ final class DigestCheck implements DoctorCheck {
                             FindingCode.NOT_COMPARED,
                             node,
                             "the data of " + node + " could not be compared with the others",
-                            "log compare")
+                            Step.run("log", "compare"))
                     .explained("No other node reported a checksum for index " + index + ".")
                     .with("digestIndex", index));
         }
@@ -104,7 +104,7 @@ final class DigestCheck implements DoctorCheck {
                         FindingCode.DIVERGED,
                         nodes,
                         Phrases.and(nodes) + " do not agree on the data at index " + index,
-                        "log compare " + String.join(" ", nodes))
+                        Step.run("log", "compare", nodes))
                 .with("digestIndex", index)
                 .with("stateDigests", digests);
     }

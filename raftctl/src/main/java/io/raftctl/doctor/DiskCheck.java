@@ -2,8 +2,9 @@ package io.raftctl.doctor;
 
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,11 +37,16 @@ final class DiskCheck implements DoctorCheck {
                         member.name(),
                         "1% of the fsyncs on " + member.name() + " take " + Phrases.latency(p99)
                                 + " or longer",
-                        "status -o wide")
+                        Step.run("status", "-o", "wide"))
                 .advising(List.of(
-                        "That is longer than a heartbeat interval, and can delay writes.",
-                        "next: reduce other load on that disk, or use a faster disk",
-                        "if the leader changes often: raise --election-timeout of raftd"))
+                        Step.note(
+                                "That is longer than a heartbeat interval, and can delay writes."),
+                        Step.deed(
+                                Deed.MEND_DISK,
+                                "reduce other load on that disk, or use a faster disk",
+                                member.name()),
+                        Step.note(
+                                "if the leader changes often: raise --election-timeout of raftd")))
                 .with("forceP99Us", p99)
                 .with("limitUs", SLOW_FSYNC_US);
     }

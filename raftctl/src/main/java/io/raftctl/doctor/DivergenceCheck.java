@@ -2,7 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftd.client.view.AlarmText;
 import io.raftd.client.view.ClusterView.Alarm;
-
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,10 +18,10 @@ final class DivergenceCheck implements DoctorCheck {
             for (String code : node.status().getAlarmsList()) {
                 if (new Alarm(code, node.name()).isDiverged()) {
                     AlarmText text = AlarmText.of(code, node.status());
-                    String replace = "member replace " + node.name() + " " + node.name();
+                    Step replace = Step.run("member", "replace", node.name(), node.name());
                     findings.add(
                             Finding.of(FindingCode.DIVERGED, node.name(), text.message(), replace)
-                                    .advising(text.advice()));
+                                    .advising(AlarmText.steps(code, node.status())));
                 }
             }
         }

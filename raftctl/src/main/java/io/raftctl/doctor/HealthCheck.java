@@ -11,7 +11,8 @@ import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
-import io.raftd.text.Remedy;
+import io.raftd.text.Step;
+import io.raftd.text.Steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -52,7 +53,7 @@ final class HealthCheck implements DoctorCheck {
                         Stream.ofNullable(reason.node()).toList(),
                         unreachable ? problem.message() : message,
                         command(reason, problem))
-                .advising(problem.advice());
+                .advising(problem.steps());
         return switch (reason.code()) {
             case NO_QUORUM -> noQuorum(view, finding);
             case NO_LEADER -> noLeader(view, finding);
@@ -62,25 +63,26 @@ final class HealthCheck implements DoctorCheck {
     }
 
     /**
-     * Returns the arguments of the raftctl command to suggest. The JSON output has this command
-     * under the key {@code next}, and scripts may run the command.
+     * Returns the raftctl command to suggest. The JSON output has this command under the key
+     * {@code next}, and scripts may run the command.
      */
-    private static String command(Reason reason, ClusterProblem problem) {
-        Remedy remedy = problem.remedy().command() == null
-                ? new Remedy().await("caught-up=" + reason.node())
-                : problem.remedy();
+    private static Step command(Reason reason, ClusterProblem problem) {
+        List<String> first = Steps.firstCommand(problem.steps());
+        List<String> words =
+                first.isEmpty() ? List.of("wait", "caught-up=" + reason.node()) : first;
         return switch (reason.code()) {
-            case NOT_FORMED, STATE_SIZE, HISTORY_SHORT -> "status -o wide";
-            case WRITES_REFUSED -> "log stats";
-            case LOW_DISK -> "log stats --node " + reason.node();
-            default -> remedy.command() + (remedy.waits() ? " --timeout 10m" : "");
+            case NOT_FORMED, STATE_SIZE, HISTORY_SHORT -> Step.run("status", "-o", "wide");
+            case WRITES_REFUSED -> Step.run("log", "stats");
+            case LOW_DISK -> Step.run("log", "stats", "--node", String.valueOf(reason.node()));
+            default ->
+                words.get(0).equals("wait") ? Step.run(words, "--timeout", "10m") : Step.run(words);
         };
     }
 
     private static Finding noQuorum(ClusterView view, Finding finding) {
         Quorum quorum = Objects.requireNonNull(view.quorum());
         return finding.advising(Stream.concat(
-                                finding.advice().stream(), ClusterProblems.notes(view).stream())
+                                finding.steps().stream(), ClusterProblems.notes(view).stream())
                         .toList())
                 .with("voters", quorum.voters())
                 .with("needed", quorum.needed())
@@ -102,9 +104,14 @@ final class HealthCheck implements DoctorCheck {
         List<String> rebuilding = MemberLookup.voters(view, NodeView::isRebuilding);
         String message = "no leader can be elected: " + (quorum.needed() - votes) + " of "
                 + quorum.voters() + " voters can vote, " + quorum.needed() + " needed";
-        List<String> advice = new ArrayList<>(finding.advice());
-        advice.add("The last resort is 'recover survey', 'recover plan' and 'recover apply'.");
-        return Finding.of(FindingCode.NO_LEADER, List.of(), message, "recover survey --help")
+        List<Step> advice = new ArrayList<>(finding.steps());
+        advice.add(Step.note(
+                "The last resort is 'recover survey', 'recover plan' and 'recover apply'."));
+        return Finding.of(
+                        FindingCode.NO_LEADER,
+                        List.of(),
+                        message,
+                        Step.run("recover", "survey", "--help"))
                 .advising(advice)
                 .explained(Phrases.and(rebuilding)
                         + " cannot vote until a leader resends the lost log.")

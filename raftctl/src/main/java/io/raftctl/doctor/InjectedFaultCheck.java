@@ -4,7 +4,7 @@ import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.Faults.Link;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -32,11 +32,11 @@ final class InjectedFaultCheck implements DoctorCheck {
                             FindingCode.FAULT_INJECTION,
                             enabled,
                             "fault injection is on: any client can cut nodes off",
-                            "playground status")
+                            Step.run("playground", "status"))
                     .advising(List.of(
-                            "This is normal for a playground.",
-                            "next: in production, restart " + Phrases.and(enabled)
-                                    + " without --enable-fault-injection")));
+                            Step.note("This is normal for a playground."),
+                            Step.of("in production, restart " + Phrases.and(enabled)
+                                    + " without --enable-fault-injection"))));
         }
         return findings;
     }
@@ -46,7 +46,7 @@ final class InjectedFaultCheck implements DoctorCheck {
                         FindingCode.FAULTS_INJECTED,
                         node,
                         node + " runs with injected faults",
-                        "playground heal")
+                        Step.run("playground", "heal"))
                 .with("forceDelayMs", faults.getForceDelayMs())
                 .with("nothingSentTo", peers(faults, Link::getDropSent))
                 .with("nothingReceivedFrom", peers(faults, Link::getDropReceived))

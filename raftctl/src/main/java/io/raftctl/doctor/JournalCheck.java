@@ -8,7 +8,7 @@ import io.raftctl.events.timeline.LeaderChange.Cause;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.names.EventType;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +52,7 @@ final class JournalCheck implements DoctorCheck {
                             FindingCode.UNSTABLE_LEADERSHIP,
                             List.of(),
                             changes.size() + " unplanned leader changes in 10 minutes",
-                            "elections history --since 10m")
+                            Step.run("elections", "history", "--since", "10m"))
                     .with("changes", changes.size())
                     .with("limit", MAX_CHANGES)
                     .with("leaders", changes.stream().map(LeaderChange::leader).toList()));
@@ -83,7 +83,12 @@ final class JournalCheck implements DoctorCheck {
                                     + Phrases.duration(ageMs(facts, fault)) + " ago"
                                     + (recovered ? " and has recovered: " : ": ")
                                     + fault.text("message"),
-                            "events --since 1h --type storage_fault,storage_recovered")
+                            Step.run(
+                                    "events",
+                                    "--since",
+                                    "1h",
+                                    "--type",
+                                    "storage_fault,storage_recovered"))
                     .with("kind", String.valueOf(fault.text("kind")))
                     .with("ageMs", ageMs(facts, fault)));
         });
@@ -108,7 +113,7 @@ final class JournalCheck implements DoctorCheck {
                                     member.name(),
                                     "the events of " + member.name() + " are missing: "
                                             + unread.cause(),
-                                    "events --since 1h")
+                                    Step.run("events", "--since", "1h"))
                             .with("cause", unread.cause()));
                 }
             }
@@ -123,7 +128,7 @@ final class JournalCheck implements DoctorCheck {
                                 node,
                                 "some events of " + node + " cannot be read: "
                                         + String.join("; ", flaws),
-                                "events --since 1h")
+                                Step.run("events", "--since", "1h"))
                         .with("flaws", flaws)));
     }
 }

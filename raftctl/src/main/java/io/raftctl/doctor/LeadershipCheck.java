@@ -3,7 +3,9 @@ package io.raftctl.doctor;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * and that the term is stable.
  */
 final class LeadershipCheck implements DoctorCheck {
-    private static final String HISTORY = "elections history --since 10m";
+    private static final Step HISTORY = Step.run("elections", "history", "--since", "10m");
 
     @Override
     public List<Finding> examine(ClusterFacts facts) {
@@ -57,7 +59,7 @@ final class LeadershipCheck implements DoctorCheck {
                                 FindingCode.TWO_LEADERS,
                                 List.copyOf(names),
                                 "term " + term + " has more than one leader: " + Phrases.and(names),
-                                "log compare")
+                                Step.run("log", "compare"))
                         .with("term", term)
                         .with("leaders", List.copyOf(names)));
             }
@@ -83,8 +85,8 @@ final class LeadershipCheck implements DoctorCheck {
                             name,
                             name + " still claims to lead term " + status.getTerm() + ", but "
                                     + actualLeader,
-                            "-e " + member.node().address() + " health --local")
-                    .first("check the network of " + name)
+                            Step.run("-e", member.node().address(), "health", "--local"))
+                    .first(Step.deed(Deed.MEND_LINK, "check the network of " + name, name))
                     .explained(name + " cannot commit any write.");
         } else if (status.getTerm() != leader.getTerm()) {
             finding = Finding.of(
@@ -97,7 +99,7 @@ final class LeadershipCheck implements DoctorCheck {
                     FindingCode.KNOWS_NO_LEADER,
                     name,
                     name + " has no leader, but " + actualLeader,
-                    "-e " + member.node().address() + " health --local");
+                    Step.run("-e", member.node().address(), "health", "--local"));
         }
         return finding == null
                 ? null

@@ -6,8 +6,9 @@ import io.raftd.client.view.ClusterView.Removed;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Membership;
 import io.raftd.names.MemberState;
+import io.raftd.text.Deed;
+import io.raftd.text.Step;
 import io.raftd.text.WireText;
-
 import java.util.List;
 
 /**
@@ -35,17 +36,19 @@ final class NonMemberCheck implements DoctorCheck {
                             FindingCode.REMOVED_ANSWERS,
                             name,
                             name + " was removed from the cluster, but is still running",
-                            "-e " + address + " health --local")
-                    .advising(List.of("next: stop raftd at " + address
-                            + "; you can then delete its data directory"));
+                            Step.run("-e", address, "health", "--local"))
+                    .advising(List.of(Step.deed(
+                            Deed.STOP,
+                            "stop raftd at " + address + "; you can then delete its data directory",
+                            name)));
         }
         for (NodeView member : facts.now().members()) {
             if (nonMember.node().equals(MemberLookup.onEmptyDisk(facts.now(), member))) {
-                String replace = "member replace " + name + " " + name;
+                Step replace = Step.run("member", "replace", name, name);
                 return Finding.of(FindingCode.LOST_DISK, name, name + " has an empty disk", replace)
                         .advising(List.of(
-                                "It does not vote or store writes.",
-                                "next: mount the old one, or raftctl " + replace))
+                                Step.note("It does not vote or store writes."),
+                                Step.of("mount the old one, or").command(replace.arguments())))
                         .with("memberDiskId", String.valueOf(member.diskId()));
             }
         }
@@ -62,7 +65,7 @@ final class NonMemberCheck implements DoctorCheck {
                                         + cluster
                                 : name + " at " + address
                                         + " has this cluster's data, but is not a member",
-                        "-e " + address + " status")
+                        Step.run("-e", address, "status"))
                 .with("clusterId", cluster);
     }
 
@@ -85,12 +88,12 @@ final class NonMemberCheck implements DoctorCheck {
                         FindingCode.FORMING,
                         name,
                         name + " is waiting for the other nodes of its --bootstrap list",
-                        "-e " + address + " status")
+                        Step.run("-e", address, "status"))
                 : Finding.of(
                         FindingCode.WAITING,
                         name,
                         name + " is not a member yet",
-                        "member add " + name + " " + address);
+                        Step.run("member", "add", name, address));
         return hint.isEmpty() || WireText.suggests(hint, finding.next())
                 ? finding
                 : finding.explained(name + " reports: " + hint);

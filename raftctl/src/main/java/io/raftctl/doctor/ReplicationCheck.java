@@ -6,6 +6,7 @@ import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.NodeView.Transfer;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -69,8 +70,8 @@ final class ReplicationCheck implements DoctorCheck {
                         member.name(),
                         member.name() + " last answered the leader " + Phrases.duration(contact)
                                 + " ago",
-                        "-e " + member.address() + " status -o wide")
-                .first("check the load on " + member.name() + " and its network")
+                        Step.run("-e", member.address(), "status", "-o", "wide"))
+                .first(Step.of("check the load on " + member.name() + " and its network"))
                 .with("lastContactBeforeMs", contactBefore)
                 .with("lastContactMs", contact)
                 .with("limitMs", LATE_MS);
@@ -107,7 +108,7 @@ final class ReplicationCheck implements DoctorCheck {
                             member.name(),
                             member.name() + behind(now) + "; it received " + more + " in "
                                     + Phrases.duration(facts.elapsedMs()),
-                            "wait caught-up=" + member.name() + " --timeout 10m")
+                            Step.run("wait", "caught-up=" + member.name(), "--timeout", "10m"))
                     .with("lagEntries", now.lagEntries())
                     .with("matchIndex", now.matchIndex())
                     .with("elapsedMs", facts.elapsedMs());
@@ -125,7 +126,7 @@ final class ReplicationCheck implements DoctorCheck {
                             FindingCode.STALLED,
                             member.name(),
                             member.name() + behind(now) + "; it received none in " + elapsed,
-                            "snapshot install " + member.name())
+                            Step.run("snapshot", "install", member.name()))
                     .with("lagEntries", now.lagEntries())
                     .with("matchIndex", now.matchIndex())
                     .with("elapsedMs", facts.elapsedMs());
@@ -140,8 +141,8 @@ final class ReplicationCheck implements DoctorCheck {
                         FindingCode.TRANSFER_STALLED,
                         member.name(),
                         member.name() + " has received no snapshot data for " + elapsed,
-                        "-e " + member.address() + " status -o wide")
-                .first("check the disk and the network of " + member.name())
+                        Step.run("-e", member.address(), "status", "-o", "wide"))
+                .first(Step.of("check the disk and the network of " + member.name()))
                 .with("doneBytes", transfer.doneBytes())
                 .with("totalBytes", transfer.totalBytes())
                 .with("elapsedMs", facts.elapsedMs());
@@ -158,7 +159,7 @@ final class ReplicationCheck implements DoctorCheck {
                         member.name(),
                         member.name() + " has not applied entries that were committed "
                                 + Phrases.duration(facts.elapsedMs()) + " ago",
-                        "wait caught-up=" + member.name() + " --timeout 10m")
+                        Step.run("wait", "caught-up=" + member.name(), "--timeout", "10m"))
                 .with("commitIndexBefore", before.getCommitIndex())
                 .with("commitIndex", now.getCommitIndex())
                 .with("appliedIndex", now.getAppliedIndex());

@@ -4,7 +4,7 @@ import io.raftctl.cluster.MemberLookup;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -45,14 +45,14 @@ final class SharedHostCheck implements DoctorCheck {
                         without.isThere() ? FindingCode.SHARED_HOST : FindingCode.HOST_HOLDS_QUORUM,
                         nodes,
                         message,
-                        "member list")
+                        Step.run("member", "list"))
                 .advising(List.of(
-                        "If that host fails, "
+                        Step.note("If that host fails, "
                                 + (without.isThere()
                                         ? "they fail together."
-                                        : "the cluster loses its quorum."),
-                        "next: move one to another host: raftctl member replace " + nodes.get(0)
-                                + " NEW HOST:PORT"))
+                                        : "the cluster loses its quorum.")),
+                        Step.of("move one to another host:")
+                                .command("member", "replace", nodes.get(0), "NEW", "HOST:PORT")))
                 .with("host", host)
                 .with("voters", without.voters())
                 .with("needed", without.needed())

@@ -3,8 +3,9 @@ package io.raftctl.doctor;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.events.timeline.SlowWriteText;
 import io.raftd.names.EventType;
+import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -87,7 +88,7 @@ final class SlowWriteCheck implements DoctorCheck {
                         FindingCode.SLOW_WRITES,
                         node,
                         SlowWriteText.step(step, node, medianUs),
-                        "events --since 10m --type " + EventType.SLOW_WRITE.word())
+                        Step.run("events", "--since", "10m", "--type", EventType.SLOW_WRITE.word()))
                 .first(remedy(step, node))
                 .explained("That slowed at least " + writes(events) + " writes; last reported "
                         + Phrases.duration(ageMs) + " ago.")
@@ -97,12 +98,21 @@ final class SlowWriteCheck implements DoctorCheck {
                 .with("ageMs", ageMs);
     }
 
-    private static String remedy(String step, String node) {
+    private static Step remedy(String step, String node) {
         return switch (step) {
-            case "fsync", "disk_queue" -> "reduce other load on that disk, or use a faster disk";
-            case "network" -> "check the link to " + node + ", and the CPU load at both ends";
-            case "send_queue", "round_trip" -> "check the disk of " + node + " and the link to it";
-            default -> "check the CPU load and the memory of " + node;
+            case "fsync", "disk_queue" ->
+                Step.deed(
+                        Deed.MEND_DISK,
+                        "reduce other load on that disk, or use a faster disk",
+                        node);
+            case "network" ->
+                Step.deed(
+                        Deed.MEND_LINK,
+                        "check the link to " + node + ", and the CPU load at both ends",
+                        node);
+            case "send_queue", "round_trip" ->
+                Step.of("check the disk of " + node + " and the link to it");
+            default -> Step.of("check the CPU load and the memory of " + node);
         };
     }
 }

@@ -1,7 +1,7 @@
 package io.raftctl.doctor;
 
 import io.raftctl.cluster.FeatureLevelStatus;
-
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +26,8 @@ final class VersionCheck implements DoctorCheck {
                         FindingCode.VERSIONS_DIFFER,
                         List.of(),
                         "the members run different versions of raftd",
-                        "status -o wide")
-                .first("finish the upgrade, one node at a time")
+                        Step.run("status", "-o", "wide"))
+                .first(Step.of("finish the upgrade, one node at a time"))
                 .explained(String.join("; ", words))
                 .with("versions", words));
     }
@@ -37,7 +37,7 @@ final class VersionCheck implements DoctorCheck {
                         FindingCode.FEATURE_LEVEL,
                         List.of(),
                         "all members support a higher feature level than the cluster uses",
-                        "feature-level raise")
+                        Step.run("feature-level", "raise"))
                 .explained("Until you raise it, you can go back to the older release.");
     }
 }

@@ -3,6 +3,7 @@ package io.raftctl.drill;
 import io.raftctl.cli.Failure;
 import io.raftctl.output.Output;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Step;
 
 /** Runs a failure drill once and prints the drill's steps to the command's output. */
 record DrillSession(Drill drill, Output output) {
@@ -17,7 +18,8 @@ record DrillSession(Drill drill, Output output) {
         } catch (FailedClaim e) {
             throw new Failure(ErrorCode.FAILED, "drill " + drill.name() + ": " + e.getMessage())
                     .withDetails(e.details())
-                    .withNext("to inspect the cluster: raftctl drill " + drill.name() + " --keep");
+                    .withNext(Step.note("to inspect the cluster:")
+                            .command("drill", drill.name(), "--keep"));
         } finally {
             printer.end();
         }

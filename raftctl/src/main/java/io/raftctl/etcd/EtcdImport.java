@@ -1,14 +1,14 @@
 package io.raftctl.etcd;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -123,20 +123,20 @@ record EtcdImport(Globals globals, EtcdSource source, ImportTarget target) {
 
     private Failure explain(Failure cause) {
         Failure failure = cause.reword(
-                Failure.Step.CHECK_ENDPOINTS,
+                GeneralSteps.CHECK_ENDPOINTS,
                 "check the network, and name raftd's nodes with --to");
         if (target.written() == 0) {
             return failure;
         }
         globals.invocation().changed();
-        List<String> next = new ArrayList<>(failure.next());
-        next.add("run this command again to continue");
+
         return new Failure(
                         ErrorCode.PARTLY_DONE,
                         "the import stopped after " + Phrases.count(target.written(), "key") + ": "
                                 + failure.getMessage(),
                         failure.endpoints())
                 .withDetails(failure.details())
-                .withNext(next.toArray(String[]::new));
+                .withNext(failure.next())
+                .then(Step.of("run this command again to continue"));
     }
 }

@@ -6,6 +6,7 @@ import io.raftctl.cli.TlsOptions;
 import io.raftd.client.ClientOptions;
 import io.raftd.etcd.wire.AuthenticateRequest;
 import io.raftd.protocol.Endpoint;
+import io.raftd.text.Step;
 import io.raftd.tls.TlsFiles;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,7 +67,7 @@ final class EtcdOptions {
     ClientOptions reach(Duration timeout, Duration dialTimeout) {
         if (endpoints == null) {
             throw Failure.usage("etcd's address is missing")
-                    .withNext("raftctl import etcd --endpoints HOST:2379");
+                    .withNext(Step.run("import", "etcd", "--endpoints", "HOST:2379"));
         }
         if (ca == null
                 && (key != null || endpoints.toLowerCase(Locale.ROOT).contains("https://"))) {

@@ -7,8 +7,8 @@ import io.raftctl.events.timeline.ElectionNarrator;
 import io.raftctl.events.timeline.EventOrder;
 import io.raftctl.events.timeline.ReorderBuffer;
 import io.raftctl.output.Text;
+import io.raftd.text.Step;
 import io.raftd.text.TerminalText;
-
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -45,7 +45,7 @@ final class ElectionsWatchCommand extends Verb implements Callable<Integer> {
         if (timeRange.hasEnd() || source.isStored()) {
             String option = timeRange.hasEnd() ? "--until" : "--data-dir";
             throw Failure.usage("elections watch cannot be used with " + option)
-                    .withNext("use " + option + " with raftctl elections history");
+                    .withNext(Step.of("use " + option + " with").command("elections", "history"));
         }
         TimeRangeOptions.Span span = timeRange.span(System.currentTimeMillis());
         if (globals().format().isJson()) {

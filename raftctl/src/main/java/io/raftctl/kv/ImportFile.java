@@ -1,7 +1,6 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.SnapshotFile;
@@ -11,7 +10,7 @@ import io.raftd.keys.LockKeys;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Step;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -60,8 +59,8 @@ final class ImportFile implements Closeable {
                 TextFile text = new TextFile(in, input.name())) {
             if (SnapshotFile.isSnapshot(in)) {
                 throw Failure.usage(input.name() + " is a snapshot, not a file of JSON lines")
-                        .withNext(
-                                "to replace all keys with its keys, use raftctl snapshot restore");
+                        .withNext(Step.note("to replace all keys with its keys, use")
+                                .command("snapshot", "restore"));
             }
             for (String line = text.readLine(); line != null; line = text.readLine()) {
                 if (!line.isBlank()) {

@@ -1,7 +1,6 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.SuggestedCommands;
@@ -11,7 +10,7 @@ import io.raftctl.cli.VerbGroup;
 import io.raftctl.output.OutputFormat;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.wire.Written;
-
+import io.raftd.text.Step;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@code raftctl kv}, which groups the subcommands that read and write keys. */
@@ -90,9 +89,9 @@ public final class KvCommand extends VerbGroup {
     }
 
     /** Prints a hint with a command to stderr, unless a program reads the output as JSON. */
-    static void hint(Globals globals, String line) {
+    static void hint(Globals globals, Step step) {
         if (!globals.format().isJson()) {
-            globals.say(SuggestedCommands.of(globals).address(line));
+            globals.say(SuggestedCommands.of(globals).address(step).toString());
         }
     }
 
@@ -102,8 +101,11 @@ public final class KvCommand extends VerbGroup {
         if (wildcard >= 0) {
             hint(
                     globals,
-                    "In a prefix, * is no wildcard. To list by prefix: raftctl kv scan "
-                            + KvFailures.argument(prefix.substring(0, wildcard)));
+                    Step.note("In a prefix, * is no wildcard. To list by prefix:")
+                            .command(
+                                    "kv",
+                                    "scan",
+                                    KvFailures.argument(prefix.substring(0, wildcard))));
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -9,7 +8,7 @@ import io.raftd.client.ClusterClient;
 import io.raftd.protocol.wire.Delete;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Written;
-
+import io.raftd.text.Step;
 import java.util.concurrent.Callable;
 
 /**
@@ -82,8 +81,8 @@ final class KvDelCommand extends Verb implements Callable<Integer> {
         if (intended != null && !intended.isEmpty() && intended.length() >= key.length() - 1) {
             KvCommand.hint(
                     globals(),
-                    "No key has exactly that name. To delete by prefix: raftctl kv del --prefix "
-                            + KvFailures.argument(intended));
+                    Step.note("No key has exactly that name. To delete by prefix:")
+                            .command("kv", "del", "--prefix", KvFailures.argument(intended)));
         }
     }
 }

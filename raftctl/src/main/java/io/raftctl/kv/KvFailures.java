@@ -5,7 +5,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.output.Text;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.text.ShellWord;
+import io.raftd.text.Step;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,8 @@ final class KvFailures {
             return failure;
         }
         return failure.withMessage("no quorum to confirm the read")
-                .withNext("add --stale (the result may be old), or run: raftctl doctor");
+                .withNext(
+                        Step.of("add --stale (the result may be old), or run:").command("doctor"));
     }
 
     static Failure ofWrite(Outcome outcome) {
@@ -41,8 +42,8 @@ final class KvFailures {
         String prefix = intendedPrefix(key);
         return prefix == null
                 ? failure
-                : failure.withNext(
-                        "to list the keys with that prefix: raftctl kv scan " + argument(prefix));
+                : failure.withNext(Step.note("to list the keys with that prefix:")
+                        .command("kv", "scan", argument(prefix)));
     }
 
     /** Returns the prefix that a word such as app/ or app/* probably stands for, or null. */
@@ -78,7 +79,7 @@ final class KvFailures {
         String state = expectedAbsent
                 ? "already exists"
                 : "changed at revision " + outcome.response().getGot().getModRevision();
-        return failure.withMessage(prefix + state).withNext("raftctl kv get " + argument(key));
+        return failure.withMessage(prefix + state).withNext(Step.run("kv", "get", argument(key)));
     }
 
     /**
@@ -89,7 +90,7 @@ final class KvFailures {
     static Failure ofIncrement(Outcome outcome, String key, long by, ByteString value) {
         Failure failure = Failure.of(outcome);
         String text = value.toStringUtf8();
-        String put = "raftctl kv put " + argument(key) + " ";
+        List<String> put = Step.run("kv", "put", argument(key)).arguments();
         Failure notInteger = failure.withMessage("the value of '" + key + "' is not an integer");
         String shown = "'" + Text.start(Text.printable(value.toByteArray())) + "'";
         long number;
@@ -101,16 +102,20 @@ final class KvFailures {
                     : "it is " + shown;
             return notInteger
                     .withDetails(List.of(detail))
-                    .withNext("use another key, or overwrite this one: " + put + 0);
+                    .withNext(
+                            Step.note("use another key, or overwrite this one:").command(put, 0));
         }
         if (!text.equals(Long.toString(number))) {
-            return notInteger.withDetails(List.of(shown + " " + flaw(text))).withNext(put + number);
+            return notInteger
+                    .withDetails(List.of(shown + " " + flaw(text)))
+                    .withNext(Step.run(put, number));
         }
         boolean overflows = by > 0 ? number > Long.MAX_VALUE - by : number < Long.MIN_VALUE - by;
         return overflows
                 ? failure.withMessage("nothing written: " + number + " + " + by
                                 + " does not fit in 64 bits")
-                        .withNext("use a smaller step, or start again: " + put + 0)
+                        .withNext(
+                                Step.note("use a smaller step, or start again:").command(put, 0))
                 : failure;
     }
 
@@ -128,9 +133,8 @@ final class KvFailures {
         return text.matches("-?0.*") ? "has a leading zero" : "has digits other than 0 to 9";
     }
 
-    /** Quotes a key for a command line. */
-    static String argument(String key) {
-        String word = ShellWord.of(key);
-        return key.startsWith("-") ? "-- " + word : word;
+    /** Returns the words that name a key on a command line. */
+    static List<String> argument(String key) {
+        return key.startsWith("-") ? List.of("--", key) : List.of(key);
     }
 }

@@ -11,6 +11,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangePage;
 import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.Request;
+import io.raftd.text.Step;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +46,7 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         if (enable == (key != null)) {
             throw Failure.usage(enable ? "KEY cannot be used with --enable" : "KEY is missing")
-                    .withNext("raftctl kv history " + (enable ? "--enable" : "KEY"));
+                    .withNext(Step.run("kv", "history", enable ? "--enable" : "KEY"));
         }
         try (ClusterClient client = globals().clients().create()) {
             KvRequests requests = new KvRequests(globals(), client);
@@ -88,7 +89,7 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
                             ErrorCode.NOT_FOUND,
                             "no change of '" + name + "' is kept; the history begins at revision "
                                     + Math.max(1, first.getOldest()))
-                    .withNext("raftctl kv get " + KvFailures.argument(name));
+                    .withNext(Step.run("kv", "get", KvFailures.argument(name)));
         }
         listing.end();
     }

@@ -13,6 +13,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -64,7 +65,7 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
                 && (globals().console().isTerminal("STDIN")
                         || globals().invocation().isScriptOnStdin())) {
             throw Failure.usage("standard input is not a file of keys")
-                    .withNext("raftctl kv import FILE");
+                    .withNext(Step.run("kv", "import", "FILE"));
         }
         InputFile input = new InputFile(path, globals().console().in());
         try (ImportFile file = new ImportFile();

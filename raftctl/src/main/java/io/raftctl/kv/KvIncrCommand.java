@@ -11,7 +11,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Increment;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Written;
-import io.raftd.text.ShellWord;
+import io.raftd.text.Step;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -59,7 +59,7 @@ final class KvIncrCommand extends Verb implements Callable<Integer>, ParserSetti
         if (key.startsWith("-")
                 && !spec.commandLine().getParseResult().originalArgs().contains("--")) {
             throw Failure.usage("KEY is missing before '" + key + "'")
-                    .withNext("raftctl kv incr KEY " + ShellWord.of(key));
+                    .withNext(Step.run("kv", "incr", "KEY", key));
         }
     }
 

@@ -19,6 +19,7 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
+import io.raftd.text.Step;
 import java.util.List;
 
 /**
@@ -96,7 +97,7 @@ record KvRequests(Globals globals, ClusterClient client) {
             throw new Failure(
                             ErrorCode.NOT_FOUND,
                             "key '" + key + "' did not exist at revision " + revision)
-                    .withNext("raftctl kv history " + KvFailures.argument(key));
+                    .withNext(Step.run("kv", "history", KvFailures.argument(key)));
         }
         return KeyValue.of(found.getItems(0), revision);
     }
@@ -145,7 +146,8 @@ record KvRequests(Globals globals, ClusterClient client) {
     void requireHistory() {
         if (!keepsHistory()) {
             throw new Failure(ErrorCode.NOT_FOUND, "the cluster keeps no history yet")
-                    .withNext("to keep changes from now on: raftctl kv history --enable");
+                    .withNext(Step.note("to keep changes from now on:")
+                            .command("kv", "history", "--enable"));
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -11,7 +10,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.ShellWord;
-
+import io.raftd.text.Step;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -132,6 +131,6 @@ final class KvTxnCommand extends Verb implements Callable<Integer> {
         return new Failure(
                         ErrorCode.COMPARE_FAILED,
                         "nothing written: the condition " + option + " failed")
-                .withNext("raftctl kv get " + KvFailures.argument(key));
+                .withNext(Step.run("kv", "get", KvFailures.argument(key)));
     }
 }

@@ -8,7 +8,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Step;
 import java.util.function.Consumer;
 
 /**
@@ -66,7 +66,8 @@ record PrefixDeletion(KvRequests requests, String prefix) {
                             "the prefix '" + prefix + "' covers locks that are held")
                     .unchanged()
                     .withNext(
-                            "raftctl locks", "or add --force; a job could then run twice at once");
+                            Step.run("locks"),
+                            Step.note("or add --force; a job could then run twice at once"));
         }
     }
 

@@ -7,7 +7,7 @@ import io.raftctl.cli.VerbGroup;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
-
+import io.raftd.text.Step;
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl leader} groups the commands that show the leader or transfer leadership. */
@@ -37,7 +37,7 @@ public final class LeaderCommand extends VerbGroup {
         if (view.leader() == null) {
             throw new Failure(ErrorCode.NO_LEADER, "no leader")
                     .withDetails(view.reasons().stream().map(Reason::message).toList())
-                    .withNext("raftctl doctor");
+                    .withNext(Step.run("doctor"));
         }
         return view.leader();
     }

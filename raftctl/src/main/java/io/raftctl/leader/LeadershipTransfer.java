@@ -14,6 +14,7 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Transferred;
+import io.raftd.text.Step;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -95,14 +96,14 @@ final class LeadershipTransfer {
         if (failure.code() == ErrorCode.REFUSED) {
             failure = failure.withDetails(causes);
         }
-        throw failure.next().isEmpty() ? failure.withNext("raftctl status") : failure;
+        throw failure.next().isEmpty() ? failure.withNext(Step.run("status")) : failure;
     }
 
     private static String voter(ClusterView view, String name) {
         NodeView node = MemberArguments.required(view, name);
         if (!node.isVoter()) {
             throw new Failure(ErrorCode.REFUSED, node.name() + " is a learner and cannot lead")
-                    .withNext("raftctl member promote " + node.name());
+                    .withNext(Step.run("member", "promote", node.name()));
         }
         return node.name();
     }

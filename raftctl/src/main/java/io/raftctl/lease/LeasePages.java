@@ -1,7 +1,6 @@
 package io.raftctl.lease;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.view.UpgradeAdvice;
@@ -10,7 +9,7 @@ import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Request;
 import io.raftd.text.InvalidInputException;
-
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -54,7 +53,7 @@ record LeasePages(ClusterClient client) {
         LeaseList read = read(LeaseOp.Read.newBuilder().setId(id));
         if (read.getLeasesCount() == 0) {
             throw new Failure(ErrorCode.NOT_FOUND, "no lease " + Long.toHexString(id))
-                    .withNext("raftctl leases");
+                    .withNext(Step.run("leases"));
         }
         return read.getMore() ? withRemainingKeys(read.getLeases(0)) : read.getLeases(0);
     }

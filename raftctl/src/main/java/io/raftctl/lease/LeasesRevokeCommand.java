@@ -15,6 +15,7 @@ import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Request;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -130,7 +131,7 @@ final class LeasesRevokeCommand extends Verb implements Callable<Integer> {
     private static Failure partlyDone(List<LeaseList.Entry> revoked, Outcome failed) {
         return new Failure(ErrorCode.PARTLY_DONE, "revoked only " + describe(revoked))
                 .withDetails(List.of(Failure.of(failed).problem()))
-                .withNext("raftctl leases");
+                .withNext(Step.run("leases"));
     }
 
     private Request request(LeaseList.Entry lease) {

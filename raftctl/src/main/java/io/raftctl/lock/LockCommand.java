@@ -7,8 +7,7 @@ import io.raftd.client.api.HeldLock;
 import io.raftd.client.api.RaftdException;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
-import io.raftd.text.ShellWord;
-
+import io.raftd.text.Step;
 import java.time.Duration;
 import java.util.List;
 
@@ -64,8 +63,8 @@ public final class LockCommand extends JobVerb {
                                         : "was not free within "
                                                 + Phrases.duration(wait.toMillis())))
                 .withDetails(List.of(detail))
-                .withNext("use a longer --wait, or see the queue: raftctl locks "
-                        + ShellWord.of(job.name()))
+                .withNext(Step.of("use a longer --wait, or see the queue:")
+                        .command("locks", job.name()))
                 .withExit(CommandExit.LOCK_HELD);
     }
 }

@@ -18,7 +18,7 @@ import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Step;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -218,8 +218,10 @@ final class LockedJob implements AutoCloseable {
                             "the command was stopped, and may have done only part of its work"))
                     .withNext(
                             wasBroken(lock)
-                                    ? "raftctl locks"
-                                    : "raftctl doctor; a longer --ttl outlasts a longer outage")
+                                    ? List.of(Step.run("locks"))
+                                    : List.of(
+                                            Step.run("doctor"),
+                                            Step.note("a longer --ttl outlasts a longer outage")))
                     .withExit(CommandExit.LOCK_LOST);
         }
         // Inside "raftctl shell", a signal must end the whole script. So return the signal's exit

@@ -15,8 +15,7 @@ import io.raftd.client.api.TxnCondition;
 import io.raftd.client.api.TxnOp;
 import io.raftd.client.api.TxnRequest;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.text.ShellWord;
-
+import io.raftd.text.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,7 +119,7 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
                             ErrorCode.COMPARE_FAILED,
                             "that holder has already released '" + name + "'")
                     .unchanged()
-                    .withNext("raftctl locks");
+                    .withNext(Step.run("locks"));
         }
         globals().invocation().changed();
     }
@@ -137,8 +136,8 @@ final class LocksBreakCommand extends Verb implements Callable<Integer> {
                                     + " may still run")
                     .withDetails(
                             List.of("the next command starts when that holder's ttl has passed"))
-                    .withNext("if that process is dead: raftctl locks break --force "
-                            + ShellWord.of(name));
+                    .withNext(Step.note("if that process is dead:")
+                            .command("locks", "break", "--force", name));
         }
     }
 

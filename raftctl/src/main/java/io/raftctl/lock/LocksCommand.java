@@ -13,6 +13,7 @@ import io.raftd.client.api.Keys;
 import io.raftd.client.api.RaftdClient;
 import io.raftd.keys.LockKeys;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -61,7 +62,7 @@ public final class LocksCommand extends VerbGroup implements Callable<Integer> {
 
     static Failure notHeld(String name) {
         return new Failure(ErrorCode.NOT_FOUND, "nobody holds lock '" + name + "'")
-                .withNext("raftctl locks");
+                .withNext(Step.run("locks"));
     }
 
     private void list(List<LockQueue> locks) {

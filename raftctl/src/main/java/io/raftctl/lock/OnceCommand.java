@@ -9,8 +9,7 @@ import io.raftd.client.api.HeldLock;
 import io.raftd.client.api.KeyItem;
 import io.raftd.client.api.RaftdException;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.text.ShellWord;
-
+import io.raftd.text.Step;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -102,8 +101,8 @@ public final class OnceCommand extends JobVerb {
                             "the last success of '" + job.name() + "' is in the future: "
                                     + last.time())
                     .withNext(
-                            "check the clocks of this machine and " + last.host(),
-                            "to forget that run: raftctl kv del " + ShellWord.of(key));
+                            Step.of("check the clocks of this machine and " + last.host()),
+                            Step.note("to forget that run:").command("kv", "del", key));
         }
         globals()
                 .say("Skipped '" + job.name() + "': it was done by " + last.name() + " at "

@@ -8,7 +8,7 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
-
+import io.raftd.text.Step;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,7 +67,8 @@ final class LogCompareCommand extends Verb implements Callable<Integer> {
                                 "the logs have diverged: committed entries differ at index "
                                         + document.found().divergesAt())
                         .withNext(
-                                "stop all writes and keep every data directory", "raftctl doctor");
+                                Step.of("stop all writes and keep every data directory"),
+                                Step.run("doctor"));
             }
             return 0;
         }

@@ -16,6 +16,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.text.InvalidInputException;
+import io.raftd.text.Step;
 import io.raftd.units.Times;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -288,7 +289,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         byte[] records = log.records(from, maxBytes, from < stats.getFirstIndex());
         if (records.length == 0) {
             throw new Failure(ErrorCode.FAILED, log.node() + " no longer has entry " + from)
-                    .withNext("raftctl log stats --node " + log.node());
+                    .withNext(Step.run("log", "stats", "--node", log.node()));
         }
         return records;
     }

@@ -15,6 +15,7 @@ import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.LogVerified;
 import io.raftd.protocol.wire.LogVerify;
 import io.raftd.protocol.wire.Request;
+import io.raftd.text.Step;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.List;
@@ -100,8 +101,8 @@ final class RemoteLog implements Closeable {
                 : client.ask(node, request.build(), timeout);
         if (outcome.code() == ErrorCode.CORRUPT) {
             throw Failure.of(outcome)
-                    .withNext("stop " + node
-                            + ", then on its host: raftctl log rebuild --data-dir DIR");
+                    .withNext(Step.of("stop " + node + ", then on its host:")
+                            .command("log", "rebuild", "--data-dir", "DIR"));
         }
         return Failure.check(outcome);
     }

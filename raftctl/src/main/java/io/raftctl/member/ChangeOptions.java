@@ -2,7 +2,7 @@ package io.raftctl.member;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
-
+import io.raftd.text.Step;
 import org.jspecify.annotations.Nullable;
 
 /** The options shared by all commands that change the cluster's configuration. */
@@ -30,7 +30,8 @@ public final class ChangeOptions {
     Long ifConfig() {
         if (ifConfig != null && ifConfig < 0) {
             throw Failure.usage("--if-config " + ifConfig + " is negative")
-                    .withNext("use the configIndex from: raftctl member list -o json");
+                    .withNext(Step.of("use the configIndex from:")
+                            .command("member", "list", "-o", "json"));
         }
         return ifConfig;
     }

@@ -12,6 +12,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MembersChanged;
+import io.raftd.text.Step;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +49,7 @@ public final class ChangeRequester implements Closeable {
     public static ClusterView requireFormed(ClusterView seen) {
         if (seen.clusterId() == null) {
             throw new Failure(ErrorCode.NO_QUORUM, seen.reasons().get(0).message())
-                    .withNext("raftctl doctor");
+                    .withNext(Step.run("doctor"));
         }
         return seen;
     }
@@ -153,7 +154,7 @@ public final class ChangeRequester implements Closeable {
                             "the id or address conflicts with the current members",
                             e.endpoints())
                     .withDetails(List.of("cannot ask the leader why: " + e.getMessage()))
-                    .withNext("raftctl member list");
+                    .withNext(Step.run("member", "list"));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.raftctl.member;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Interrupts;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
@@ -116,8 +117,8 @@ final class JoinProcedure implements Closeable {
         details.add(0, cause.problem());
         Failure failure = new Failure(ErrorCode.PARTLY_DONE, names + state, cause.endpoints())
                 .withDetails(details);
-        return (cause.code() == ErrorCode.REFUSED ? failure.withNextOf(cause) : failure)
-                .then(Failure.Step.RUN_AGAIN);
+        return (cause.code() == ErrorCode.REFUSED ? failure.withNext(cause.next()) : failure)
+                .then(GeneralSteps.RUN_AGAIN);
     }
 
     @Override

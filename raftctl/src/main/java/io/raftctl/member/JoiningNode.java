@@ -17,6 +17,8 @@ import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
+import io.raftd.text.Deed;
+import io.raftd.text.Step;
 import io.raftd.text.WireText;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +66,10 @@ record JoiningNode(Endpoint address, Status status) {
                         .toList();
                 throw new Failure(outcome.code(), id + " does not answer at " + address)
                         .withDetails(causes.isEmpty() ? List.of(outcome.message()) : causes)
-                        .withNext("start raftd there; if it is still starting, add --timeout 30s");
+                        .withNext(Step.deed(
+                                Deed.START,
+                                "start raftd there; if it is still starting, add --timeout 30s",
+                                id));
             }
             return new JoiningNode(address, outcome.response().getStatus());
         }
@@ -127,13 +132,16 @@ record JoiningNode(Endpoint address, Status status) {
 
     /** Fails if the node belongs to another cluster, was removed, or is forming a new cluster. */
     JoiningNode checkCanJoin(ChangeRequester changes, boolean inPlace) {
-        String advice = "restart " + id() + " " + howToStart(changes.view());
+        Step advice = Step.deed(
+                Deed.START_EMPTY, "restart " + id() + " " + howToStart(changes.view()), id());
         String clusterId = MemberArguments.diskId(status.getCluster());
         if (clusterId != null && !clusterId.equals(String.valueOf(changes.view().clusterId()))) {
             throw new Failure(
                             ErrorCode.MISMATCH,
                             id() + " at " + address + " belongs to another cluster: " + clusterId)
-                    .withNext("check the address; to move the node to this cluster:", advice);
+                    .withNext(
+                            Step.note("check the address; to move the node to this cluster:"),
+                            advice);
         }
         if (MemberState.REMOVED.is(status.getState())) {
             throw new Failure(

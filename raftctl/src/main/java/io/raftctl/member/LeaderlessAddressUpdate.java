@@ -12,7 +12,7 @@ import io.raftd.protocol.wire.MemberMoved;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Step;
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,8 +104,7 @@ final class LeaderlessAddressUpdate implements Closeable {
         for (Place place : places) {
             if (place.isMoved() && !place.member.equals(done)) {
                 globals.say(place.member.name() + " has moved too");
-                String update =
-                        "raftctl member update " + place.member.name() + " " + place.address;
+                Step update = Step.run("member", "update", place.member.name(), place.address);
                 globals.say("  next: " + SuggestedCommands.of(globals).address(update));
             }
         }

@@ -13,6 +13,7 @@ import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.MembersChanged;
+import io.raftd.text.Step;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -124,7 +125,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
         }
         if (!member.isReachable()) {
             globals().say(member.id() + " is a member, but does not answer: " + member.error());
-            globals().say(SuggestedCommands.of(globals()).address("  next: raftctl doctor"));
+            globals().say("  next: " + SuggestedCommands.of(globals()).address(Step.run("doctor")));
         }
         if (member.isVoter() || noWait) {
             return changes.unchanged();

@@ -10,6 +10,7 @@ import io.raftd.protocol.NodeId;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.text.Spelling;
+import io.raftd.text.Step;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,7 @@ public final class MemberArguments {
         }
         if (!NodeId.isValid(text)) {
             throw Failure.usage("'" + text + "' is not a node id or an address")
-                    .withNext("raftctl member list");
+                    .withNext(Step.run("member", "list"));
         }
         if (view.leaderNode() != null
                 && view.removed().stream().noneMatch(r -> r.id().equals(text))) {
@@ -88,7 +89,7 @@ public final class MemberArguments {
                 text, view.members().stream().map(NodeView::name).toList());
         return new Failure(ErrorCode.NOT_FOUND, "no member '" + text + "'")
                 .withDetails(similar == null ? List.of() : List.of("did you mean " + similar + "?"))
-                .withNext("raftctl member list");
+                .withNext(Step.run("member", "list"));
     }
 
     private static Name byId(NodeView node) {

@@ -12,9 +12,10 @@ import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Advice;
+import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 import io.raftd.text.WireText;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -76,7 +77,7 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
                 return new Failure(
                                 ErrorCode.DENIED,
                                 "cannot ask " + member.name() + ": " + denial.problem())
-                        .withNext(denial.steps().toArray(String[]::new));
+                        .withNext(denial.steps());
             }
         }
         if (view.members().stream().anyMatch(member -> member.witness() != null)) {
@@ -94,18 +95,19 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
                 .withNext(advice(view, reasons));
     }
 
-    private static String advice(ClusterView view, List<Reason> reasons) {
+    private static Step advice(ClusterView view, List<Reason> reasons) {
         for (Reason reason : reasons) {
             String id = reason.node();
             if (id != null
                     && reason.code() == Reason.Code.UNREACHABLE
                     && isStoppedVoter(view, id)) {
-                return "start raftd on " + id + ", then: raftctl wait caught-up=" + id;
+                return Step.deed(Deed.START, "start raftd on " + id, id)
+                        .thenRun("wait", "caught-up=" + id);
             }
         }
         return reasons.isEmpty()
-                ? "add a voter first: raftctl member add ID HOST:PORT"
-                : "raftctl doctor";
+                ? Step.of("add a voter first:").command("member", "add", "ID", "HOST:PORT")
+                : Step.run("doctor");
     }
 
     /**

@@ -12,6 +12,8 @@ import io.raftd.protocol.NodeId;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.MembersChanged;
+import io.raftd.text.Deed;
+import io.raftd.text.Step;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -85,9 +87,12 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                                 ErrorCode.REFUSED,
                                 old.name() + " is a learner; only a voter can be replaced")
                         .withNext(
-                                "raftctl member remove " + old.name(),
-                                "raftctl member add " + id + " "
-                                        + (address == null ? "HOST:PORT" : address));
+                                Step.run("member", "remove", old.name()),
+                                Step.run(
+                                        "member",
+                                        "add",
+                                        id,
+                                        address == null ? "HOST:PORT" : address));
             }
             Successor successor = successor(changes, old, id, address);
             if (successor.name().equals(MemberArguments.exactly(old))) {
@@ -155,7 +160,7 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
         boolean sameId = id.equals(old.id());
         if (address == null && !sameId) {
             throw Failure.usage(id + " is not a member yet, so its address is needed")
-                    .withNext("raftctl member replace " + old.name() + " " + id + " HOST:PORT");
+                    .withNext(Step.run("member", "replace", old.name(), id, "HOST:PORT"));
         }
         Endpoint at = address == null ? MemberArguments.address(old.address()) : address;
         JoiningNode joining = connect(changes.view(), id, at).checkId(id);
@@ -173,8 +178,12 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                 throw e;
             }
             throw e.withNext(
-                    "start raftd there " + JoiningNode.howToStart(view),
-                    "if it runs elsewhere: raftctl member replace " + id + " " + id + " HOST:PORT");
+                    Step.deed(
+                            Deed.START_EMPTY,
+                            "start raftd there " + JoiningNode.howToStart(view),
+                            id),
+                    Step.note("if it runs elsewhere:")
+                            .command("member", "replace", id, id, "HOST:PORT"));
         }
     }
 

@@ -8,7 +8,7 @@ import io.raftd.client.view.NodeView;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
-
+import io.raftd.text.Step;
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -108,8 +108,8 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
                             node.name() + " at " + address + " runs on a different disk")
                     .withDetails(
                             List.of("found     " + joining.diskId(), "expected  " + node.diskId()))
-                    .withNext("mount the old disk, or: raftctl member replace " + node.name() + " "
-                            + node.name() + " " + address);
+                    .withNext(Step.of("mount the old disk, or:")
+                            .command("member", "replace", node.name(), node.name(), address));
         }
         return true;
     }

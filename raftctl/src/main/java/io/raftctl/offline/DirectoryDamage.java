@@ -1,7 +1,7 @@
 package io.raftctl.offline;
 
 import io.raftd.storage.file.Defect;
-import io.raftd.text.ShellWord;
+import io.raftd.text.Step;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,13 +22,13 @@ final class DirectoryDamage {
     }
 
     /** Recommends {@code raftctl log rebuild}, unless a defect needs a different remedy. */
-    private static String[] remedy(Path directory, List<Defect> defects) {
+    private static List<Step> remedy(Path directory, List<Defect> defects) {
         for (Defect defect : defects) {
             if (!defect.callsForRebuild()) {
                 return StoppedDirectory.steps(directory, defect.failure().advice());
             }
         }
-        return new String[] {"raftctl log rebuild --data-dir " + ShellWord.of(directory)};
+        return List.of(Step.run("log", "rebuild", "--data-dir", directory));
     }
 
     static List<String> describe(List<Defect> defects) {

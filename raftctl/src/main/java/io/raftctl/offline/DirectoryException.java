@@ -2,7 +2,8 @@ package io.raftctl.offline;
 
 import io.raftctl.cli.CodedException;
 import io.raftd.protocol.ErrorCode;
-
+import io.raftd.text.Step;
+import io.raftd.text.Steps;
 import java.util.List;
 
 /** Reports that a data directory or a snapshot file cannot be used. */
@@ -20,6 +21,11 @@ public final class DirectoryException extends CodedException {
     /** Creates an exception with lines that explain the message. */
     public DirectoryException(
             ErrorCode code, String message, List<String> details, String... next) {
-        super(code, message, details, List.of(next));
+        this(code, message, details, Steps.prose(next));
+    }
+
+    public DirectoryException(
+            ErrorCode code, String message, List<String> details, List<Step> next) {
+        super(code, message, details, next);
     }
 }

@@ -5,8 +5,7 @@ import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.storage.snapshot.DamagedSnapshotException;
 import io.raftd.text.Advice;
-import io.raftd.text.ShellWord;
-
+import io.raftd.text.Step;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -53,7 +52,7 @@ public final class StoppedDirectory {
     }
 
     static DirectoryException unusable(ErrorCode code, Path directory, Advice advice) {
-        return new DirectoryException(code, advice.problem(), steps(directory, advice));
+        return new DirectoryException(code, advice.problem(), List.of(), steps(directory, advice));
     }
 
     static DamageException damaged(Path directory, Advice advice) {
@@ -64,10 +63,8 @@ public final class StoppedDirectory {
     }
 
     /** Returns the steps of the storage layer's advice, with the directory's path filled in. */
-    static String[] steps(Path directory, Advice advice) {
-        return StorageFailure.withPath(advice, ShellWord.of(directory))
-                .steps()
-                .toArray(String[]::new);
+    static List<Step> steps(Path directory, Advice advice) {
+        return StorageFailure.withPath(advice, directory.toString()).steps();
     }
 
     static DirectoryException missing(NoSuchFileException e) {

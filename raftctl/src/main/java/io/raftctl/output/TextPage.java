@@ -1,7 +1,7 @@
 package io.raftctl.output;
 
+import io.raftd.text.Step;
 import io.raftd.text.TerminalText;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +40,10 @@ public final class TextPage {
     public TextPage next(String... steps) {
         advice(List.of(steps)).forEach(this::line);
         return this;
+    }
+
+    public TextPage next(Step step) {
+        return next(step.toString());
     }
 
     /** Returns one indented line per step. The first line starts with {@code next:}. */

@@ -3,7 +3,7 @@ package io.raftctl.playground;
 import io.raftctl.cli.CodedException;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
-
+import io.raftd.text.Steps;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +16,7 @@ public final class PlaygroundException extends CodedException {
     }
 
     PlaygroundException(ErrorCode code, String message, List<String> details, String... next) {
-        super(code, message, details, List.of(next));
+        super(code, message, details, Steps.prose(next));
     }
 
     /** Returns a one-line error that consists of {@code what} and the operating system's reason. */

@@ -94,7 +94,7 @@ final class UpOptions {
     private static boolean isReachedByDefault(Globals globals, Playground playground) {
         try {
             return !globals.connection().hasEndpoints()
-                    && globals.connection().contexts().typed().isEmpty()
+                    && globals.connection().contexts().typedWords().isEmpty()
                     && Endpoint.parseList(playground.endpoints())
                             .containsAll(globals.connection().endpoints());
         } catch (Failure | IllegalArgumentException invalidEndpoints) {

@@ -34,7 +34,7 @@ final class CallerEnvironment {
         ClusterContext context = globals.connection().context();
         if (context != null && context.name() != null) {
             variables.put("RAFTCTL_CONTEXT", context.name());
-        } else if (!globals.connection().contexts().typed().isEmpty()) {
+        } else if (!globals.connection().contexts().typedWords().isEmpty()) {
             variables.put("RAFTCTL_CONTEXT", ContextFile.NONE);
         }
         if (globals.connection().hasEndpoints()

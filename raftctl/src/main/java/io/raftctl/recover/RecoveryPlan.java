@@ -5,7 +5,7 @@ import io.raftctl.recover.Survivor.MemberInfo;
 import io.raftd.node.ClusterIds;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -93,8 +93,18 @@ record RecoveryPlan(
         return new Failure(ErrorCode.REFUSED, "no surveyed node can start a new cluster")
                 .withDetails(ranked.stream().map(RecoveryPlan::condition).toList())
                 .withNext(
-                        "raftctl snapshot restore FILE --data-dir DIR --id ID --listen HOST:PORT",
-                        "FILE is a backup, or an intact file from a node's snapshots directory");
+                        Step.run(
+                                "snapshot",
+                                "restore",
+                                "FILE",
+                                "--data-dir",
+                                "DIR",
+                                "--id",
+                                "ID",
+                                "--listen",
+                                "HOST:PORT"),
+                        Step.note("FILE is a backup,"
+                                + " or an intact file from a node's snapshots directory"));
     }
 
     private static void checkSameCluster(List<Survivor> surveyed) {
@@ -238,7 +248,7 @@ record RecoveryPlan(
         } catch (IllegalArgumentException e) {
             throw Failure.usage("the survey of " + chosen().node() + " has the invalid clusterId '"
                             + parent + "'")
-                    .withNext("raftctl recover survey --help");
+                    .withNext(Step.run("recover", "survey", "--help"));
         }
     }
 }

@@ -7,7 +7,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.NodeId;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.ShellWord;
-
+import io.raftd.text.Step;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -48,7 +48,7 @@ record CommandTemplate(List<String> words) {
         throw new Failure(
                         ErrorCode.REFUSED,
                         "cannot put " + node.name() + " in a command: " + problem)
-                .withNext("raftctl member list");
+                .withNext(Step.run("member", "list"));
     }
 
     /** Returns the words as a line for a shell. */

@@ -16,7 +16,9 @@ import io.raftctl.output.TextPage;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 import io.raftd.text.TypedText;
 import io.raftd.units.Times;
 import java.time.Duration;
@@ -144,12 +146,17 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
                 .unchanged()
                 .withNext(
                         down.isEmpty()
-                                ? new String[] {"raftctl doctor"}
-                                : new String[] {
-                                    "start " + Phrases.and(down) + ", or add --skip "
-                                            + String.join(",", down),
-                                    "to let the command start it: " + continuation(run.nowMs())
-                                });
+                                ? List.of(Step.run("doctor"))
+                                : List.of(
+                                        Step.deed(
+                                                Deed.START,
+                                                "start " + Phrases.and(down) + ", or add --skip "
+                                                        + String.join(",", down),
+                                                down),
+                                        Step.of("to let the command start it:")
+                                                .command(continuation(run.nowMs())
+                                                        .arguments())
+                                                .otherwise()));
     }
 
     private void restart(RollingRestart run, ClusterProbe probe) {
@@ -158,7 +165,7 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
                 RestartLock lock = force ? null : RestartLock.take(globals(), probe.client())) {
             // Plan again, because nodes may have come and gone during the question and the wait.
             RestartPlan plan = new RestartPlan(run.poll(), skip, sinceMs);
-            String continuation = continuation(run.nowMs());
+            Step continuation = continuation(run.nowMs());
             if (!plan.order(run.latest()).isEmpty()) {
                 globals().say("If this run is cut short, continue with: " + continuation);
             }
@@ -175,7 +182,7 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
     }
 
     private Failure stopped(
-            Failure cause, RollingRestart run, RestartPlan plan, String continuation) {
+            Failure cause, RollingRestart run, RestartPlan plan, Step continuation) {
         // Clear the interrupt, so that the cluster can be asked and the lock released.
         boolean interrupted = Thread.interrupted();
         if (cause.code() == ErrorCode.DENIED && !run.hasChanged()) {
@@ -201,9 +208,9 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
     }
 
     /** Returns the typed command, with the start of the first run as {@code --since}. */
-    private String continuation(long nowMs) {
+    private Step continuation(long nowMs) {
         List<String> typed = globals().invocation().arguments();
-        List<String> line = new ArrayList<>(List.of("raftctl"));
+        List<String> line = new ArrayList<>();
         int end = typed.indexOf("--");
         for (int i = 0; i < end; i++) {
             boolean since = typed.get(i).startsWith("--since")
@@ -214,7 +221,7 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
         }
         line.addAll(List.of("--since", Text.time(sinceMs == null ? nowMs : sinceMs), "--"));
         line.addAll(words);
-        return CommandTemplate.line(line);
+        return Step.run(line);
     }
 
     private void report(RestartedNode node, int width) {

@@ -11,6 +11,7 @@ import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.CompareAndSet;
+import io.raftd.text.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -68,7 +69,7 @@ final class RestartLock implements AutoCloseable {
                         json.numberOrNull("startedMs"));
             } catch (IllegalArgumentException e) {
                 throw new Failure(ErrorCode.REFUSED, "the key " + KEY + " holds something else")
-                        .withNext("raftctl kv get " + KEY);
+                        .withNext(Step.run("kv", "get", KEY));
             }
         }
 

@@ -8,6 +8,7 @@ import io.raftd.files.FileProblem;
 import io.raftd.files.TextFile;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.InvalidInputException;
+import io.raftd.text.Step;
 import java.io.ByteArrayInputStream;
 import java.io.IOError;
 import java.io.IOException;
@@ -89,7 +90,7 @@ final class InteractiveShell {
 
     private static Failure terminalFailure(Throwable cause) {
         return new Failure(ErrorCode.FAILED, "cannot use the terminal: " + cause.getMessage())
-                .withNext("run the commands from a file: raftctl shell FILE");
+                .withNext(Step.of("run the commands from a file:").command("shell", "FILE"));
     }
 
     private void loadHistory() {

@@ -7,6 +7,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.text.InvalidInputException;
+import io.raftd.text.Step;
 import io.raftd.units.Times;
 import java.time.Instant;
 import java.util.List;
@@ -38,7 +39,8 @@ final class Moment {
         }
         if (before != null && before < 2) {
             throw Failure.usage("no state comes before entry " + before)
-                    .withNext("find the index with: raftctl log show --since 15m");
+                    .withNext(Step.of("find the index with:")
+                            .command("log", "show", "--since", "15m"));
         }
         if (at != null) {
             try {
@@ -69,7 +71,8 @@ final class Moment {
                             ErrorCode.NOT_FOUND,
                             node + " knows of committed entries only up to index "
                                     + reach.getLastIndex() + ", not " + (before - 1))
-                    .withNext("check the index with: raftctl log show --last 10");
+                    .withNext(Step.of("check the index with:")
+                            .command("log", "show", "--last", "10"));
         }
         return before == null ? reach.getLastIndex() : before - 1;
     }

@@ -12,8 +12,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Page;
 import io.raftd.protocol.wire.Scan;
 import io.raftd.text.Phrases;
-
-import java.util.ArrayList;
+import io.raftd.text.Step;
 import java.util.List;
 import java.util.UUID;
 
@@ -68,7 +67,7 @@ final class OnlineRestore {
         UUID cluster = view.clusterId();
         if (cluster == null) {
             throw new Failure(ErrorCode.NO_QUORUM, view.reasons().get(0).message())
-                    .withNext("raftctl doctor");
+                    .withNext(Step.run("doctor"));
         }
         Scan any = Scan.newBuilder().setLimit(1).build();
         Page now = Failure.check(probe.client().scan(any)).response().getPage();
@@ -83,10 +82,9 @@ final class OnlineRestore {
             if (e.code() != ErrorCode.UNREACHABLE) {
                 throw e;
             }
-            List<String> next = new ArrayList<>(e.next());
-            next.add("if all nodes are lost, create a new cluster from the file:");
-            next.add("add --data-dir DIR --id ID --listen HOST:PORT to this command");
-            throw e.withNext(next.toArray(String[]::new));
+            throw e.then(Step.note("if all nodes are lost, create a new cluster from the file:"))
+                    .then(Step.note(
+                            "add --data-dir DIR --id ID --listen HOST:PORT to this command"));
         }
     }
 

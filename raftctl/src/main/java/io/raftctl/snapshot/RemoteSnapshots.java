@@ -14,7 +14,6 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Phrases;
 import io.raftd.text.WireText;
-
 import java.util.List;
 
 /**
@@ -164,6 +163,6 @@ final class RemoteSnapshots {
                                 .filter(each -> !each.cause().isEmpty())
                                 .toList())
                 .withDetails(failure.details())
-                .withNextOf(failure);
+                .withNext(failure.next());
     }
 }

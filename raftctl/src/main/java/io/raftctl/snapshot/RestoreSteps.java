@@ -2,7 +2,6 @@ package io.raftctl.snapshot;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.RestoreSource;
@@ -13,8 +12,8 @@ import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Restore;
 import io.raftd.protocol.wire.Restoring;
+import io.raftd.text.Step;
 import io.raftd.text.WireText;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,8 +152,8 @@ final class RestoreSteps {
                         "if it happened, every restored key has a CREATED revision above "
                                 + revision))
                 .withNext(
-                        "check with: raftctl kv scan --limit 1 -o wide",
-                        "or run this command again");
+                        Step.of("check with:").command("kv", "scan", "--limit", "1", "-o", "wide"),
+                        Step.note("or run this command again"));
     }
 
     /**
@@ -186,6 +185,6 @@ final class RestoreSteps {
         }
         return new Failure(code, "the restore stopped; no key has changed", failure.endpoints())
                 .withDetails(details)
-                .withNextOf(failure);
+                .withNext(failure.next());
     }
 }

@@ -17,7 +17,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.protocol.wire.SnapshotSend;
 import io.raftd.protocol.wire.SnapshotSent;
-import io.raftd.text.ShellWord;
+import io.raftd.text.Step;
 import java.io.File;
 import java.time.Duration;
 import java.util.Objects;
@@ -67,7 +67,7 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
             }
             if (member == null) {
                 throw new Failure(ErrorCode.NOT_FOUND, "no member '" + name + "'")
-                        .withNext("raftctl member list");
+                        .withNext(Step.run("member", "list"));
             }
             SnapshotSent sent = send(probe, member);
             if (!sent.getUnchanged()) {
@@ -88,7 +88,7 @@ final class SnapshotInstallCommand extends Verb implements Callable<Integer> {
         return new Failure(
                         ErrorCode.NOT_FOUND,
                         "'" + name + "' is a file, but 'snapshot install' takes a member")
-                .withNext("to restore a backup: raftctl snapshot restore " + ShellWord.of(name));
+                .withNext(Step.note("to restore a backup:").command("snapshot", "restore", name));
     }
 
     private static SnapshotSent send(ClusterProbe probe, NodeView member) {

@@ -19,7 +19,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.text.Phrases;
-import io.raftd.text.ShellWord;
+import io.raftd.text.Step;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -128,7 +128,7 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
                             ErrorCode.CORRUPT,
                             from + " has " + Phrases.count(errors.size(), "damaged backup"))
                     .withDetails(errors)
-                    .withNext("for the details: raftctl snapshot verify FILE");
+                    .withNext(Step.of("for the details:").command("snapshot", "verify", "FILE"));
         }
     }
 
@@ -198,7 +198,7 @@ final class SnapshotListCommand extends Verb implements Callable<Integer> {
                             ErrorCode.CORRUPT,
                             from + " has " + Phrases.count(defects.size(), "damaged snapshot"))
                     .withDetails(defects)
-                    .withNext("raftctl log rebuild --data-dir " + ShellWord.of(from));
+                    .withNext(Step.run("log", "rebuild", "--data-dir", from));
         }
     }
 }

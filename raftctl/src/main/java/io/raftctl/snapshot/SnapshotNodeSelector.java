@@ -6,6 +6,7 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Step;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -57,14 +58,14 @@ final class SnapshotNodeSelector {
                         .findFirst()
                         .orElseThrow(
                                 () -> new Failure(ErrorCode.NOT_FOUND, "no node '" + name + "'")
-                                        .withNext("raftctl member list"));
+                                        .withNext(Step.run("member", "list")));
         if (!node.isReachable()) {
             throw new Failure(
                             ErrorCode.UNREACHABLE,
                             node.name() + " is unreachable",
                             List.of(new Failure.Endpoint(
                                     node.address(), String.valueOf(node.error()))))
-                    .withNext("raftctl doctor");
+                    .withNext(Step.run("doctor"));
         }
         return node;
     }

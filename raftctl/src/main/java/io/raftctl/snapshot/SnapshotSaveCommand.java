@@ -22,6 +22,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.BackupMade;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.SnapshotInfo;
+import io.raftd.text.Step;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -147,7 +148,8 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
             applyConfig(config);
         }
         if (destination == null) {
-            throw Failure.usage("FILE is missing").withNext("raftctl snapshot save backup.snap");
+            throw Failure.usage("FILE is missing")
+                    .withNext(Step.run("snapshot", "save", "backup.snap"));
         }
         toDirectory |= !InputFile.isStream(destination) && Files.isDirectory(destination);
         if (keep != null) {
@@ -157,7 +159,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
             }
             if (!toDirectory) {
                 throw Failure.usage("--keep needs a directory, but " + destination + " is not one")
-                        .withNext("raftctl snapshot save backups/ --keep " + keep);
+                        .withNext(Step.run("snapshot", "save", "backups/", "--keep", keep));
             }
         }
         if (toDirectory && (stale || dataDirectory != null || moment.isPast())) {
@@ -180,7 +182,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 : InputFile.isStream(file) ? null : OutputFiles.target(file, overwrite);
         if (target == null && globals().console().isTerminal("STDOUT")) {
             throw Failure.usage("cannot write a snapshot to a terminal")
-                    .withNext("raftctl snapshot save backup.snap");
+                    .withNext(Step.run("snapshot", "save", "backup.snap"));
         }
         PastBackup past = new PastBackup(globals(), moment, file, target);
         if (dataDirectory != null) {
@@ -239,9 +241,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
             if (!noQuorum) {
                 throw e;
             }
-            List<String> next = new ArrayList<>(e.next());
-            next.add("to save what one node has, name a file and add --stale");
-            throw e.withNext(next.toArray(String[]::new));
+            throw e.then(Step.note("to save what one node has, name a file and add --stale"));
         }
     }
 

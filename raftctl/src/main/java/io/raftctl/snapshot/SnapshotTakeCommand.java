@@ -1,6 +1,7 @@
 package io.raftctl.snapshot;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.NodeArgument;
 import io.raftctl.cli.ProgressReporter;
@@ -13,7 +14,7 @@ import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -60,7 +61,7 @@ final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
                     all ? view.members() : List.of(SnapshotNodeSelector.orLeader(view, name));
             if (nodes.isEmpty()) {
                 throw new Failure(ErrorCode.NO_QUORUM, view.reasons().get(0).message())
-                        .withNext("raftctl doctor");
+                        .withNext(Step.run("doctor"));
             }
             if (dryRun) {
                 plan(nodes);
@@ -115,8 +116,8 @@ final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
             throw new Failure(
                             ErrorCode.PARTLY_DONE, "only " + Phrases.and(done) + " took a snapshot")
                     .withDetails(failed)
-                    .withNext("raftctl doctor")
-                    .then(Failure.Step.RUN_AGAIN);
+                    .withNext(Step.run("doctor"))
+                    .then(GeneralSteps.RUN_AGAIN);
         }
     }
 }

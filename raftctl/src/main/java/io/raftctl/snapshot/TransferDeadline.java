@@ -4,7 +4,7 @@ import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Step;
 import java.time.Duration;
 
 /**
@@ -71,6 +71,6 @@ final class TransferDeadline {
     private static Failure expired(Failure last, String problem, Duration limit, String option) {
         return last.withMessage(
                         problem + Phrases.duration(limit.toMillis()) + ": " + last.getMessage())
-                .withNext("raftctl doctor, or try again with a longer " + option);
+                .withNext(Step.run("doctor"), Step.note("or try again with a longer " + option));
     }
 }

@@ -12,6 +12,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.NodeId;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.ShellWord;
+import io.raftd.text.Step;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateAuthority;
 import io.raftd.tls.CertificateAuthority.Validity;
@@ -86,7 +87,8 @@ public record CaDirectory(Path path, int days) {
         if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
             throw new Failure(ErrorCode.REFUSED, path + " exists")
                     .unchanged()
-                    .withNext("name a new directory, or see this one: raftctl tls show " + this);
+                    .withNext(Step.of("name a new directory, or see this one:")
+                            .command("tls", "show", path));
         }
         Files.createDirectories(requireNonNull(path.toAbsolutePath().getParent()));
         Files.createDirectory(path, OWNER_ONLY);

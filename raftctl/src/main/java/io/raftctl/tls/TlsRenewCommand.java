@@ -4,7 +4,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
-
+import io.raftd.text.Step;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -38,8 +38,8 @@ final class TlsRenewCommand extends IssuingVerb {
                         .unchanged()
                         .withNext(
                                 nodes.contains(name)
-                                        ? "raftctl tls node " + ca + " " + name + "=HOST:PORT"
-                                        : "raftctl tls show " + ca);
+                                        ? Step.run("tls", "node", ca.path(), name + "=HOST:PORT")
+                                        : Step.run("tls", "show", ca.path()));
             }
         }
         List<String> renewed =
@@ -48,7 +48,7 @@ final class TlsRenewCommand extends IssuingVerb {
             throw new Failure(
                             ErrorCode.NOT_FOUND,
                             ca.path() + " has no directory of a node or client")
-                    .withNext("raftctl tls node " + ca + " ID=HOST:PORT");
+                    .withNext(Step.run("tls", "node", ca.path(), "ID=HOST:PORT"));
         }
         ca.renew(renewed);
         return IssueReport.ofReplaced(

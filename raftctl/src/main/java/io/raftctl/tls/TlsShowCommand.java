@@ -12,7 +12,6 @@ import io.raftd.tls.CertificateProbe;
 import io.raftd.tls.Pem;
 import io.raftd.tls.TlsException;
 import io.raftd.tls.TlsFiles;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -23,7 +22,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-
 import javax.net.ssl.SSLException;
 
 /**
@@ -53,8 +51,7 @@ final class TlsShowCommand extends Verb implements Callable<Integer> {
             return 0;
         } catch (TlsException e) {
             Advice advice = e.advice();
-            throw new Failure(ErrorCode.DENIED, advice.problem())
-                    .withNext(advice.steps().toArray(String[]::new));
+            throw new Failure(ErrorCode.DENIED, advice.problem()).withNext(advice.steps());
         } catch (IOException e) {
             throw new Failure(
                             ErrorCode.FAILED,

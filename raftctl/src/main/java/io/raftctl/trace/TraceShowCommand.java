@@ -7,6 +7,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Step;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -41,7 +42,7 @@ final class TraceShowCommand extends Verb implements Callable<Integer> {
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             String leader = probe.view(ClusterProbe.MAX_LAG, timeout).leader();
             if (leader == null) {
-                throw new Failure(ErrorCode.NO_LEADER, "no leader").withNext("raftctl doctor");
+                throw new Failure(ErrorCode.NO_LEADER, "no leader").withNext(Step.run("doctor"));
             }
             Outcome outcome =
                     probe.client().ask(leader, TraceCommand.query(index == null ? 0 : index));
@@ -49,7 +50,7 @@ final class TraceShowCommand extends Verb implements Callable<Integer> {
                 throw Failure.of(outcome)
                         .withDetails(
                                 List.of("a leader keeps them for the latest writes of its term"))
-                        .withNext("raftctl trace put KEY VALUE");
+                        .withNext(Step.run("trace", "put", "KEY", "VALUE"));
             }
             globals()
                     .output()

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,14 +51,5 @@ class PastedAdviceTest {
             }
         }
         assertThat(echo(shell, words)).isEqualTo("<" + String.join("><", words) + ">");
-    }
-
-    @Test
-    void connectionOptionsStayOutOfQuotedArguments() {
-        String key = ShellWord.of("it's raftctl status");
-        assertThat(new SuggestedCommands("h:1", "")
-                        .address("raftctl kv get " + key + ", or if n1's down: raftctl doctor"))
-                .isEqualTo("raftctl -e h:1 kv get " + key
-                        + ", or if n1's down: raftctl -e h:1 doctor");
     }
 }

@@ -2,6 +2,8 @@ package io.raftctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.text.WireText;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -9,7 +11,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that suggested commands carry the user's connection options. */
 class SuggestedCommandsTest {
 
-    private final SuggestedCommands commands = new SuggestedCommands("a:1", " --tls 'p$1'");
+    private final SuggestedCommands commands =
+            new SuggestedCommands("a:1", List.of("--tls", "p$1"));
+
+    private String address(String line) {
+        return commands.address(WireText.advice("a; next: " + line).steps().get(0))
+                .toString();
+    }
 
     @ParameterizedTest
     @ValueSource(
@@ -24,20 +32,25 @@ class SuggestedCommandsTest {
                 "run raftctl with --tls off"
             })
     void leavesOfflineCommandsAndProseAlone(String line) {
-        assertThat(commands.address(line)).isEqualTo(line);
+        assertThat(address(line)).isEqualTo(line);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"status", "log tail", "trace put KEY VALUE"})
+    @ValueSource(
+            strings = {
+                "status",
+                "log tail",
+                "kv get -- --help",
+                "kv get 'raftctl status'",
+                "trace put KEY VALUE"
+            })
     void addressesCommandsThatContactTheCluster(String verb) {
-        assertThat(commands.address("raftctl " + verb))
-                .isEqualTo("raftctl -e a:1 --tls 'p$1' " + verb);
+        assertThat(address("raftctl " + verb)).isEqualTo("raftctl -e a:1 --tls 'p$1' " + verb);
     }
 
     @Test
     void commandKeepsItsOwnEndpoints() {
-        assertThat(commands.address("raftctl -e b:2 health; raftctl status"))
-                .isEqualTo("raftctl -e b:2 --tls 'p$1' health; raftctl -e a:1 --tls 'p$1' status");
+        assertThat(address("raftctl -e b:2 health")).isEqualTo("raftctl -e b:2 --tls 'p$1' health");
     }
 
     @Test

@@ -326,7 +326,14 @@ class StatusCommandTest {
         assertThat(json.error().getAsJsonArray("endpoints")).hasSize(3);
         assertThat(json.error().keySet())
                 .containsExactly(
-                        "schema", "error", "message", "details", "next", "exitCode", "endpoints");
+                        "schema",
+                        "error",
+                        "message",
+                        "details",
+                        "next",
+                        "exitCode",
+                        "endpoints",
+                        "steps");
     }
 
     @Test

@@ -13,7 +13,7 @@ class AddressCheckTest {
                 .node("n3", status -> status.setAddress("127.0.0.1:7009"))
                 .finding(FindingCode.MOVED);
         assertThat(finding.nodes()).containsExactly("n3");
-        assertThat(finding.next()).isEqualTo("member update n3 127.0.0.1:7009");
+        assertThat(finding.next()).hasToString("raftctl member update n3 127.0.0.1:7009");
         assertThat(finding.evidence())
                 .containsEntry("address", "127.0.0.1:7009")
                 .containsEntry("configAddress", "127.0.0.1:7003");
@@ -33,8 +33,9 @@ class AddressCheckTest {
                 .silent("n3")
                 .node("n1", status -> reportMovedPeer(status, "n3", "127.0.0.1:7009"));
         String update = "member update n3 127.0.0.1:7009";
-        assertThat(fixture.finding(FindingCode.MOVED).next()).isEqualTo(update);
-        assertThat(fixture.finding(FindingCode.UNREACHABLE).next()).isEqualTo(update);
+        assertThat(fixture.finding(FindingCode.MOVED).next()).hasToString("raftctl " + update);
+        assertThat(fixture.finding(FindingCode.UNREACHABLE).next())
+                .hasToString("raftctl " + update);
     }
 
     @Test
@@ -44,7 +45,7 @@ class AddressCheckTest {
                 .silent("n3")
                 .node("n1", status -> reportMovedPeer(status, "n3", "127.0.0.1:7009"));
         assertThat(fixture.finding(FindingCode.NO_QUORUM).next())
-                .isEqualTo("member update n3 127.0.0.1:7009");
+                .hasToString("raftctl member update n3 127.0.0.1:7009");
     }
 
     @Test
@@ -62,6 +63,6 @@ class AddressCheckTest {
                         .setRole("precandidate")
                         .setAddress(status.getAddress().replace("700", "800")));
         assertThat(fixture.finding(FindingCode.NO_LEADER).next())
-                .isEqualTo("member update n1 127.0.0.1:8001");
+                .hasToString("raftctl member update n1 127.0.0.1:8001");
     }
 }

@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.text.Steps;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -85,7 +86,7 @@ class ConfigurationCheckTest {
                 .node("n3", status -> status.addAlarms("NO_SPACE"))
                 .finding(FindingCode.NO_SPARE);
         assertThat(finding.evidence()).containsEntry("reachable", 3L).containsEntry("canLose", 0L);
-        assertThat(finding.advice())
+        assertThat(Steps.labelled(finding.steps()))
                 .containsExactly("next: do not stop n1 or n2 until n3 works again");
     }
 }

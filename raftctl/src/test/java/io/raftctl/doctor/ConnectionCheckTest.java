@@ -3,6 +3,7 @@ package io.raftctl.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Steps;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,7 @@ class ConnectionCheckTest {
         Finding finding = fixture.finding(FindingCode.NO_CONNECTION);
         assertThat(finding.nodes()).containsExactly("n2", "n3");
         assertThat(finding.message()).isEqualTo("n2 cannot connect to n3: no answer to the call");
-        assertThat(finding.advice()).startsWith("The opposite direction works.");
+        assertThat(Steps.labelled(finding.steps())).startsWith("The opposite direction works.");
         assertThat(finding.evidence())
                 .containsEntry("from", "n2")
                 .containsEntry("to", "n3")
@@ -24,7 +25,7 @@ class ConnectionCheckTest {
         fixture.node("n3", status -> status.addProblems("n2: connection refused"));
         assertThat(fixture.finding(FindingCode.NO_CONNECTION).message())
                 .isEqualTo("n2 cannot connect to n3: no answer to the call");
-        assertThat(fixture.finding(FindingCode.NO_CONNECTION).advice())
+        assertThat(Steps.labelled(fixture.finding(FindingCode.NO_CONNECTION).steps()))
                 .startsWith("The opposite direction fails too.");
         assertThat(fixture.finding(FindingCode.NO_CONNECTION).evidence())
                 .containsEntry("oneWay", false);

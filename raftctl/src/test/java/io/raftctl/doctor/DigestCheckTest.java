@@ -13,7 +13,7 @@ class DigestCheckTest {
                 new FactsFixture().node("n3", status -> status.setStateDigest(0xbad));
         Finding finding = fixture.finding(FindingCode.DIVERGED);
         assertThat(finding.nodes()).containsExactly("n1", "n2", "n3");
-        assertThat(finding.next()).isEqualTo("log compare n1 n2 n3");
+        assertThat(finding.next()).hasToString("raftctl log compare n1 n2 n3");
         assertThat(finding.evidence())
                 .containsEntry("digestIndex", 256L)
                 .containsEntry(

@@ -13,7 +13,7 @@ class DivergenceCheckTest {
         assertThat(fixture.codes()).containsExactly(FindingCode.DIVERGED, FindingCode.NO_SPARE);
         Finding finding = fixture.finding(FindingCode.DIVERGED);
         assertThat(finding.nodes()).containsExactly("n3");
-        assertThat(finding.next()).isEqualTo("member replace n3 n3");
+        assertThat(finding.next()).hasToString("raftctl member replace n3 n3");
         assertThat(fixture.view().isDiverged()).isTrue();
         assertThat(fixture.exit()).isEqualTo(9);
     }

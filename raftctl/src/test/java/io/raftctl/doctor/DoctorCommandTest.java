@@ -100,6 +100,10 @@ class DoctorCommandTest {
         json.remove("time");
         JsonObject finding = json.getAsJsonArray("findings").get(0).getAsJsonObject();
         assertThat(finding.remove("advice").toString()).contains("next: ", "--election-timeout");
+        assertThat(finding.remove("steps").getAsJsonArray().get(1))
+                .hasToString("{\"kind\":\"next\",\"text\":\"reduce other load on that disk,"
+                        + " or use a faster disk\",\"deed\":\"mend_disk\",\"nodes\":[\"n2\"],"
+                        + "\"arguments\":[]}");
         assertThat(json)
                 .hasToString("{\"schema\":1,\"verdict\":\"degraded\",\"health\":\"healthy\","
                         + "\"nodesAsked\":3,"

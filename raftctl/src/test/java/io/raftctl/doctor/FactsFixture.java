@@ -16,6 +16,7 @@ import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Steps;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -244,10 +245,10 @@ final class FactsFixture {
     List<Finding> findings() {
         List<Finding> findings = Diagnosis.of(facts()).findings();
         for (Finding finding : findings) {
-            String command = finding.command(new SuggestedCommands(null, ""));
+            String command = finding.command(new SuggestedCommands(null, List.of()));
             assertThat(command).as(finding.toString()).startsWith("raftctl ");
             CommandSpecs.parse(List.of(command.substring("raftctl ".length()).split(" ", -1)));
-            for (String line : finding.advice()) {
+            for (String line : Steps.labelled(finding.steps())) {
                 String[] parts = line.split("raftctl ", 2);
                 if (parts.length == 2 && !line.endsWith("--help")) {
                     CommandSpecs.parse(List.of(parts[1].split(" ", -1)));

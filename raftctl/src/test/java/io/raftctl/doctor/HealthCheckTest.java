@@ -7,6 +7,7 @@ import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.Reason;
 import io.raftd.client.view.Verdict;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Steps;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,7 +58,7 @@ class HealthCheckTest {
                 .containsEntry("address", "127.0.0.1:7003")
                 .containsEntry("voter", true)
                 .containsEntry("unreachableFrom", List.of("n2"));
-        assertThat(finding.command(new SuggestedCommands(null, "")))
+        assertThat(finding.command(new SuggestedCommands(null, List.of())))
                 .isEqualTo("raftctl wait caught-up=n3 --timeout 10m");
         assertThat(fixture.codes()).containsExactly(FindingCode.UNREACHABLE, FindingCode.NO_SPARE);
     }
@@ -79,7 +80,7 @@ class HealthCheckTest {
                 .peer("n2", peer -> peer.setRecentlyActive(false).setLastContactMs(4000));
         Finding finding = fixture.finding(FindingCode.CUT_OFF);
         assertThat(finding.evidence()).containsEntry("lastContactMs", 4000L);
-        assertThat(finding.command(new SuggestedCommands("x:1", "")))
+        assertThat(finding.command(new SuggestedCommands("x:1", List.of())))
                 .isEqualTo("raftctl -e 127.0.0.1:7002 health --local");
         assertThat(fixture.codes()).containsExactly(FindingCode.CUT_OFF, FindingCode.NO_SPARE);
     }
@@ -128,12 +129,12 @@ class HealthCheckTest {
         Finding finding = fixture.finding(FindingCode.NO_LEADER);
         assertThat(finding.message())
                 .isEqualTo("no leader can be elected: 1 of 3 voters can vote, 2 needed");
-        assertThat(String.join(" ", finding.advice()))
+        assertThat(String.join(" ", Steps.labelled(finding.steps())))
                 .contains(
                         "n2 cannot vote",
                         "start raftd on n3",
                         "'recover survey', 'recover plan' and 'recover apply'");
-        assertThat(finding.next()).isEqualTo("recover survey --help");
+        assertThat(finding.next()).hasToString("raftctl recover survey --help");
     }
 
     @Test
@@ -141,7 +142,7 @@ class HealthCheckTest {
         FactsFixture fixture =
                 new FactsFixture().silent("n3").nonMember("wiped", NonMemberCheckTest.wiped("n3"));
         assertThat(fixture.finding(FindingCode.UNREACHABLE).next())
-                .isEqualTo("member replace n3 n3");
+                .hasToString("raftctl member replace n3 n3");
     }
 
     @Test
@@ -155,7 +156,7 @@ class HealthCheckTest {
                         .setHint("still to be heard: n2"));
         assertThat(fixture.codes()).containsExactly(FindingCode.NOT_FORMED, FindingCode.FORMING);
         assertThat(fixture.verdict()).isEqualTo(Verdict.UNAVAILABLE);
-        assertThat(fixture.finding(FindingCode.FORMING).advice())
+        assertThat(Steps.labelled(fixture.finding(FindingCode.FORMING).steps()))
                 .contains("n1 reports: still to be heard: n2");
     }
 

@@ -34,7 +34,7 @@ class JournalCheckTest {
         FactsFixture fixture = elections(4);
         assertThat(fixture.codes()).containsExactly(FindingCode.UNSTABLE_LEADERSHIP);
         Finding finding = fixture.finding(FindingCode.UNSTABLE_LEADERSHIP);
-        assertThat(finding.next()).isEqualTo("elections history --since 10m");
+        assertThat(finding.next()).hasToString("raftctl elections history --since 10m");
         assertThat(finding.evidence())
                 .containsEntry("changes", 4L)
                 .containsEntry("leaders", List.of("n1", "n2", "n1", "n2"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.PoolUsage;
+import io.raftd.text.Steps;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +36,7 @@ class MachineChecksTest {
         Finding finding = fixture.finding(FindingCode.SLOW_DISK);
         assertThat(finding.nodes()).containsExactly("n3");
         assertThat(finding.message()).contains("152 ms or longer");
-        assertThat(finding.advice().get(0)).contains("longer than a heartbeat");
+        assertThat(Steps.labelled(finding.steps()).get(0)).contains("longer than a heartbeat");
         assertThat(finding.evidence()).containsEntry("forceP99Us", 152_000L);
     }
 
@@ -85,7 +86,7 @@ class MachineChecksTest {
                         .setMaxFeatureLevel(3)
                         .setAutomaticFeatureLevel(2));
         assertThat(fixture.finding(FindingCode.FEATURE_LEVEL).next())
-                .isEqualTo("feature-level raise");
+                .hasToString("raftctl feature-level raise");
         FactsFixture founded = new FactsFixture()
                 .all(status -> status.setFeatureLevel(2)
                         .setMaxFeatureLevel(3)
@@ -108,7 +109,8 @@ class MachineChecksTest {
                 .node("n2", status -> status.addPools(pool.setUsed(80)))
                 .finding(FindingCode.POOL_NEARLY_FULL);
         assertThat(finding.message()).isEqualTo("n2 uses 80 of its 96 connections");
-        assertThat(finding.advice()).contains("The largest part, 60, goes to certificate 'mon'.");
+        assertThat(Steps.labelled(finding.steps()))
+                .contains("The largest part, 60, goes to certificate 'mon'.");
     }
 
     @Test
@@ -131,7 +133,7 @@ class MachineChecksTest {
                 .containsExactly(FindingCode.FAULTS_INJECTED, FindingCode.FAULT_INJECTION);
         Finding finding = fixture.finding(FindingCode.FAULTS_INJECTED);
         assertThat(finding.nodes()).containsExactly("n2");
-        assertThat(finding.next()).isEqualTo("playground heal");
+        assertThat(finding.next()).hasToString("raftctl playground heal");
         assertThat(finding.evidence())
                 .containsEntry("forceDelayMs", 50L)
                 .containsEntry("nothingSentTo", List.of("n1"))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Steps;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,7 @@ class NonMemberCheckTest {
         FactsFixture fixture = new FactsFixture().silent("n3").nonMember("wiped", wiped("n3"));
         Finding finding = fixture.finding(FindingCode.LOST_DISK);
         assertThat(finding.nodes()).containsExactly("n3");
-        assertThat(finding.next()).isEqualTo("member replace n3 n3");
+        assertThat(finding.next()).hasToString("raftctl member replace n3 n3");
         assertThat(finding.evidence())
                 .containsEntry("memberDiskId", new UUID(1, "n3".hashCode()).toString())
                 .containsEntry("diskId", new UUID(2, "n3".hashCode()).toString());
@@ -49,8 +50,8 @@ class NonMemberCheckTest {
                         nonMember("n4", 1, "waiting").setHint("to be admitted").build());
         Finding finding = fixture.finding(FindingCode.WAITING);
         assertThat(finding.message()).isEqualTo("n4 is not a member yet");
-        assertThat(finding.advice()).startsWith("n4 reports: to be admitted");
-        assertThat(finding.next()).isEqualTo("member add n4 127.0.0.1:7004");
+        assertThat(Steps.labelled(finding.steps())).startsWith("n4 reports: to be admitted");
+        assertThat(finding.next()).hasToString("raftctl member add n4 127.0.0.1:7004");
         assertThat(fixture.exit()).isZero();
     }
 

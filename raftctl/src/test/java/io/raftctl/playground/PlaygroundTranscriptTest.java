@@ -6,6 +6,7 @@ import io.raftctl.cli.Cli;
 import io.raftctl.cli.GoldenTranscript;
 import io.raftctl.output.TextPage;
 import io.raftctl.output.TextStyle;
+import io.raftd.text.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,10 +69,14 @@ class PlaygroundTranscriptTest {
         PlaygroundException nodes =
                 new RequestedLayout(5, null).mismatch(Path.of("DIR"), PORTS, "");
         assertThat(nodes).hasMessage("DIR has 3 nodes, not 5");
-        assertThat(nodes.next()).containsExactly("omit --nodes, or change --dir");
+        assertThat(nodes.next())
+                .map(Step::toString)
+                .containsExactly("omit --nodes, or change --dir");
         PlaygroundException port = new RequestedLayout(3, 8001).mismatch(Path.of("DIR"), PORTS, "");
         assertThat(port).hasMessage("DIR starts at port 7001, not 8001");
-        assertThat(port.next()).containsExactly("omit --base-port, or change --dir");
+        assertThat(port.next())
+                .map(Step::toString)
+                .containsExactly("omit --base-port, or change --dir");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.raftctl.recover.Survivor.Position;
 import io.raftctl.recover.Survivor.Replica;
 import io.raftctl.recover.Survivor.Vote;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -290,7 +291,7 @@ class RecoveryPlanTest {
     /** Returns the message, the details and the advice in one line. */
     private static String text(Failure failure) {
         List<String> parts = new ArrayList<>(failure.details());
-        parts.addAll(failure.next());
+        parts.addAll(Steps.lines(failure.next()));
         return failure.getMessage() + "; " + String.join("; ", parts);
     }
 }

@@ -15,6 +15,7 @@ import io.raftd.storage.log.LogRecovery;
 import io.raftd.storage.snapshot.SnapshotScan;
 import io.raftd.storage.snapshot.StoredSnapshot;
 import io.raftd.text.Advice;
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -26,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogReplacement {
     /** The advice given when no other node can supply the lost data. */
-    private static final List<String> RECOVER = List.of(
-            "raftctl recover survey " + StorageFailure.DATA_DIR,
-            "or, from a backup: raftctl snapshot restore FILE");
+    private static final List<Step> RECOVER = List.of(
+            Step.run("recover", "survey", StorageFailure.DATA_DIR),
+            Step.note("or, from a backup:").command("snapshot", "restore", "FILE"));
 
     private LogReplacement() {}
 

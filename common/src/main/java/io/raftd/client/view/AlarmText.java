@@ -2,10 +2,11 @@ package io.raftd.client.view;
 
 import io.raftd.names.AlarmCode;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
-import io.raftd.text.Remedy;
+import io.raftd.text.Step;
+import io.raftd.text.Steps;
 import io.raftd.text.WireText;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -46,41 +47,67 @@ public record AlarmText(String state, boolean critical, String message, List<Str
             case UNKNOWN -> id + " reports the alarm " + code;
         };
         return new AlarmText(
-                alarm.state, alarm.isCritical(), message, remedy(code, node).lines());
+                alarm.state, alarm.isCritical(), message, Steps.labelled(steps(code, node)));
+    }
+
+    /**
+     * Returns the {@link #steps} as text.
+     *
+     * @deprecated use {@link #steps}
+     */
+    @Deprecated
+    public static io.raftd.text.Remedy remedy(String code, Status node) {
+        List<Step> steps = steps(code, node);
+        List<String> command = Steps.firstCommand(steps);
+        return new io.raftd.text.Remedy(
+                Steps.labelled(steps),
+                Steps.firstLine(steps),
+                command.isEmpty() ? null : String.join(" ", command),
+                command.indexOf("wait") == 0);
     }
 
     /** Returns what to do about one alarm of the node. */
-    public static Remedy remedy(String code, Status node) {
+    public static List<Step> steps(String code, Status node) {
         String id = node.getNode();
         String noRestart = "do not restart " + id + " before that: it would not start";
-        Remedy remedy = new Remedy();
+
         return switch (AlarmCode.of(code)) {
-            case NO_SPACE -> remedy.thenWait("free space on that disk", "caught-up=" + id);
+            case NO_SPACE ->
+                List.of(Step.deed(Deed.FREE_DISK, "free space on that disk", id)
+                        .thenRun("wait", "caught-up=" + id));
             case DIVERGED ->
-                remedy.line("A data directory was probably restored from an old copy.")
-                        .run("log compare")
-                        .line("if the log of " + id + " is wrong: restart it on an empty directory")
-                        .line("then:", "member replace " + id + " " + id);
+                List.of(
+                        Step.note("A data directory was probably restored from an old copy."),
+                        Step.run("log", "compare"),
+                        Step.note("if the log of " + id
+                                + " is wrong: restart it on an empty directory"),
+                        Step.note("then:").command("member", "replace", id, id));
             case CERTIFICATE_EXPIRES ->
                 node.getTls().getSigner().startsWith("raftd CA ")
-                        ? remedy.run("tls renew DIR " + id)
-                        : remedy.next("have your CA renew it, and replace the files on " + id);
+                        ? List.of(Step.run("tls", "renew", "DIR", id))
+                        : List.of(Step.of("have your CA renew it, and replace the files on " + id));
             case CERTIFICATE_UNUSABLE ->
-                remedy.next("copy all three files to " + id + " again, then:", "health")
-                        .line(noRestart);
+                List.of(
+                        Step.of("copy all three files to " + id + " again, then:")
+                                .command("health"),
+                        Step.note(noRestart));
             case ACCEPTS_PLAIN ->
-                remedy.next("once all nodes and clients use TLS, restart " + id
-                        + " without --accept-plain");
+                List.of(Step.of("once all nodes and clients use TLS, restart " + id
+                        + " without --accept-plain"));
             case CERTIFICATE_CONSTRAINT ->
-                remedy.next("replace that certificate, then restart each node with"
-                        + " --enforce-ca-constraints");
+                List.of(Step.of("replace that certificate, then restart each node with"
+                        + " --enforce-ca-constraints"));
             case RELOAD_FAILED ->
-                remedy.next("correct the file (raftd check tests it), then send " + id + " SIGHUP")
-                        .line(noRestart);
+                List.of(
+                        Step.of("correct the file (raftd check tests it), then send " + id
+                                + " SIGHUP"),
+                        Step.note(noRestart));
             case RULE_MATCHES_NOTHING ->
-                remedy.next("copy a name or a subject from:", "tls show FILE -o wide")
-                        .line("then: send " + id + " SIGHUP");
-            case UNKNOWN -> remedy.run("events --since 1h");
+                List.of(
+                        Step.of("copy a name or a subject from:")
+                                .command("tls", "show", "FILE", "-o", "wide"),
+                        Step.of("send " + id + " SIGHUP"));
+            case UNKNOWN -> List.of(Step.run("events", "--since", "1h"));
         };
     }
 

@@ -2,12 +2,14 @@ package io.raftd.client.view;
 
 import io.raftd.names.AlarmCode;
 import io.raftd.protocol.wire.Status;
-import io.raftd.text.Remedy;
+import io.raftd.text.Step;
+import io.raftd.text.Steps;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link Reason} that a node reports about itself, with its severity and what to do about it. */
-public record NodeAlarm(Reason reason, boolean critical, Remedy remedy) {
+public record NodeAlarm(Reason reason, boolean critical, List<Step> steps) {
     /**
      * Returns the alarm from which a reason of the view comes, or null if it has another source.
      */
@@ -30,7 +32,7 @@ public record NodeAlarm(Reason reason, boolean critical, Remedy remedy) {
             return new NodeAlarm(
                     new Reason(code, node.getNode(), text.message()),
                     text.critical(),
-                    AlarmText.remedy(alarm, node));
+                    AlarmText.steps(alarm, node));
         });
     }
 
@@ -39,6 +41,6 @@ public record NodeAlarm(Reason reason, boolean critical, Remedy remedy) {
                 .map(warning -> new NodeAlarm(
                         new Reason(Reason.Code.STATE_SIZE, node.getNode(), warning.getProblem()),
                         false,
-                        new Remedy().next(warning.getNext())));
+                        Steps.prose(warning.getNext())));
     }
 }

@@ -10,6 +10,7 @@ import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
+import io.raftd.text.Steps;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -30,7 +31,7 @@ final class ProblemList {
         problems = mayChange
                 ? ClusterProblems.forDashboard(view, this::silentMs)
                 : ClusterProblems.of(view, this::silentMs);
-        notes = ClusterProblems.notes(view);
+        notes = Steps.lines(ClusterProblems.notes(view));
     }
 
     private @Nullable Long silentMs(NodeView view) {
@@ -84,7 +85,7 @@ final class ProblemList {
                 state.isSilent() ? Glyph.UNKNOWN : problem.critical() ? Glyph.DOWN : Glyph.WARNING;
         String prefix = canvas.glyph(glyph) + " ";
         CellStyle style = problem.critical() ? CellStyle.BAD : CellStyle.WARNING;
-        List<String> next = Stream.ofNullable(problem.remedy().firstStep()).toList();
+        List<String> next = Stream.ofNullable(Steps.firstLine(problem.steps())).toList();
         int start = block.rows();
         for (boolean full : List.of(true, false)) {
             block.wrap(canvas, prefix, full ? problem.message() : problem.brief(), style);

@@ -1,7 +1,11 @@
 package io.raftd.node.port;
 
 import io.raftd.text.Advice;
+import io.raftd.text.Step;
 import java.io.Serial;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +31,7 @@ public final class StorageFailure extends RuntimeException {
     }
 
     /** The option as a step writes it. The storage layer does not know the directory's path. */
-    public static final String DATA_DIR = "--data-dir DIR";
+    public static final List<String> DATA_DIR = List.of("--data-dir", "DIR");
 
     private final Kind kind;
     private final Advice advice;
@@ -46,9 +50,16 @@ public final class StorageFailure extends RuntimeException {
     public static Advice withPath(Advice advice, String path) {
         return new Advice(
                 advice.problem(),
-                advice.steps().stream()
-                        .map(step -> step.replace(DATA_DIR, "--data-dir " + path))
-                        .toList());
+                advice.steps().stream().map(step -> withPath(step, path)).toList());
+    }
+
+    private static Step withPath(Step step, String path) {
+        List<String> words = new ArrayList<>(step.arguments());
+        int at = Collections.indexOfSubList(words, DATA_DIR);
+        if (at >= 0) {
+            words.set(at + 1, path);
+        }
+        return step.command(words);
     }
 
     public Advice advice() {

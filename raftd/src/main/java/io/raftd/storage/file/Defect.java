@@ -2,6 +2,8 @@ package io.raftd.storage.file;
 
 import io.raftd.node.port.StorageFailure;
 import io.raftd.text.Advice;
+import io.raftd.text.Step;
+import io.raftd.text.Steps;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,27 +26,28 @@ public record Defect(
         boolean sealed,
         @Nullable InRecord inRecord) {
     /** The advice for a node whose data cannot be fetched from the other nodes. */
-    public static final String WITHOUT_QUORUM =
-            "if the other voters have no quorum, keep this data and run:"
-                    + " raftctl recover survey " + StorageFailure.DATA_DIR;
+    public static final Step WITHOUT_QUORUM = Step.note(
+                    "if the other voters have no quorum, keep this data and run:")
+            .command("recover", "survey", StorageFailure.DATA_DIR);
 
     /** The advice for a node that the cluster has removed. */
-    public static final List<String> REJOIN = List.of(
-            "to add it again, empty the data directory and start it with --join",
-            "raftctl member add ID HOST:PORT");
+    public static final List<Step> REJOIN = List.of(
+            Step.of("to add it again, empty the data directory and start it with --join"),
+            Step.run("member", "add", "ID", "HOST:PORT"));
 
-    private static final String GOOD_COPY = "or restore the file from a good copy";
-    private static final String NO_COPY =
-            "never restore an older copy: it lacks acknowledged writes";
+    private static final Step GOOD_COPY = Step.note("or restore the file from a good copy");
+    private static final Step NO_COPY =
+            Step.note("never restore an older copy: it lacks acknowledged writes");
 
     /**
      * The advice for a node that must be replaced. The operator should move the directory rather
      * than delete it, because the directory may hold the last copy of the data.
      */
-    public static final String REPLACE =
-            "move the data directory away, start the node," + " then: raftctl member replace ID ID";
+    public static final Step REPLACE = Step.of(
+                    "move the data directory away, start the node, then:")
+            .command("member", "replace", "ID", "ID");
 
-    private static final String REBUILD = "raftctl log rebuild " + StorageFailure.DATA_DIR;
+    private static final Step REBUILD = Step.run("log", "rebuild", StorageFailure.DATA_DIR);
 
     /** The kind of problem, which decides whether the node can start. */
     public enum Kind {
@@ -99,15 +102,15 @@ public record Defect(
         return kind != Kind.FOREIGN && !isArchived() && !isMisnamed() && canBeRebuilt();
     }
 
-    private List<String> steps() {
+    private List<Step> steps() {
         if (kind == Kind.FOREIGN) {
-            return List.of("start the node on its own data directory, or on an empty one");
+            return Steps.prose("start the node on its own data directory, or on an empty one");
         }
         if (isArchived()) {
-            return List.of("use another node", "this one does not need the file");
+            return Steps.prose("use another node", "this one does not need the file");
         }
         if (isMisnamed()) {
-            return List.of(
+            return Steps.prose(
                     "move the file out of the data directory",
                     "if it is a renamed log segment, restore its name instead");
         }

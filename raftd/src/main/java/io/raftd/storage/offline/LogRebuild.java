@@ -15,6 +15,7 @@ import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.log.LogDiagnosis;
 import io.raftd.storage.snapshot.StoredSnapshot;
 import io.raftd.text.Advice;
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,7 @@ public record LogRebuild(
         List<Defect> damage,
         List<String> dropped,
         @Nullable Snapshot basis) {
-    private static final List<String> REPLACE = List.of(Defect.REPLACE, Defect.WITHOUT_QUORUM);
+    private static final List<Step> REPLACE = List.of(Defect.REPLACE, Defect.WITHOUT_QUORUM);
 
     /** Says whether the rebuild may run. */
     public enum Verdict {
