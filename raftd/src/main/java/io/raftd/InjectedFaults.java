@@ -38,7 +38,11 @@ record InjectedFaults(LinkFaults links, AtomicLong fsyncDelayMs) implements Faul
         links.put(faults.links().entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, e -> fault(e.getValue()))));
         fsyncDelayMs.set(faults.fsyncDelayMs());
-        log.warn("fault_injected: {}", faults);
+        if (faults.links().isEmpty() && faults.fsyncDelayMs() == 0) {
+            log.info("all injected faults are removed");
+        } else {
+            log.warn("fault_injected: {}", faults);
+        }
     }
 
     private static LinkFaults.Fault fault(Link link) {

@@ -51,7 +51,7 @@ final class Election {
             return;
         }
         Tally tally = new Tally(raft.now(), deadline, raft.recorder().hearing(), false);
-        raft.become(new PreCandidate(tally), "no leader was heard for an election timeout");
+        raft.become(new PreCandidate(tally), motive(tally.hearing));
         tally.granted.add(raft.self());
         RaftLog log = raft.log();
         forEachOtherVoter(peer -> raft.outbox()
@@ -72,6 +72,12 @@ final class Election {
     void leaderGone(ReplicaId leader) {
         raft.recorder().gone();
         raft.become(new Follower(null, soon()), leader + " is gone");
+    }
+
+    private static String motive(LeaderContact hearing) {
+        return hearing.gone()
+                ? "the leader is gone"
+                : "no leader was heard for an election timeout";
     }
 
     /** Returns a randomized deadline for an election timer that starts now, in ns (3.4). */

@@ -113,4 +113,18 @@ class LeaderGoneTest {
         assertThat(cluster.leader()).isEqualTo("n1");
         assertThat(cluster.raft("n2").term()).isEqualTo(1);
     }
+
+    @Test
+    void earlyCampaignDoesNotClaimATimeout() {
+        List<String> reasons = new ArrayList<>();
+        cluster.crash("n1");
+        gone("n2", N1);
+        cluster.onTurn = (replica, ready) -> ready.events().forEach(e -> {
+            if (e instanceof Event.RoleChanged changed) {
+                reasons.add(changed.reason());
+            }
+        });
+        cluster.elapse(SOON);
+        assertThat(reasons).containsExactly("the leader is gone");
+    }
 }

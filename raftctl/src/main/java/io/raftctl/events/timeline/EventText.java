@@ -52,7 +52,8 @@ public final class EventText {
                     case REMOVED -> "no longer a member";
                     case ACCESS -> access(e);
                     case SLOW_WRITE -> SlowWriteText.of(e);
-                    case FAULT_INJECTED -> field(e, "faults");
+                    case FAULT_INJECTED ->
+                        e.says("faults", "none") ? "all faults removed" : field(e, "faults");
                     default -> storage(e);
                 }
                 + times(e);
@@ -122,6 +123,7 @@ public final class EventText {
             case STORAGE_FAULT -> "reported a disk problem: " + of(e);
             case STORAGE_RECOVERED -> "has disk space again";
             case RESTORED -> "restored " + of(e);
+            case FAULT_INJECTED -> e.says("faults", "none") ? of(e) : "fault injected: " + of(e);
             default -> e.type().replace('_', ' ') + (of(e).isEmpty() ? "" : ": " + of(e));
         };
     }
