@@ -1,11 +1,11 @@
 package io.raftd.client;
 
 import io.raftd.protocol.Endpoint;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Selector;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A non-blocking stream of bytes between the client and one node. The client does all its I/O
@@ -24,6 +24,14 @@ interface ByteStream extends Closeable {
 
     /** Starts or continues connecting. Returns true once the stream can be read and written. */
     boolean connect() throws IOException;
+
+    /**
+     * Gives up an IP address of the host that this stream has not tried, so that another stream can
+     * try it. Returns null if there is none.
+     */
+    default @Nullable Endpoint takeUntriedAddress() {
+        return null;
+    }
 
     /**
      * Reads available bytes into the buffer. Returns the byte count, or -1 at the end of the

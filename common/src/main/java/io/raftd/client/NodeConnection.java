@@ -26,8 +26,7 @@ import org.jspecify.annotations.Nullable;
  * its {@link RequestPipeline}. Times are System.nanoTime values.
  */
 final class NodeConnection {
-    private static final FrameLimits HANDSHAKE = new FrameLimits(64 << 10, 0);
-    private static final int BUFFER = 16 << 10;
+    static final int BUFFER = 16 << 10;
 
     /** No node accepts a request with more bytes than this. */
     private static final int LARGEST_REQUEST = 16 << 20;
@@ -35,14 +34,17 @@ final class NodeConnection {
     final Endpoint endpoint;
 
     private final RequestPipeline pipeline;
-    private final RoutedStream route;
-    private final ByteStream stream;
+    private final ClientEngine engine;
+    private final AddressRace race;
     private final long dialTimeout;
     private final long createdAt;
-    private boolean connected;
+
+    /** Null until a node has answered the HELLO. */
+    private @Nullable ByteStream stream;
+
     private boolean closed;
     private @Nullable Welcome welcome;
-    private ByteBuffer in = ByteBuffer.allocate(BUFFER);
+    private ByteBuffer in = ByteBuffer.allocate(0);
     private ByteBuffer out = ByteBuffer.allocate(BUFFER);
     private long written;
     private long lastAnswerAt = Long.MIN_VALUE;
@@ -53,9 +55,8 @@ final class NodeConnection {
         this.pipeline = pipeline;
         dialTimeout = engine.dialTimeout;
         createdAt = engine.nanoTime();
-        route = new RoutedStream(engine, engine.routes().peer(endpoint), this);
-        stream = engine.secure(route, endpoint);
-        send(FrameKind.HELLO, 0, engine.hello, Frame.EMPTY);
+        this.engine = engine;
+        race = new AddressRace(engine, engine.routes().peer(endpoint), this);
     }
 
     /** Returns the node's first WELCOME, or null if it has not arrived yet. */
@@ -99,11 +100,12 @@ final class NodeConnection {
     /** Continues connecting if necessary, and writes as many queued bytes as the stream accepts. */
     void flush() {
         try {
-            connected = connected || stream.connect();
-            if (connected && out.position() > 0) {
+            if (stream == null) {
+                greet();
+            } else if (out.position() > 0) {
                 written += stream.write(out.flip());
                 out.compact();
-            } else if (connected) {
+            } else {
                 stream.flush();
             }
         } catch (IOException e) {
@@ -111,10 +113,23 @@ final class NodeConnection {
         }
     }
 
+    private void greet() throws IOException {
+        Greeting answered = closed ? null : race.advance();
+        if (answered != null) {
+            in = answered.received();
+            stream = answered.stream;
+            decode(engine.nanoTime());
+        }
+    }
+
     /** Reads the available bytes and handles each complete frame. */
     void read(long now) {
         try {
-            boolean more = connected;
+            if (stream == null) {
+                greet();
+                return;
+            }
+            boolean more = true;
             while (more && !closed) {
                 if (stream.read(in) < 0) {
                     throw new EOFException("connection closed by the node");
@@ -130,7 +145,7 @@ final class NodeConnection {
     private void decode(long now) throws IOException {
         in.flip();
         while (!closed) {
-            Frame frame = Frame.decode(in, welcome == null ? HANDSHAKE : FrameLimits.ANSWER);
+            Frame frame = Frame.decode(in, welcome == null ? Greeting.LIMITS : FrameLimits.ANSWER);
             if (frame == null) {
                 break;
             }
@@ -176,7 +191,7 @@ final class NodeConnection {
 
     /** Returns the time of the handshake's next timer, or Long.MAX_VALUE if it is complete. */
     long wakeAt() {
-        return welcome == null ? Math.min(createdAt + dialTimeout, route.wakeAt()) : Long.MAX_VALUE;
+        return welcome == null ? Math.min(createdAt + dialTimeout, race.wakeAt()) : Long.MAX_VALUE;
     }
 
     /** Fails the connection if the WELCOME is overdue. */
@@ -184,7 +199,7 @@ final class NodeConnection {
         if (welcome != null || now < createdAt + dialTimeout) {
             return;
         }
-        IOException known = route.failure();
+        IOException known = race.failure();
         if (known != null) {
             fail(known);
         } else {
@@ -242,7 +257,7 @@ final class NodeConnection {
         closed = true;
         pipeline.remove(this);
         try {
-            stream.close();
+            race.close();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -131,6 +131,8 @@ final class RequestPipeline {
             } else if (step instanceof RequestStep.Dial dial) {
                 routes.dialing(dial.to(), now);
                 dial(dial.to());
+            } else if (step instanceof RequestStep.Redial redial) {
+                redial(connectionTo(redial.to()), now);
             } else if (step instanceof RequestStep.Renew) {
                 // Another write may have replaced the expired session already.
                 session = session == call.session ? null : session;
@@ -238,6 +240,17 @@ final class RequestPipeline {
         NodeConnection connection = new NodeConnection(endpoint, this, engine);
         connections.add(connection);
         return connection;
+    }
+
+    private void redial(NodeConnection connection, long now) {
+        for (PendingCall call : calls.values()) {
+            if (call.attemptOn(connection) >= 0) {
+                return;
+            }
+        }
+        connection.close();
+        routes.dialing(connection.endpoint, now);
+        dial(connection.endpoint);
     }
 
     private NodeConnection connectionTo(Endpoint endpoint) {

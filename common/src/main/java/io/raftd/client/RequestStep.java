@@ -7,6 +7,9 @@ sealed interface RequestStep {
     /** Open a connection. The result is recorded in the routing table. */
     record Dial(Endpoint to) implements RequestStep {}
 
+    /** Replace the open connection with a new one, unless other requests are using it. */
+    record Redial(Endpoint to) implements RequestStep {}
+
     /** Send the request over the open connection. */
     record Send(Endpoint to) implements RequestStep {}
 

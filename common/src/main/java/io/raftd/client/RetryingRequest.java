@@ -43,6 +43,9 @@ final class RetryingRequest implements RequestDriver {
      */
     static final long RETRY_MARGIN = TimeUnit.MILLISECONDS.toNanos(250);
 
+    /** See {@link #isDeadEnd}. */
+    private static final int REFUSALS_PER_CONNECTION = 3;
+
     private static final long MILLISECOND = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final RoutingTable routes;
@@ -66,6 +69,7 @@ final class RetryingRequest implements RequestDriver {
     private static final class PeerState {
         boolean waiting;
         int refusals;
+        int refusalsAtRedial;
         /** The earliest time for a retry at this peer. */
         long retryAt = Long.MIN_VALUE;
 
@@ -106,12 +110,16 @@ final class RetryingRequest implements RequestDriver {
             return new RequestStep.Renew();
         }
         Peer to = choose(now);
+        if (to != null && isDeadEnd(to)) {
+            at(to).refusalsAtRedial = at(to).refusals;
+            return new RequestStep.Redial(to.endpoint);
+        }
         if (to != null) {
             return new RequestStep.Send(to.endpoint);
         }
         if (!hasEnoughConnections(now)) {
             for (Peer peer : routes.peers()) {
-                if (peer.mayDial(now) && !isBarred(peer)) {
+                if (peer.mayDial(now) && !isBarred(peer) && !wouldWasteRelay(peer, now)) {
                     return new RequestStep.Dial(peer.endpoint);
                 }
             }
@@ -233,6 +241,17 @@ final class RetryingRequest implements RequestDriver {
                 : Long.MIN_VALUE;
     }
 
+    /**
+     * Returns whether a node without a cluster keeps refusing, and no member is known. Behind a
+     * load balancer or a shared name, a new connection may lead to a member.
+     */
+    private boolean isDeadEnd(Peer peer) {
+        return target == null
+                && peer.cluster.isEmpty()
+                && routes.members().isEmpty()
+                && at(peer).refusals - at(peer).refusalsAtRedial >= REFUSALS_PER_CONNECTION;
+    }
+
     private boolean isTooLateToRetry(long now) {
         return policy != RetryPolicy.READ
                 && result.isRefused()
@@ -306,13 +325,34 @@ final class RetryingRequest implements RequestDriver {
                 && now - lastSent < hedgeDelay;
     }
 
+    /**
+     * Returns whether the request does not need this peer yet, and a connection to it might take up
+     * one of a relay's few slots.
+     */
+    private boolean wouldWasteRelay(Peer peer, long now) {
+        Peer needed = target == null ? routes.leader() : routes.find(target);
+        return peer != needed
+                && !peer.wasDirect
+                && now < impatientAt()
+                && routes.relayFor(peer) != null
+                && (needed != null && needed.failures == 0 || routes.usesRelay());
+    }
+
+    /** Returns the time from which the request connects to every node, whatever that costs. */
+    private long impatientAt() {
+        return start + Math.min(HEDGE_DELAY, (deadline - start) / 4);
+    }
+
     /** Returns the time at which the next timer of this request expires. */
     private long nextChange(long now) {
         long open = clusterUndecidedUntil();
         long next = open > now ? Math.min(deadline, open) : deadline;
         for (Peer peer : routes.peers()) {
             long change = switch (peer.state) {
-                case CLOSED -> isBarred(peer) ? deadline : peer.redialAt;
+                case CLOSED ->
+                    isBarred(peer)
+                            ? deadline
+                            : wouldWasteRelay(peer, now) ? impatientAt() : peer.redialAt;
                 case DIALING -> peer.since + LEADER_WAIT;
                 case OPEN -> at(peer).waiting ? lastSent + hedgeDelay : at(peer).retryAt;
             };
@@ -476,7 +516,8 @@ final class RetryingRequest implements RequestDriver {
     }
 
     private String cause(Peer peer) {
-        if (peer.state != LinkState.OPEN) {
+        boolean redialling = at(peer).refusalsAtRedial > 0 && peer.failures == 0;
+        if (peer.state != LinkState.OPEN && !redialling) {
             return peer.cause();
         }
         if (isForeign(peer)) {

@@ -3,6 +3,7 @@ package io.raftd.client;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.client.RoutingTable.Peer;
+import io.raftd.protocol.Endpoint;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.ByteBuffer;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * packets without an error. The stream records in the {@link Peer} which way it took.
  */
 final class RoutedStream implements ByteStream {
-    private static final long HEAD_START = TimeUnit.MILLISECONDS.toNanos(250);
+    static final long HEAD_START = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final ClientEngine engine;
     private final Peer peer;
@@ -73,6 +74,11 @@ final class RoutedStream implements ByteStream {
         return false;
     }
 
+    @Override
+    public @Nullable Endpoint takeUntriedAddress() {
+        return direct.takeUntriedAddress();
+    }
+
     private boolean connectDirect() {
         try {
             return directFailure == null && direct.connect();
@@ -91,7 +97,7 @@ final class RoutedStream implements ByteStream {
             relay = engine.routes().relayFor(peer);
             if (relay != null) {
                 ByteStream carrier =
-                        engine.secure(engine.socket(relay.endpoint, connection), relay.endpoint);
+                        engine.secure(engine.socket(relay.reachedAt, connection), relay.endpoint);
                 relayed = new RelayStream(carrier, engine.routes().cluster(), peer.endpoint);
             }
         }

@@ -79,6 +79,9 @@ final class RoutingTable {
         /** Whether the latest successful connection was a direct one. */
         boolean wasDirect;
 
+        /** The endpoint, or the one of its IP addresses that answered when the first did not. */
+        Endpoint reachedAt;
+
         /** Whether the latest failure was a timeout. */
         boolean silent;
 
@@ -94,6 +97,7 @@ final class RoutingTable {
 
         Peer(Endpoint endpoint) {
             this.endpoint = endpoint;
+            reachedAt = endpoint;
         }
 
         /**
@@ -226,6 +230,16 @@ final class RoutingTable {
             }
         }
         return relays.isEmpty() ? null : relays.get(target.failures % relays.size());
+    }
+
+    /** Returns whether the latest connection to some node went through a relay. */
+    boolean usesRelay() {
+        for (Peer peer : peers.values()) {
+            if (peer.relay != null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the presumed leader, or null. */

@@ -13,7 +13,9 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,10 +38,9 @@ final class TcpStream implements ByteStream {
     private final Selector selector;
     private final Object attachment;
 
-    /** The host's IP addresses: null until the lookup finishes, and empty if the lookup fails. */
-    private volatile @Nullable List<InetAddress> addresses;
+    /** The host's untried IP addresses, or null until the lookup finishes. */
+    private volatile @Nullable Queue<InetAddress> untried;
 
-    private int tried;
     private @Nullable SocketChannel channel;
 
     private TcpStream(Endpoint endpoint, Selector selector, Object attachment) {
@@ -73,9 +74,9 @@ final class TcpStream implements ByteStream {
         @Override
         public void run() {
             try {
-                addresses = List.of(InetAddress.getAllByName(endpoint.host()));
+                untried = new ArrayDeque<>(List.of(InetAddress.getAllByName(endpoint.host())));
             } catch (UnknownHostException e) {
-                addresses = List.of();
+                untried = new ArrayDeque<>();
             }
             selector.wakeup();
         }
@@ -83,14 +84,14 @@ final class TcpStream implements ByteStream {
 
     @Override
     public boolean connect() throws IOException {
-        List<InetAddress> resolved = addresses;
+        Queue<InetAddress> resolved = untried;
         if (resolved == null) {
             return false;
         }
         IOException failure = null;
-        for (; tried < resolved.size(); tried++) {
+        while (channel != null || !resolved.isEmpty()) {
             try {
-                return connectTo(resolved.get(tried));
+                return connectToNext(resolved);
             } catch (UnsupportedAddressTypeException e) {
                 failure = new IOException("this machine has no IPv6", e);
             } catch (IOException e) {
@@ -101,8 +102,17 @@ final class TcpStream implements ByteStream {
         throw failure == null ? new UnknownHostException("unknown host") : failure;
     }
 
-    private boolean connectTo(InetAddress address) throws IOException {
+    @Override
+    public @Nullable Endpoint takeUntriedAddress() {
+        Queue<InetAddress> resolved = untried;
+        return channel == null || resolved == null || resolved.isEmpty()
+                ? null
+                : new Endpoint(resolved.remove().getHostAddress(), endpoint.port());
+    }
+
+    private boolean connectToNext(Queue<InetAddress> resolved) throws IOException {
         if (channel == null) {
+            InetAddress address = resolved.remove();
             channel = SocketChannel.open();
             channel.configureBlocking(false);
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);

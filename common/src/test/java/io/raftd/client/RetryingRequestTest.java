@@ -3,6 +3,7 @@ package io.raftd.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RetryingRequestTest {
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long TIMEOUT = 5000 * MS;
+    private static final ByteString CLUSTER = ByteString.copyFromUtf8("the cluster's id");
     private static final Endpoint A = new Endpoint("a", 1);
     private static final Endpoint B = new Endpoint("b", 2);
     private static final Endpoint C = new Endpoint("c", 3);
@@ -540,6 +542,40 @@ class RetryingRequestTest {
         assertThatThrownBy(request::outcome).isInstanceOf(IllegalStateException.class);
     }
 
+    @Test
+    void reconnectsIfTheOnlyNodeThatAnswersHasNoCluster() {
+        dials();
+        routes.opened(A, Welcome.newBuilder().setNode("joining").build(), now);
+        for (int i = 0; i < 3; i++) {
+            send(A);
+            answer(A, ErrorCode.NO_LEADER, null);
+            now += 250 * MS;
+        }
+        assertThat(request.next(now)).isEqualTo(new RequestStep.Redial(A));
+        expectSend(A);
+    }
+
+    @Test
+    void takesUpARelayOnlyForTheLeaderUntilThatTakesTooLong() {
+        dials();
+        routes.peer(A).connected(null);
+        routes.opened(
+                A,
+                Welcome.newBuilder()
+                        .setNode("a")
+                        .setCluster(CLUSTER)
+                        .setRelays(true)
+                        .setLeader(member("e"))
+                        .addMembers(member("d"))
+                        .addMembers(member("e"))
+                        .build(),
+                now);
+        assertThat(dials()).containsExactly(new Endpoint("e", 5));
+        now = RetryingRequest.HEDGE_DELAY;
+        send(A);
+        assertThat(dials()).containsExactly(new Endpoint("d", 4));
+    }
+
     private void begin(RetryPolicy policy) {
         request = new RetryingRequest(routes, policy, null, now, TIMEOUT);
     }
@@ -560,7 +596,7 @@ class RetryingRequestTest {
     }
 
     private void open(Endpoint endpoint, String node, @Nullable String leader) {
-        Welcome.Builder welcome = Welcome.newBuilder().setNode(node);
+        Welcome.Builder welcome = Welcome.newBuilder().setNode(node).addMembers(member(node));
         if (leader != null) {
             welcome.setLeader(member(leader));
         }

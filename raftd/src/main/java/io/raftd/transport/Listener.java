@@ -109,13 +109,10 @@ public final class Listener {
         unidentified = new UnidentifiedConnections(
                 admission.maxUnidentified(), sockets.loop().ticker());
         // A relayed connection takes a second file descriptor, from the node's reserve.
+        int relayed =
+                Math.min(Relays.MAX_CONNECTIONS, (int) admission.connections().limit() / 8);
         relays = new Relays(
-                this,
-                Math.max(
-                        1,
-                        Math.min(
-                                Relays.MAX_CONNECTIONS,
-                                (int) admission.connections().limit() / 8)));
+                this, new RelaySlots(Math.max(1, relayed), sockets.loop().ticker()::nanoTime));
     }
 
     /**

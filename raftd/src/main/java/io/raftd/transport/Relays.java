@@ -41,24 +41,17 @@ final class Relays {
     private static final long LINGER_SECONDS = 10;
 
     private final Listener listener;
-    private final int limit;
-    private int open;
+    private final RelaySlots slots;
 
-    Relays(Listener listener, int limit) {
+    Relays(Listener listener, RelaySlots slots) {
         this.listener = listener;
-        this.limit = limit;
+        this.slots = slots;
     }
 
     /** Returns the handler that connects the client to the member with this address. */
     ChannelHandler open(Channel client, Caller caller, String address) throws FrameException {
         Member target = member(address);
-        if (open >= limit) {
-            throw new FrameException(
-                    ErrorCode.BUSY, "all " + limit + " relayed connections are in use");
-        }
-        open++;
-        client.closeFuture().addListener(closed -> open--);
-        return new Opening(caller, target);
+        return new Opening(caller, target, slots.take(client, caller));
     }
 
     private Member member(String address) throws FrameException {
@@ -77,10 +70,12 @@ final class Relays {
     private final class Opening extends ChannelInboundHandlerAdapter {
         private final Caller caller;
         private final Member target;
+        private final RelaySlots.Slot slot;
 
-        Opening(Caller caller, Member target) {
+        Opening(Caller caller, Member target, RelaySlots.Slot slot) {
             this.caller = caller;
             this.target = target;
+            this.slot = slot;
         }
 
         @Override
@@ -108,7 +103,7 @@ final class Relays {
             ChannelFuture connecting = dialer.bootstrap()
                     .option(ChannelOption.WRITE_BUFFER_WATER_MARK, MARKS)
                     .option(ChannelOption.SO_KEEPALIVE, true)
-                    .handler(new Pipe(ctx.channel()))
+                    .handler(new Pipe(ctx.channel(), slot::targetSent))
                     .connect(address);
             Channel far = dialer.own(connecting.channel());
             ctx.channel().closeFuture().addListener(closed -> finish(far));
@@ -125,7 +120,7 @@ final class Relays {
             caller.record("relay to " + target.replica().node(), ErrorCode.OK, null);
             Channel client = ctx.channel();
             ctx.writeAndFlush(Frame.of(FrameKind.WELCOME, 0, Frame.EMPTY, Frame.EMPTY));
-            ctx.pipeline().replace(this, null, new Pipe(far));
+            ctx.pipeline().replace(this, null, new Pipe(far, slot::clientSent));
             client.pipeline().remove(FrameEncoder.class);
             client.pipeline().remove(FrameDecoder.class);
             far.closeFuture().addListener(closed -> finish(client));
@@ -157,9 +152,11 @@ final class Relays {
     /** Copies one channel's input to another channel, no faster than that one sends it on. */
     private static final class Pipe extends ChannelInboundHandlerAdapter {
         private final Channel other;
+        private final Runnable onRead;
 
-        Pipe(Channel other) {
+        Pipe(Channel other, Runnable onRead) {
             this.other = other;
+            this.onRead = onRead;
         }
 
         @Override
@@ -168,6 +165,7 @@ final class Relays {
                 ReferenceCountUtil.release(bytes);
                 return;
             }
+            onRead.run();
             other.writeAndFlush(bytes).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
             ctx.channel().config().setAutoRead(other.isWritable());
         }

@@ -111,4 +111,19 @@ class RelaysTest {
             assertThat(client.countRest()).isEqualTo(sent);
         }
     }
+
+    @Test
+    void closesAnIdleConnectionForANewClient() throws IOException {
+        try (TestClient idle = relayTo(address);
+                SocketChannel far = n1.accept()) {
+            assertThat(idle.frame().kind()).isEqualTo(FrameKind.WELCOME);
+            far.write(ByteBuffer.allocate(1));
+            await().untilAsserted(() -> {
+                try (TestClient next = relayTo(address)) {
+                    assertThat(next.frame().kind()).isEqualTo(FrameKind.WELCOME);
+                }
+            });
+            assertThat(idle.countRest()).isEqualTo(1);
+        }
+    }
 }
