@@ -30,12 +30,17 @@ import io.raftd.node.port.Ports;
 import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.FrameLimits;
+import io.raftd.protocol.wire.Barrier;
+import io.raftd.protocol.wire.Request;
 import io.raftd.raft.Settings;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.security.AuditTrail;
+import io.raftd.security.Caller;
 import io.raftd.security.NodeTls;
 import io.raftd.server.ClientService;
+import io.raftd.server.LocalRequests;
 import io.raftd.server.RequestDispatcher;
 import io.raftd.server.admin.ArchiveRequests;
 import io.raftd.server.admin.StatusReport;
@@ -185,8 +190,7 @@ final class Daemon {
         tls = startTls(config);
         HandshakeInfo local =
                 new HandshakeInfo(this::status, version, maxRequest, options.capabilities(), tls);
-        links = new PeerLinks(
-                sockets, background, local, timeout.toMillis(), peerEvents(), this.fatal);
+        links = new PeerLinks(sockets, local, timeout.toMillis(), peerEvents(), this.fatal);
         InjectedFaults faults = instruments.faults();
         tracer = instrument(links, opened.recovered().self(), instruments);
         metrics = new DaemonMetrics(
@@ -274,6 +278,19 @@ final class Daemon {
 
     private long electionDeadline() {
         return node.nextRaftTick();
+    }
+
+    /** Implements {@link ReadProbe}. Any thread may call this. */
+    CompletableFuture<ErrorCode> tryRead(Duration timeout) {
+        Request read = Request.newBuilder()
+                .setBarrier(Barrier.getDefaultInstance())
+                .setTimeoutMs((int) timeout.toMillis())
+                .build();
+        CompletableFuture<ErrorCode> result = new CompletableFuture<>();
+        LocalRequests.Receiver receiver =
+                (response, body) -> result.complete(ErrorCode.of(response.getCode()));
+        loop.execute(() -> clients.local().barrier(Caller.ANYONE, read, false, receiver));
+        return result;
     }
 
     private RpcApi etcdApi() {

@@ -272,6 +272,7 @@ final class Service {
             log.info("this directory was created from the state {}", parent);
         }
         NodeSampler sampler = new NodeSampler(loop, () -> made.sample(allFsyncs));
+        pages.readWith(made::tryRead);
         monitors.forEach(monitor -> monitor.started(sampler));
         System.out.println(line);
         ready.write(line);

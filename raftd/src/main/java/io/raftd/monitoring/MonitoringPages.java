@@ -1,5 +1,7 @@
 package io.raftd.monitoring;
 
+import static java.util.Objects.requireNonNull;
+
 import io.raftd.text.Advice;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +29,10 @@ import org.slf4j.LoggerFactory;
 public final class MonitoringPages implements NodeMonitor {
     private static final Logger log = LoggerFactory.getLogger(MonitoringPages.class);
     private static final Duration LOOP_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
     private static final int MAX_QUEUED = 64;
+    private static final String SERIALIZABLE = "serializable=true";
+    private static final String NO_LEADER = "RAFT NO LEADER";
     private static final Set<String> PATHS = Set.of(
             "/metrics",
             "/health",
@@ -41,6 +46,7 @@ public final class MonitoringPages implements NodeMonitor {
     private final Path data;
     private final Executor builder;
     private volatile @Nullable NodeSampler node;
+    private volatile @Nullable ReadProbe reads;
     private volatile boolean stopping;
 
     /** {@code data} is the node's data directory. A thread starts only when it is needed. */
@@ -52,6 +58,11 @@ public final class MonitoringPages implements NodeMonitor {
 
     public static boolean has(String path) {
         return PATHS.contains(path);
+    }
+
+    /** Sets how {@code /health} reads. Call this before the node has {@link #started}. */
+    public void readWith(ReadProbe probe) {
+        reads = probe;
     }
 
     @Override
@@ -67,7 +78,8 @@ public final class MonitoringPages implements NodeMonitor {
     /** Builds a page on another thread, for a caller that must not wait. */
     public CompletableFuture<Page> buildAsync(String path, List<String> parameters) {
         try {
-            return CompletableFuture.supplyAsync(() -> build(path, parameters), builder);
+            return CompletableFuture.supplyAsync(() -> fromSample(path, parameters), builder)
+                    .thenCompose(page -> confirmed(page, path, parameters));
         } catch (RejectedExecutionException full) {
             return CompletableFuture.completedFuture(Page.line(429, "too many requests"));
         }
@@ -79,6 +91,25 @@ public final class MonitoringPages implements NodeMonitor {
      * @param parameters the parts of the query, such as {@code exclude=NOSPACE}
      */
     public Page build(String path, List<String> parameters) {
+        return confirmed(fromSample(path, parameters), path, parameters).join();
+    }
+
+    /** As in etcd, a node that looks healthy must also read. No thread waits for that read. */
+    private CompletableFuture<Page> confirmed(Page page, String path, List<String> parameters) {
+        if (!path.equals("/health") || page.status() != 200 || parameters.contains(SERIALIZABLE)) {
+            return CompletableFuture.completedFuture(page);
+        }
+        return requireNonNull(reads)
+                .read(READ_TIMEOUT)
+                .thenApply(code -> Page.health(
+                        switch (code) {
+                            case OK -> "";
+                            case NO_LEADER, NOT_LEADER -> NO_LEADER;
+                            default -> "RANGE ERROR:etcdserver: request timed out";
+                        }));
+    }
+
+    private Page fromSample(String path, List<String> parameters) {
         NodeSampler running = node;
         if (running == null) {
             return Page.line(path.startsWith("/livez") ? 200 : 503, "starting");
@@ -127,12 +158,11 @@ public final class MonitoringPages implements NodeMonitor {
                 return Page.health("ALARM " + alarm);
             }
         }
-        if (parameters.contains("serializable=true") || sample.notReady() == null) {
+        String problem = sample.notReady();
+        if (problem == null || parameters.contains(SERIALIZABLE)) {
             return Page.health("");
         }
         return Page.health(
-                sample.status().getLeader().isEmpty()
-                        ? "RAFT NO LEADER"
-                        : "RANGE ERROR:catching up");
+                sample.status().getLeader().isEmpty() ? NO_LEADER : "RANGE ERROR:" + problem);
     }
 }

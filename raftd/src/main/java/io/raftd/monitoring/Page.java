@@ -8,12 +8,10 @@ public record Page(int status, String contentType, String body) {
         return new Page(status, TEXT, line + "\n");
     }
 
-    /**
-     * Returns etcd's answer to {@code /health}. The problem is empty for a healthy node, and must
-     * need no escaping in JSON.
-     */
+    /** Returns etcd's answer to {@code /health}. The problem is empty for a healthy node. */
     static Page health(String problem) {
-        String json = "{\"health\":\"" + problem.isEmpty() + "\",\"reason\":\"" + problem + "\"}";
+        String reason = problem.replace("\\", "\\\\").replace("\"", "\\\"");
+        String json = "{\"health\":\"" + problem.isEmpty() + "\",\"reason\":\"" + reason + "\"}";
         return problem.isEmpty() ? new Page(200, TEXT, json) : line(503, json);
     }
 }

@@ -9,8 +9,6 @@ import io.netty.util.NetUtil;
 import io.raftd.protocol.Endpoint;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +36,7 @@ final class Dialer {
     private static final long BYTES = 1 << 20;
 
     private final Sockets sockets;
-    private final Executor background;
+    private final NameLookups names;
     private final HandshakeInfo local;
     private final long maxDelayMs;
     private final PeerLinks.LinkEvents events;
@@ -48,17 +46,12 @@ final class Dialer {
     /**
      * Creates a dialer.
      *
-     * @param background runs blocking name lookups
      * @param maxDelayMs the maximum delay between two connection attempts
      */
-    Dialer(
-            Sockets sockets,
-            Executor background,
-            HandshakeInfo local,
-            long maxDelayMs,
-            PeerLinks.LinkEvents events) {
+    Dialer(Sockets sockets, HandshakeInfo local, long maxDelayMs, PeerLinks.LinkEvents events) {
+
         this.sockets = sockets;
-        this.background = background;
+        names = new NameLookups(sockets.loop(), InetAddress::getByName);
         this.local = local;
         this.maxDelayMs = maxDelayMs;
         this.events = events;
@@ -118,12 +111,11 @@ final class Dialer {
             found.accept(new InetSocketAddress(literal, endpoint.port()));
             return;
         }
-        background.execute(() -> {
-            try {
-                InetAddress host = InetAddress.getByName(endpoint.host());
-                loop().execute(() -> found.accept(new InetSocketAddress(host, endpoint.port())));
-            } catch (UnknownHostException e) {
-                loop().execute(() -> failed.accept("unknown host " + endpoint.host()));
+        names.resolve(endpoint.host(), host -> {
+            if (host == null) {
+                failed.accept("unknown host " + endpoint.host());
+            } else {
+                found.accept(new InetSocketAddress(host, endpoint.port()));
             }
         });
     }

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -114,17 +113,15 @@ public final class PeerLinks implements Transport, AutoCloseable {
     /**
      * Starts the keepalive timer. Call this on the event loop.
      *
-     * @param background the executor for DNS lookups, which may block
      * @param fatal receives any exception that stops the keepalive timer
      */
     public PeerLinks(
             Sockets sockets,
-            Executor background,
             HandshakeInfo local,
             long electionTimeoutMs,
             LinkEvents events,
             Consumer<Throwable> fatal) {
-        dialer = new Dialer(sockets, background, local, electionTimeoutMs, events);
+        dialer = new Dialer(sockets, local, electionTimeoutMs, events);
         progressInterval = TimeUnit.MILLISECONDS.toNanos(electionTimeoutMs) / 10;
         long tick = Math.max(MIN_TICK_MS, electionTimeoutMs / 2);
         ticking = sockets.loop()

@@ -14,7 +14,9 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +41,7 @@ class MetricsServerTest {
     }
 
     private void run(NodeSample sample) {
+        pages.readWith(timeout -> CompletableFuture.completedFuture(ErrorCode.OK));
         pages.started(new NodeSampler(Runnable::run, () -> sample));
     }
 
@@ -186,5 +189,22 @@ class MetricsServerTest {
         assertThat(ask("GET /metrics").lines())
                 .hasSizeLessThanOrEqualTo(700)
                 .contains("raftd_requests_total{code=\"STATE_FULL\",type=\"put\"} 1");
+    }
+
+    @Test
+    void healthNeedsAReadOnBothPortsAndDelaysNoOtherCheck() throws Exception {
+        run(SampledNodes.follower(true));
+        CompletableFuture<ErrorCode> read = new CompletableFuture<>();
+        pages.readWith(timeout -> read);
+        CompletableFuture<Page> health = pages.buildAsync("/health", List.of());
+        assertThat(pages.buildAsync("/livez", List.of())
+                        .get(20, TimeUnit.SECONDS)
+                        .status())
+                .isEqualTo(200);
+        assertThat(ask("GET /health?serializable=true")).startsWith("200 ");
+        read.complete(ErrorCode.NO_QUORUM);
+        assertThat(ask("GET /health"))
+                .contains("RANGE ERROR:")
+                .isEqualTo("503 " + health.get().body().strip());
     }
 }

@@ -28,8 +28,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +64,7 @@ final class TestNode implements AutoCloseable {
     private volatile int featureLevel = 1;
     private volatile @Nullable Configuration configuration;
     private volatile Removal removal = new Removal(1, List.of());
-    private final ExecutorService background = Executors.newSingleThreadExecutor();
+
     final Listener listener;
     private final InetSocketAddress address;
 
@@ -113,8 +111,8 @@ final class TestNode implements AutoCloseable {
         this.cluster.set(cluster);
         announced = "127.0.0.1:" + port;
         HandshakeInfo local = new HandshakeInfo(this::status, "test", 1 << 20, CAPABILITIES, tls);
-        links = onLoop(() -> new PeerLinks(
-                sockets, background, local, electionTimeoutMs, events(), failures::add));
+        links = onLoop(
+                () -> new PeerLinks(sockets, local, electionTimeoutMs, events(), failures::add));
         onLoop(() -> {
             links.inject(faults);
             return true;
@@ -273,7 +271,7 @@ final class TestNode implements AutoCloseable {
             listener.close();
             return true;
         });
-        background.shutdownNow();
+
         sockets.close().syncUninterruptibly();
         assertThat(failures).isEmpty();
     }

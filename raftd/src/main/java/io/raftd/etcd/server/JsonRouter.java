@@ -11,7 +11,6 @@ import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.monitoring.MonitoringPages;
 import io.raftd.monitoring.Page;
-
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -50,8 +49,7 @@ final class JsonRouter {
             call.page(HttpResponseStatus.METHOD_NOT_ALLOWED, JsonCall.TEXT, "Method Not Allowed\n");
         } else if (path.equals("/version")) {
             call.page(HttpResponseStatus.OK, JsonCall.JSON, VERSION);
-        } else if (path.equals("/health")) {
-            new HealthPage(call, parameters).check();
+
         } else {
             monitor(call, path, parameters);
         }

@@ -9,7 +9,6 @@ import io.raftd.budget.Pools;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcMethod;
-import io.raftd.etcd.rpc.RpcService;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.security.Caller;
 import io.raftd.work.Job;
@@ -42,9 +41,6 @@ final class RpcServer {
     final Map<AsciiString, RpcMethod> grpcMethods = new HashMap<>();
     final Map<String, RpcMethod> jsonMethods = new HashMap<>();
 
-    /** The service for the node's own health checks. */
-    final RpcService ownService;
-
     private final EventLoop loop;
     private final Set<RpcConnection> connections = new LinkedHashSet<>();
     private final Lane lane;
@@ -57,7 +53,7 @@ final class RpcServer {
         ticker = loop.ticker();
         clock = new RunningClock(ticker.nanoTime());
         lane = api.scheduler().lane();
-        ownService = api.connect(Caller.ANYONE);
+
         budget = new CallBudget(pools);
         for (RpcMethod method : api.methods()) {
             grpcMethods.put(AsciiString.of(method.path()), method);

@@ -1,0 +1,59 @@
+package io.raftd.transport;
+
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves host names for the event loop. Each name has a thread of its own while it is looked up,
+ * so a name that takes long delays nobody else. Callers that ask for the same name share one
+ * lookup, which limits the threads to the number of peers.
+ */
+final class NameLookups {
+    /** Looks up a name, and may block. */
+    interface Resolver {
+        InetAddress resolve(String host) throws UnknownHostException;
+    }
+
+    private final Executor threads =
+            Executors.newCachedThreadPool(new DefaultThreadFactory("raftd-names", true));
+    private final Map<String, List<Consumer<@Nullable InetAddress>>> waiting = new HashMap<>();
+    private final Executor loop;
+    private final Resolver resolver;
+
+    NameLookups(Executor loop, Resolver resolver) {
+        this.loop = loop;
+        this.resolver = resolver;
+    }
+
+    /** Calls {@code done} on the event loop, with the address or with null for an unknown host. */
+    void resolve(String host, Consumer<@Nullable InetAddress> done) {
+        var callers = waiting.computeIfAbsent(host, unused -> new ArrayList<>());
+        callers.add(done);
+        if (callers.size() == 1) {
+            threads.execute(() -> {
+                InetAddress address = lookUp(host);
+                loop.execute(() -> {
+                    waiting.remove(host);
+                    callers.forEach(caller -> caller.accept(address));
+                });
+            });
+        }
+    }
+
+    private @Nullable InetAddress lookUp(String host) {
+        try {
+            return resolver.resolve(host);
+        } catch (UnknownHostException e) {
+            return null;
+        }
+    }
+}
