@@ -63,6 +63,7 @@ _raftctl_takes() {
     'member reconfigure:--if-config') values='' ;;
     'restart:--since') values='' ;;
     'restart:--skip') values='@members' ;;
+    'restart:--pause') values='' ;;
     'snapshot take:--node') values='@members' ;;
     'snapshot take:--stall-timeout') values='' ;;
     'snapshot list:--node') values='@members' ;;
@@ -349,7 +350,7 @@ _raftctl_place() {
         options+=' --dry-run'
         ;;
     'restart')
-        options+=' --since --skip --dry-run --force'
+        options+=' --since --skip --pause --dry-run --force'
         rest='@files'
         ;;
     'snapshot')

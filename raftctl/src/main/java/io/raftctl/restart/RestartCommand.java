@@ -31,11 +31,13 @@ import org.jspecify.annotations.Nullable;
 /** {@code raftctl restart}: restarts or upgrades all members without an outage. */
 public final class RestartCommand extends Verb implements Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration COMMAND_TIMEOUT = Duration.ofHours(1);
 
     private final List<RestartedNode> restarted = new ArrayList<>();
     private List<String> words = List.of();
     private List<String> skip = List.of();
     private @Nullable Long sinceMs;
+    private Duration pause = Duration.ZERO;
     private boolean dryRun;
     private boolean force;
 
@@ -47,9 +49,10 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
                         + " last, after it has handed over. In the arguments, {id}, {host} and"
                         + " {address} stand for the node. CMD's output goes to standard error.",
                 "Before each node, every member must be up, and the cluster must be able to lose"
-                        + " that node. Afterwards, the node has --timeout (default 5m) to come"
-                        + " back and catch up. The first failure stops the run, and prints the"
-                        + " command that continues it.",
+                        + " that node. CMD has --timeout (default 1h) to end, and is left running"
+                        + " after that. The node then has --timeout (default 5m) to come back and"
+                        + " catch up. The first failure stops the run, and prints the command that"
+                        + " continues it.",
                 "",
                 "Exit codes:",
                 "  0   all nodes were restarted",
@@ -73,6 +76,10 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
                         lists -> skip = lists.stream()
                                 .flatMap(list -> TypedText.items(list).stream())
                                 .toList());
+        syntax.option("--pause")
+                .label("DURATION")
+                .about("wait this long between nodes, and stop if a restarted node crashes")
+                .takes(Duration.class, value -> pause = value);
         syntax.option("--dry-run")
                 .about("show the order and the commands, and change nothing")
                 .flag(on -> dryRun = on);
@@ -82,7 +89,7 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
         syntax.examples(
                 "raftctl restart -- ssh {host} sudo systemctl restart raftd",
                 "raftctl restart --dry-run -- docker restart raftd-{id}",
-                "raftctl restart --yes --skip n3 -- ./upgrade.sh {host}");
+                "raftctl restart --yes --pause 2m --skip n3 -- ./upgrade.sh {host}");
     }
 
     @Override
@@ -99,8 +106,9 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
         Duration request = Globals.REQUEST_TIMEOUT;
         try (ClusterProbe probe =
                 new ClusterProbe(globals().machine(), globals().clients().within(request))) {
-            RollingRestart run =
-                    new RollingRestart(globals(), probe, command, globals().timeout(TIMEOUT));
+            var timing = new RollingRestart.Timing(
+                    globals().timeout(COMMAND_TIMEOUT), globals().timeout(TIMEOUT), pause);
+            RollingRestart run = new RollingRestart(globals(), probe, command, timing);
             ClusterView view = probe.view(ClusterProbe.MAX_LAG, request);
             checkSkipped(view);
             RestartPlan plan = new RestartPlan(run.poll(), skip, sinceMs);
@@ -139,6 +147,13 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
     }
 
     private Failure refusal(String obstacle, RollingRestart run) {
+        if (run.latest().members().stream()
+                .anyMatch(node ->
+                        RestartPlan.lacksRelay(node) && skip.stream().noneMatch(node::isCalled))) {
+            return new Failure(ErrorCode.REFUSED, obstacle)
+                    .unchanged()
+                    .withNext("run this on a machine that reaches every member");
+        }
         List<String> down = names(run.latest().members().stream()
                 .filter(node -> RestartPlan.isDown(node) && skip.stream().noneMatch(node::isCalled))
                 .toList());
@@ -204,7 +219,11 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
         ErrorCode code = interrupted
                 ? ErrorCode.INTERRUPTED
                 : run.hasChanged() ? ErrorCode.PARTLY_DONE : cause.code();
-        return new Failure(code, cause.problem()).withDetails(details).withNext(continuation);
+        List<Step> first = cause.code() == ErrorCode.WAIT_TIMED_OUT ? cause.next() : List.of();
+        return new Failure(code, cause.problem())
+                .withDetails(details)
+                .withNext(first)
+                .then(continuation);
     }
 
     /** Returns the typed command, with the start of the first run as {@code --since}. */

@@ -39,6 +39,7 @@ final class RestartLock implements AutoCloseable {
     private final Globals globals;
     private final ClusterClient client;
     private final ScheduledExecutorService renewals = Executors.newSingleThreadScheduledExecutor();
+    private @Nullable Process command;
     private volatile Holder self = new Holder(
             UUID.randomUUID().toString(),
             System.getProperty("user.name"),
@@ -158,8 +159,10 @@ final class RestartLock implements AutoCloseable {
     }
 
     /** Notes the command's process in the key, with the next renewal. */
-    void running(ProcessHandle command) {
-        self = new Holder(self.run, self.user, self.host, command.pid(), startedMs(command));
+    void running(Process started) {
+        command = started;
+        self = new Holder(
+                self.run, self.user, self.host, started.pid(), startedMs(started.toHandle()));
         renewals.execute(this::renew);
     }
 
@@ -179,13 +182,16 @@ final class RestartLock implements AutoCloseable {
         return client.compareAndSet(swap, self.value());
     }
 
-    /** Releases the lock. If the cluster does not answer, the next run finds it abandoned. */
+    /**
+     * Releases the lock. If the cluster does not answer, the next run finds it abandoned. So it
+     * does if the command is still running, and it then refuses to run beside that command.
+     */
     @Override
     public void close() {
         renewals.shutdown();
         synchronized (this) {
             Outcome renewed = renew();
-            if (renewed != null && renewed.ok()) {
+            if (renewed != null && renewed.ok() && (command == null || !command.isAlive())) {
                 client.delete(KEY_BYTES);
             }
         }

@@ -47,6 +47,11 @@ final class RestartPlan {
                 && node.contact().obstacle() != Obstacle.DENIAL;
     }
 
+    /** Returns whether the node runs, but neither a direct nor a relayed connection leads to it. */
+    static boolean lacksRelay(NodeView node) {
+        return node.witness() != null && node.contact().obstacle() != Obstacle.DENIAL;
+    }
+
     /** Returns the members that are left: those that are down, learners, followers, the leader. */
     List<NodeView> order(ClusterView view) {
         return view.members().stream()
@@ -58,7 +63,7 @@ final class RestartPlan {
                 .toList();
     }
 
-    /** Returns the members that an earlier run has restarted. */
+    /** Returns the members that this run or an earlier one has restarted. */
     List<NodeView> earlier(ClusterView view) {
         return view.members().stream()
                 .filter(node ->
@@ -80,6 +85,11 @@ final class RestartPlan {
         for (NodeView node : view.members()) {
             boolean expected =
                     skipped.contains(node.diskId()) || down.contains(node.diskId()) && isDown(node);
+            if (!expected && lacksRelay(node)) {
+                return node.name() + " is up according to " + node.witness()
+                        + ", but this machine cannot reach it, and no member can relay: "
+                        + node.error();
+            }
             if (!expected && !node.isReachable()) {
                 return node.name()
                         + (isDown(node) ? " is down: " : " cannot be asked: ")

@@ -8,7 +8,6 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.WaitCondition;
-import io.raftctl.process.UnguardedCommand;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -16,9 +15,10 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.RestartNotice;
 import io.raftd.text.Phrases;
-import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -30,11 +30,24 @@ final class RollingRestart {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
+
+    /**
+     * The times of a run.
+     *
+     * @param command how long the operator's command may take
+     * @param node how long a node may then take to come back, and to catch up
+     * @param pause how long the restarted nodes must keep running before the next one is touched
+     */
+    record Timing(Duration command, Duration node, Duration pause) {}
 
     private final Globals globals;
     private final ClusterProbe probe;
     private final CommandTemplate command;
-    private final Duration timeout;
+    private final Timing timing;
+
+    /** When each node that must keep running was last seen, by its disk id. */
+    private final Map<String, Long> seenMs = new HashMap<>();
 
     /** The wall clock at nanoTime 0, so that a step of the clock cannot fake a restart. */
     private final long originMs;
@@ -44,12 +57,11 @@ final class RollingRestart {
     private int leaderChanges;
     private boolean changed;
 
-    /** Creates a run in which each node has {@code timeout} to come back and catch up. */
-    RollingRestart(Globals globals, ClusterProbe probe, CommandTemplate command, Duration timeout) {
+    RollingRestart(Globals globals, ClusterProbe probe, CommandTemplate command, Timing timing) {
         this.globals = globals;
         this.probe = probe;
         this.command = command;
-        this.timeout = timeout;
+        this.timing = timing;
         originMs = globals.machine().currentTimeMillis() - globals.machine().nanoTime() / 1_000_000;
     }
 
@@ -85,9 +97,11 @@ final class RollingRestart {
         for (NodeView node : plan.earlier(latest())) {
             awaitCaughtUp(node);
         }
+        Duration patience = timing.node.compareTo(PATIENCE) < 0 ? timing.node : PATIENCE;
+        pause(plan, patience);
         String formerLeader = null;
         while (true) {
-            Duration patience = timeout.compareTo(PATIENCE) < 0 ? timeout : PATIENCE;
+
             ClusterView view = await(patience, poll -> plan.obstacle(poll.view()));
             List<NodeView> order = plan.order(view);
             if (order.isEmpty()) {
@@ -102,6 +116,38 @@ final class RollingRestart {
                         node, node.name().equals(formerLeader) ? view.leader() : null, lock);
                 plan.done(node);
                 report.accept(restarted);
+                pause(plan, patience);
+            }
+        }
+    }
+
+    /** Watches the nodes that have been restarted, if another one is to follow. */
+    private void pause(RestartPlan plan, Duration patience) {
+        List<NodeView> restarted = plan.earlier(latest());
+        if (timing.pause.isZero() || restarted.isEmpty() || plan.order(latest()).isEmpty()) {
+            return;
+        }
+        restarted.forEach(node -> seenMs.putIfAbsent(requireNonNull(node.diskId()), nowMs()));
+        globals.say("Pausing for " + Phrases.duration(timing.pause.toMillis()));
+        Deadline end = globals.deadline(timing.pause);
+        while (!end.isOver()) {
+            globals.pause(end.left(Duration.ZERO, WATCH_INTERVAL));
+            await(patience, poll -> plan.obstacle(poll.view()));
+        }
+        plan.earlier(latest()).forEach(this::awaitCaughtUp);
+    }
+
+    /** A supervisor may bring a crashed node back so fast that only its uptime shows the crash. */
+    private void checkSameProcesses(ClusterPoll poll) {
+        for (NodeView node : poll.view().members()) {
+            Long seen = seenMs.get(node.diskId());
+            if (seen != null && node.isReachable()) {
+                if (poll.hasStartedAfter(node, seen)) {
+                    throw new Failure(
+                            ErrorCode.REFUSED,
+                            node.name() + " has started again, so it may have crashed");
+                }
+                seenMs.put(node.diskId(), nowMs());
             }
         }
     }
@@ -135,7 +181,7 @@ final class RollingRestart {
         }
         long beginMs = nowMs();
         execute(node, lock);
-        await(timeout, poll -> {
+        await(timing.node, poll -> {
             NodeView now = current(poll.view(), node);
             if (now == null || !now.isReachable()) {
                 return node.name() + " has not come back";
@@ -170,34 +216,18 @@ final class RollingRestart {
         }
     }
 
-    /** Runs the command to its end, even if interrupted: half a restart leaves the node down. */
     private void execute(NodeView node, @Nullable RestartLock lock) {
-        List<String> words = command.of(node);
-        Failure.checkInterrupted();
-        Process process;
-        try {
-            process = UnguardedCommand.start(globals, words);
-        } catch (IOException e) {
-            throw new Failure(
-                    ErrorCode.FAILED, "cannot run '" + words.get(0) + "': " + e.getMessage());
-        }
+        NodeCommand running = new NodeCommand(globals, node.name(), command.of(node));
         changed = true;
         if (lock != null) {
-            lock.running(process.toHandle());
+            lock.running(running.process());
         }
-        int exit = process.onExit().join().exitValue();
-        Failure.checkInterrupted();
-        if (exit != 0) {
-            throw new Failure(
-                    ErrorCode.FAILED,
-                    "the command for " + node.name() + " exited with " + exit + ": "
-                            + CommandTemplate.line(words));
-        }
+        running.await(timing.command);
     }
 
     private NodeView awaitCaughtUp(NodeView node) {
         Predicate<ClusterView> caughtUp = WaitCondition.caughtUp(requireNonNull(node.diskId()));
-        ClusterView view = await(timeout, poll -> {
+        ClusterView view = await(timing.node, poll -> {
             // The leader may still remember the old process, so the node must know the leader too.
             NodeView now = current(poll.view(), node);
             boolean follows = now != null
@@ -220,6 +250,7 @@ final class RollingRestart {
         while (true) {
             boolean last = deadline.isOver();
             ClusterPoll poll = poll();
+            checkSameProcesses(poll);
             String problem = obstacle.apply(poll);
             if (problem == null) {
                 return poll.view();

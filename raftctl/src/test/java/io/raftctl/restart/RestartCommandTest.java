@@ -12,6 +12,10 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +73,57 @@ class RestartCommandTest {
                 .run(cli, "restart", "--yes", "--skip", "n3,n4", "--", "r", "{id}")
                 .run(cli, "restart", "--dry-run", "--since", "now", "--", "r", "{id}")
                 .verify("restart");
+    }
+
+    private void acceptNotices(Consumer<String> restart) {
+        cluster.on(OpCase.RESTART_NOTICE, (node, request, body) -> {
+            restart.accept(request.getRestartNotice().getNode());
+            return Answer.of(Response.newBuilder());
+        });
+    }
+
+    @Test
+    void stopsWaitingForACommandThatHangsAndLeavesItRunning() {
+        acceptNotices(id -> {});
+        var ended = cluster.cli()
+                .run("restart", "-qy", "--force", "--timeout", "1s", "--", "sleep", "60");
+        Matcher pid = Pattern.compile("wait for process (\\d+)").matcher(ended.err());
+        assertThat(pid.find()).as(ended.err()).isTrue();
+        assertThat(ProcessHandle.of(Long.parseLong(pid.group(1))).orElseThrow().destroy())
+                .isTrue();
+        assertThat(ended.exit()).isEqualTo(11);
+        assertThat(ended.err())
+                .contains("the command for n2 is still running after 1 s", "--since");
+    }
+
+    @Test
+    void nodeThatKeepsCrashingStopsTheRunInThePause() {
+        List<String> restarted = new CopyOnWriteArrayList<>();
+        acceptNotices(restarted::add);
+        cluster.on(OpCase.STATUS, (node, request, body) -> {
+            Response.Builder response = Response.newBuilder().setStatus(node.status());
+            response.getStatusBuilder().setUptimeMs(restarted.contains(node.id()) ? 0 : 90_000);
+            return Answer.of(response);
+        });
+        var ended = cluster.cli()
+                .run("restart", "-qy", "--force", "--pause", "30s", "--", "true", "{id}");
+        assertThat(ended.err()).contains("n2 has started again");
+        assertThat(ended.exit()).isEqualTo(11);
+        assertThat(restarted).containsExactly("n2");
+    }
+
+    @Test
+    void saysThatNoMemberRelays() {
+        cluster.node(3).close();
+        cluster.on(OpCase.STATUS, (node, request, body) -> {
+            Response.Builder response = Response.newBuilder().setStatus(node.status());
+            response.getStatusBuilder().clearProblems();
+            return Answer.of(response);
+        });
+        var ended = cluster.cli().run("restart", "--yes", "--", "r", "{id}");
+        assertThat(ended.err())
+                .contains("n3 is up according to", "no member can relay", "a machine that reaches");
+        assertThat(ended.exit()).isEqualTo(6);
     }
 
     @ParameterizedTest

@@ -98,7 +98,7 @@ class RestartIT {
     void upgradesWithOneChangeOfLeader(int nodes) throws Exception {
         start(nodes);
         long term = daemons.status().get("term").getAsLong();
-        Ended ended = daemons.inside(hook.restart());
+        Ended ended = daemons.inside(nodes == 3 ? hook.restart("--pause", "2s") : hook.restart());
         assertThat(ended.out())
                 .as("%s", ended)
                 .contains(order.get(nodes - 1) + "  leader    handed over to n")
@@ -120,15 +120,29 @@ class RestartIT {
     }
 
     @Test
+    void doesNotContinueBesideACommandThatHangs() throws Exception {
+        start(3);
+        CompletableFuture<Integer> release = new CompletableFuture<>();
+        hook.on(id -> release.join());
+        try {
+            stopped(order.get(0) + " is still running", "--timeout", "2s");
+            assertThat(daemons.inside(hook.restart()).err())
+                    .contains("the command of an earlier restart is still running");
+        } finally {
+            release.complete(1);
+        }
+    }
+
+    @Test
     void continuesAfterANodeHasNotComeBack() throws Exception {
         start(3);
         hook.on(id -> {
             daemons.get(id).stop();
             return 0;
         });
-        String next = stopped(order.get(0) + " has not come back", "--timeout", "2s");
+        String next = stopped(order.get(0) + " has not come back", "--timeout", "10s");
         assertThat(hook.asked()).containsExactly(order.get(0));
-        finish(next.replace("--timeout 2s", ""));
+        finish(next.replace("--timeout 10s", ""));
     }
 
     @Test
