@@ -4,6 +4,7 @@ import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.output.OutputException;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
+import io.raftd.text.Steps;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -90,9 +91,10 @@ record ErrorReporter(Globals globals) {
                 : failure;
     }
 
+    /** The commands of a usage error are examples or guesses, so they are only text. */
     private Failure withConnectionOptions(Failure failure) {
         return failure.code() == ErrorCode.USAGE
-                ? failure
+                ? failure.withNext(Steps.lines(failure.next()).toArray(String[]::new))
                 : failure.withNext(SuggestedCommands.of(globals).address(failure.next()));
     }
 }

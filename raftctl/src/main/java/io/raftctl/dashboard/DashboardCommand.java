@@ -10,6 +10,7 @@ import io.raftctl.dashboard.model.Playback;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.output.Text;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Step;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -144,7 +145,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
             throw Failure.usage("the dashboard cannot run inside raftctl shell")
                     .withNext("dashboard --once, or leave the shell first");
         }
-        String next = replay == null ? "raftctl dashboard --once" : "add --once";
+        Step next = replay == null ? Step.run("dashboard", "--once") : Step.of("add --once");
         if (!globals().console().isTerminal("STDIN") || !globals().console().isTerminal("STDOUT")) {
             throw Failure.usage("the dashboard needs a terminal").withNext(next);
         }

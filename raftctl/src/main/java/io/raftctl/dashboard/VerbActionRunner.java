@@ -5,6 +5,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Invocation;
+import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.VerbThread;
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner;
@@ -12,6 +13,7 @@ import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.UiEventQueue;
 import io.raftctl.output.TextPage;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Step;
 import io.raftd.text.TerminalText;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -219,7 +221,8 @@ final class VerbActionRunner implements ActionRunner, Closeable {
             boolean ended =
                     executor.awaitTermination(2 * EXIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             if (!ended) {
-                globals.say("The change may still happen; check with raftctl status");
+                Step status = SuggestedCommands.of(globals).address(Step.run("status"));
+                globals.say("The change may still happen; check with " + status);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

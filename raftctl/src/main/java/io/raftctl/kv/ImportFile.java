@@ -60,7 +60,7 @@ final class ImportFile implements Closeable {
             if (SnapshotFile.isSnapshot(in)) {
                 throw Failure.usage(input.name() + " is a snapshot, not a file of JSON lines")
                         .withNext(Step.note("to replace all keys with its keys, use")
-                                .command("snapshot", "restore"));
+                                .command("snapshot", "restore", "FILE"));
             }
             for (String line = text.readLine(); line != null; line = text.readLine()) {
                 if (!line.isBlank()) {

@@ -1,13 +1,15 @@
 package io.raftctl.log;
 
 import io.raftctl.cli.Interrupts;
+import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.LogMaintenance;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
-
+import io.raftd.text.Deed;
+import io.raftd.text.Step;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +50,8 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
     }
 
     /** The output of a rebuild or of its dry run. */
-    private record RebuildDocument(LogMaintenance.Rebuild plan, boolean dryRun)
+    private record RebuildDocument(
+            LogMaintenance.Rebuild plan, boolean dryRun, SuggestedCommands commands)
             implements Document {
         @Override
         public void text(TextPage page) {
@@ -59,7 +62,8 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
             } else {
                 page.line("Dropped the log of " + plan.node()
                         + "; it votes again when it has caught up");
-                page.next("start raftd, then: raftctl wait caught-up=" + plan.node());
+                page.next(commands.address(Step.deed(Deed.START, "start raftd", plan.node())
+                        .thenRun("wait", "caught-up=" + plan.node())));
             }
         }
 
@@ -92,7 +96,8 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         try (LogMaintenance log = LogMaintenance.open(directory, dryRun)) {
             LogMaintenance.Rebuild plan = log.planRebuild();
-            RebuildDocument document = new RebuildDocument(plan, dryRun);
+            RebuildDocument document =
+                    new RebuildDocument(plan, dryRun, SuggestedCommands.of(globals()));
             if (!plan.inProgress() && !dryRun) {
                 globals()
                         .confirmation()

@@ -1,6 +1,7 @@
 package io.raftctl.offline;
 
 import io.raftd.raft.model.Entry;
+import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -64,6 +65,6 @@ public final class RecordDecoder {
         return new DamageException(
                 "entry " + index + " arrived damaged: " + reason,
                 List.of(),
-                "run raftctl log verify for that node");
+                List.of(Step.of("check that node:").command("log", "verify", "--node", "ID")));
     }
 }

@@ -8,6 +8,7 @@ import io.raftd.raft.model.Snapshot;
 import io.raftd.storage.snapshot.DamagedSnapshotException;
 import io.raftd.storage.snapshot.SnapshotHeader;
 import io.raftd.storage.snapshot.SnapshotReader;
+import io.raftd.text.Step;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -116,7 +117,8 @@ public final class SnapshotFile {
             throw new DamageException(
                     name + " looks like JSON, not like a snapshot",
                     List.of(),
-                    "if raftctl kv export wrote the file, load it with raftctl kv import");
+                    List.of(Step.note("if 'raftctl kv export' wrote the file, load it with")
+                            .command("kv", "import", "FILE")));
         }
         try {
             return read(new SnapshotReader(peeked), items);

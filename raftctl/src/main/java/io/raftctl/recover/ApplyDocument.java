@@ -4,12 +4,11 @@ import io.raftctl.offline.StartAdvice;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
-import io.raftctl.recover.RecoverApply.Step;
+import io.raftctl.recover.RecoverApply.Action;
 import io.raftctl.recover.RecoverApply.SurveyedNode;
 import io.raftctl.recover.Survivor.MemberInfo;
 import io.raftctl.recover.Survivor.Position;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +23,7 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
     }
 
     private boolean createsCluster() {
-        return recovery.step() == Step.FOUND || recovery.step() == Step.FINISH;
+        return recovery.action() == Action.FOUND || recovery.action() == Action.FINISH;
     }
 
     String question() {
@@ -41,7 +40,7 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
                 + (createsCluster()
                         ? " starts a new cluster alone, with its log up to index " + last().index()
                         : " needs an empty directory to join the new cluster of " + chosen.node()));
-        lines.add("Its old data " + (recovery.step() == Step.FINISH ? "is in " : "moves to ")
+        lines.add("Its old data " + (recovery.action() == Action.FINISH ? "is in " : "moves to ")
                 + recovery.backup() + "; nothing is deleted");
         if (createsCluster() && chosen.damaged() && plan.mayHaveLost()) {
             lines.add(chosen.node() + " is damaged: acknowledged writes after index "
@@ -52,7 +51,7 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
 
     @Override
     public void text(TextPage page) {
-        if (recovery.step() == Step.NOTHING) {
+        if (recovery.action() == Action.NOTHING) {
             page.line("unchanged");
         } else if (dryRun) {
             consequences().forEach(page::line);
@@ -111,8 +110,8 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
 
     @Override
     public void json(Json json) {
-        json.put("action", recovery.step().name().toLowerCase(Locale.ROOT))
-                .put("changed", recovery.step() != Step.NOTHING && !dryRun)
+        json.put("action", recovery.action().name().toLowerCase(Locale.ROOT))
+                .put("changed", recovery.action() != Action.NOTHING && !dryRun)
                 .put("dryRun", dryRun)
                 .put("node", recovery.node())
                 .put("clusterId", plan.instructions().cluster())
@@ -120,6 +119,6 @@ record ApplyDocument(PlanFile plan, RecoverApply recovery, boolean dryRun) imple
                 .put("movedTo", recovery.backup().toString())
                 .put("index", last().index())
                 .put("term", last().term())
-                .strings("next", recovery.step() == Step.NOTHING ? List.of() : next());
+                .strings("next", recovery.action() == Action.NOTHING ? List.of() : next());
     }
 }

@@ -14,6 +14,7 @@ import io.raftd.storage.Identity;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.offline.OfflineReplica;
 import io.raftd.storage.offline.RestoredCluster;
+import io.raftd.text.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +81,7 @@ final class RecoverApply implements AutoCloseable {
     }
 
     /** The action that a directory needs. The names of these constants appear in JSON output. */
-    enum Step {
+    enum Action {
         /** Create the new cluster from the chosen survivor's directory. */
         FOUND,
         /**
@@ -100,7 +101,7 @@ final class RecoverApply implements AutoCloseable {
     private final Path backup;
     private @Nullable DiskFiles files;
     private @Nullable OfflineReplica replica;
-    private Step step = Step.NOTHING;
+    private Action action = Action.NOTHING;
     private String node;
 
     private RecoverApply(Instructions instructions, Path dataDir) {
@@ -159,7 +160,7 @@ final class RecoverApply implements AutoCloseable {
                     "check --data-dir, or survey this node too and plan again");
         }
         replica = checkUnchanged(survivor, OfflineReplica.read(files));
-        step = survivor.equals(instructions.chosen) ? Step.FOUND : Step.LEAVE;
+        action = survivor.equals(instructions.chosen) ? Action.FOUND : Action.LEAVE;
         if (Directories.isOccupied(backup)) {
             throw new DirectoryException(
                     ErrorCode.REFUSED,
@@ -170,7 +171,7 @@ final class RecoverApply implements AutoCloseable {
 
     /**
      * Handles a missing data directory. An earlier run may have moved it to the backup path. In
-     * that case, the chosen survivor still needs {@link Step#FINISH}, and any other survivor is
+     * that case, the chosen survivor still needs {@link Action#FINISH}, and any other survivor is
      * done.
      */
     private void inspectSiblings() {
@@ -188,7 +189,7 @@ final class RecoverApply implements AutoCloseable {
                         dataDir + " is missing or empty; its old data is in " + backup,
                         "move the old data back, then run this command again");
             }
-            step = Step.FINISH;
+            action = Action.FINISH;
         }
     }
 
@@ -234,8 +235,8 @@ final class RecoverApply implements AutoCloseable {
         return "index " + last.index() + ", term " + last.term();
     }
 
-    Step step() {
-        return step;
+    Action action() {
+        return action;
     }
 
     /** Returns the id of the node that owns the directory. */
@@ -258,7 +259,7 @@ final class RecoverApply implements AutoCloseable {
      */
     void execute() {
         StoppedDirectory.translated(dataDir, () -> {
-            switch (step) {
+            switch (action) {
                 case FOUND -> {
                     Directories.checkMovable(dataDir);
                     create();
@@ -270,7 +271,7 @@ final class RecoverApply implements AutoCloseable {
                 }
                 case NOTHING -> {}
             }
-            return step;
+            return action;
         });
     }
 
@@ -317,7 +318,8 @@ final class RecoverApply implements AutoCloseable {
             throw new DamageException(
                     "cannot replay the log in " + dataDir,
                     List.of(String.valueOf(e.getMessage())),
-                    "plan again without this node, or use raftctl snapshot restore");
+                    List.of(Step.of("plan again without this node, or use")
+                            .command("snapshot", "restore", "FILE")));
         }
     }
 

@@ -4,8 +4,7 @@ import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.InputFile;
-import io.raftctl.recover.RecoverApply.Step;
-
+import io.raftctl.recover.RecoverApply.Action;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
@@ -59,7 +58,7 @@ final class RecoverApplyCommand extends Verb implements Callable<Integer> {
         PlanFile plan = PlanFile.read(new InputFile(file, globals().console().in()));
         try (RecoverApply recovery = RecoverApply.open(plan.instructions(), directory)) {
             ApplyDocument document = new ApplyDocument(plan, recovery, dryRun);
-            if (!dryRun && recovery.step() != Step.NOTHING) {
+            if (!dryRun && recovery.action() != Action.NOTHING) {
                 globals()
                         .confirmation()
                         .ask(document.question(), document.consequences().toArray(String[]::new));
@@ -70,7 +69,7 @@ final class RecoverApplyCommand extends Verb implements Callable<Integer> {
                 globals().invocation().changed();
             }
             globals().output().print(document);
-            if (recovery.step() == Step.NOTHING && !globals().format().isJson()) {
+            if (recovery.action() == Action.NOTHING && !globals().format().isJson()) {
                 globals().say("The plan has been applied to " + recovery.node() + " already");
             }
         }

@@ -13,7 +13,7 @@ import io.raftctl.output.Listing;
 import io.raftctl.output.Text;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.text.ShellWord;
+import io.raftd.text.Step;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -99,7 +99,7 @@ record SavedBackup(
                         (a, b) -> a.index() > b.index() ? a : b);
             }
         }
-        String list = "raftctl snapshot list " + ShellWord.of(directory + "/") + " -o wide";
+
         if (newest.isEmpty()) {
             throw new Failure(
                             all.isEmpty() ? ErrorCode.NOT_FOUND : ErrorCode.CORRUPT,
@@ -110,7 +110,8 @@ record SavedBackup(
             throw new Failure(
                             ErrorCode.REFUSED,
                             directory + " has backups of " + newest.size() + " clusters")
-                    .withNext("name one of the files; see " + list);
+                    .withNext(Step.of("name one of the files; see")
+                            .command("snapshot", "list", directory + "/", "-o", "wide"));
         }
         return newest.values().iterator().next().file;
     }

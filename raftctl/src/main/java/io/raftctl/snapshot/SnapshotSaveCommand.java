@@ -326,7 +326,9 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
         globals().invocation().changed();
         if (probe.client().askAll(BACKUP_MADE, Globals.REQUEST_TIMEOUT).stream()
                 .noneMatch(reply -> reply.outcome().ok())) {
-            globals().say("No node has recorded this backup, so raftctl health does not count it");
+            globals()
+                    .say("No node has recorded this backup, so 'raftctl health'"
+                            + " does not count it");
         }
         List<Path> deleted = keep == null ? List.of() : directory.prune(file, keep, globals()::say);
         deleted.forEach(old -> globals().say("Deleted " + old));

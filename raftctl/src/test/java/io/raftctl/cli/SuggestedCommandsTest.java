@@ -2,6 +2,7 @@ package io.raftctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.raftd.text.Step;
 import io.raftd.text.WireText;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,30 @@ class SuggestedCommandsTest {
     @Test
     void commandKeepsItsOwnEndpoints() {
         assertThat(address("raftctl -e b:2 health")).isEqualTo("raftctl -e b:2 --tls 'p$1' health");
+    }
+
+    @Test
+    void errorsInJsonGiveTheArgumentsWithTheOptions() {
+        try (FakeCluster cluster = new FakeCluster()) {
+            String line = "-e " + cluster.endpoints() + " -o json leader transfer n9";
+            assertThat(cluster.cli().run(line.split(" ")).err())
+                    .contains("\"arguments\":[\"-e\",\"" + cluster.endpoints()
+                            + "\",\"member\",\"list\"]");
+        }
+    }
+
+    @Test
+    void jsonGivesNoArgumentsWithPlaceholders() {
+        Failure failure = Failure.usage("a").withNext(Step.run("kv", "del", "KEY"));
+        assertThat(failure.json()).contains("\"text\":\"raftctl kv del KEY\"", "\"arguments\":[]");
+    }
+
+    @Test
+    void usageErrorsGiveNoArguments() {
+        try (FakeCluster cluster = new FakeCluster()) {
+            assertThat(cluster.cli().run("snapshot", "save", "-o", "json").err())
+                    .contains("raftctl snapshot save backup.snap", "\"arguments\":[]");
+        }
     }
 
     @Test
