@@ -62,8 +62,9 @@ final class LogRebuildCommand extends Verb implements Callable<Integer> {
             } else {
                 page.line("Dropped the log of " + plan.node()
                         + "; it votes again when it has caught up");
-                page.next(commands.address(Step.deed(Deed.START, "start raftd", plan.node())
-                        .thenRun("wait", "caught-up=" + plan.node())));
+                String node = String.valueOf(plan.node());
+                Step start = Step.deed(Deed.START, "start raftd", node);
+                page.next(commands.address(start.thenRun("wait", "caught-up=" + node)));
             }
         }
 

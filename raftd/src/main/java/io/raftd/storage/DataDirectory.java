@@ -33,6 +33,7 @@ import io.raftd.storage.log.LogUsage;
 import io.raftd.storage.log.SegmentedLog;
 import io.raftd.storage.snapshot.SnapshotDirectory;
 import io.raftd.storage.snapshot.SnapshotScan;
+import io.raftd.text.Advice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -266,8 +267,9 @@ public final class DataDirectory implements Storage {
         ReplicaId replica = new ReplicaId(identity.node(), identity.disk());
         return new StorageFailure(
                 StorageFailure.Kind.REMOVED,
-                replica + " was removed from cluster " + identity.cluster(),
-                Defect.REJOIN.toArray(String[]::new));
+                new Advice(
+                        replica + " was removed from cluster " + identity.cluster(), Defect.REJOIN),
+                null);
     }
 
     /** Replaces the identity atomically, so a crash leaves either the old or the new identity. */
