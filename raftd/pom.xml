@@ -104,7 +104,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- raftctl's tests run daemons with this fixture. Maven asks for the jar even if it skips them. -->
+            <!-- raftctl's tests use the fixture and the simulator. Maven asks for the jar even if it skips them. -->
             <id>fixture</id>
             <goals>
               <goal>test-jar</goal>
@@ -113,6 +113,11 @@
               <skip>false</skip>
               <includes>
                 <include>io/raftd/fixture/**</include>
+                <include>io/raftd/sim/**</include>
+                <include>io/raftd/history/**</include>
+                <include>io/raftd/mutants/**</include>
+                <include>io/raftd/server/MemoryJournal*</include>
+                <include>io/raftd/transport/Packet*</include>
               </includes>
             </configuration>
           </execution>

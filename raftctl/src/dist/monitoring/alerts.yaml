@@ -34,6 +34,7 @@ groups:
         expr: |
           raftd_last_index > raftd_applied_index and changes(raftd_applied_index[1m]) == 0
           and raftd_is_leader == 1
+          or max without (code) (raftd_alarm{code="writes_stalled"}) == 1
         for: 1m
         labels:
           severity: critical
@@ -84,6 +85,34 @@ groups:
           description: "next: raftctl status"
 
       # The limit leaves room for a rolling restart.
+      - alert: RaftdDiskStalled
+        expr: raftd_alarm{code="disk_stalled"} == 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has a disk that hangs, or takes seconds for a write"
+          description: "next: raftctl doctor"
+
+      - alert: RaftdFollowerStalled
+        expr: raftd_alarm{code="stalled"} == 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} leads, and a follower stores none of its entries"
+          description: "next: raftctl doctor"
+
+      # The links to a node that is down are no news.
+      - alert: RaftdLinkBroken
+        expr: raftd_alarm{code="no_connection"} == 1 unless on (job) up == 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} cannot connect to another member"
+          description: "next: raftctl doctor"
+
       - alert: RaftdLeaderChanges
         expr: max by (job) (increase(raftd_leader_changes_total[15m])) > 5
         labels:
@@ -174,6 +203,7 @@ groups:
       - alert: RaftdDegraded
         expr: |
           raftd_alarm{code!~"not_formed|no_leader|writes_refused|diverged|unreachable|low_disk",
+            code!~"writes_stalled|disk_stalled|stalled|no_connection",
             code!~"state_size|certificate_expires|certificate_unusable|backup_overdue"} == 1
         for: 10m
         labels:

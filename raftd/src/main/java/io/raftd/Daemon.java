@@ -521,6 +521,7 @@ final class Daemon {
         }
         wasSlow = slow != null;
         diskWarnings.observe(status().alarms().full(), node.snapshotProblem());
+        diskWarnings.observeStall(status().alarms().diskStalledMs());
     }
 
     /**

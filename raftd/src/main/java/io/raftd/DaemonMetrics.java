@@ -183,10 +183,8 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
     }
 
     @Override
-    public List<String> problems() {
-        return links.problems().entrySet().stream()
-                .map(e -> e.getKey().node() + ": " + e.getValue())
-                .toList();
+    public Map<Member, String> problems() {
+        return links.problems();
     }
 
     @Override

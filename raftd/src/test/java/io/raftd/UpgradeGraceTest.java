@@ -24,7 +24,7 @@ class UpgradeGraceTest {
     private static void observe(UpgradeGrace grace, long applied, long bytes) {
         grace.observe(
                 new LogPosition(1, 50, 1, 50, applied, applied),
-                new StateSize(bytes, 100, 100, false));
+                new StateSize(bytes, 100, 100, false, ""));
     }
 
     @Test

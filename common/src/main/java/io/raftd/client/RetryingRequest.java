@@ -164,7 +164,12 @@ final class RetryingRequest implements RequestDriver {
         if (routes.followRedirect(response)) {
             namedLeader = routes.leader();
         }
-        switch (result.answered(code, response.getMessage())) {
+        // A node that waits to join knows nothing of the cluster, so its advice would mislead.
+        boolean outsider = code == ErrorCode.NO_LEADER
+                && target == null
+                && routes.peer(from).cluster.isEmpty()
+                && !routes.cluster().isEmpty();
+        switch (result.answered(code, outsider ? "no leader" : response.getMessage())) {
             case AGAIN -> at.retryAt = now + routes.backoff(at.refusals++);
             case EXPIRED -> {
                 expired = !renewed;

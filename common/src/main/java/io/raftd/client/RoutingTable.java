@@ -198,6 +198,12 @@ final class RoutingTable {
     Peer find(String name) {
         Peer found = null;
         for (Peer peer : peers.values()) {
+            // After a swap of addresses, the configuration lists another node there.
+            if (peer.state == LinkState.OPEN
+                    && !isForeign(peer)
+                    && peer.endpoint.toString().equals(name)) {
+                return peer;
+            }
             boolean matches = peer.node.equals(name)
                     || peer.endpoint.toString().equals(name)
                     || peer.address.equals(name);

@@ -12,6 +12,7 @@ public enum AlarmCode implements Named {
     CERTIFICATE_CONSTRAINT("cert breaks CA"),
     RELOAD_FAILED("reload failed"),
     RULE_MATCHES_NOTHING("useless rule"),
+    DISK_STALLED("disk stalled"),
     UNKNOWN("alarm");
 
     /** A few words for a table cell. */
@@ -23,7 +24,7 @@ public enum AlarmCode implements Named {
 
     /** Returns whether the node has stopped doing its work. */
     public boolean isCritical() {
-        return this == NO_SPACE || this == DIVERGED;
+        return this == NO_SPACE || this == DIVERGED || this == DISK_STALLED;
     }
 
     @Override

@@ -2,11 +2,11 @@ package io.raftd.text;
 
 /** Something that a {@link Step} asks an operator to do to nodes, outside raftctl. */
 public enum Deed {
-    /** Start raftd on the node's own data directory. */
+    /** Start raftd on the node's own data directory, after ending it if it hangs. */
     START,
     /** Start raftd on an empty data directory, so that the node waits to join. */
     START_EMPTY,
-    RESTART,
+
     STOP,
     FREE_DISK,
     /** Repair a disk that is slow or fails. */

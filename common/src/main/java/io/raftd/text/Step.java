@@ -25,7 +25,9 @@ public record Step(
     public enum Kind {
         /** To be done, in order. */
         NEXT,
-        /** To be done only if the deed of the step before it cannot be done. */
+        /**
+         * To be done only if the step before it fails: its deed, or its command if it has no deed.
+         */
         OTHERWISE,
         /** An explanation, or something that only a person can decide. */
         NOTE

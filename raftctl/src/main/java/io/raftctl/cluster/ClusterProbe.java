@@ -30,8 +30,8 @@ import java.util.List;
  * nodes deny access.
  */
 public final class ClusterProbe implements Closeable {
-    /** The default limit on a voter's lag, in entries. A larger lag makes the cluster unhealthy. */
-    public static final long MAX_LAG = 10_000;
+    /** The default limit on a voter's lag. */
+    public static final long MAX_LAG = ClusterView.LAG_BY_TIME;
 
     private static final Request QUERY =
             Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
@@ -59,9 +59,24 @@ public final class ClusterProbe implements Closeable {
         return client;
     }
 
-    /** Returns the current view of the cluster. Fails if no node answers. */
+    /** Returns the view of the cluster after a {@link SecondLook}. Fails if no node answers. */
     public ClusterView view(long maxLag, Duration timeout) {
-        return answered(statuses(timeout), maxLag);
+        return answered(settled(timeout), maxLag);
+    }
+
+    /** Works like {@link #view}, but returns a view even if no node answers. */
+    public ClusterView trySettledView(Duration timeout) {
+        List<Sighting> sightings = settled(timeout);
+        return ClusterView.of(client.cluster(), sightings, MAX_LAG);
+    }
+
+    private List<Sighting> settled(Duration timeout) {
+        return new SecondLook(
+                        machine,
+                        statuses(timeout),
+                        all -> ClusterView.of(client.cluster(), all, MAX_LAG),
+                        address -> client.ask(address, QUERY, timeout))
+                .sightings();
     }
 
     /** Combines the result of {@link #statuses} into a view. Fails if no node has answered. */
@@ -85,7 +100,7 @@ public final class ClusterProbe implements Closeable {
                 .then(GeneralSteps.CHECK_ENDPOINTS);
     }
 
-    /** Returns the current view of the cluster, even if no node answers. */
+    /** Returns the view from a single poll, even if no node answers. */
     public ClusterView tryView(long maxLag, Duration timeout) {
         List<Sighting> sightings = statuses(timeout);
         return ClusterView.of(client.cluster(), sightings, maxLag);

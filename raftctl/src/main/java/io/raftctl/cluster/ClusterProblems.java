@@ -127,7 +127,9 @@ public final class ClusterProblems {
         int usable = view.usableVoters().size();
         if (quorum == null
                 || view.health() != Health.DEGRADED
+                || view.joint()
                 || usable == quorum.voters()
+                        && (usable < 3 || view.voters().apart().isEmpty())
                 || view.canLose() > 0) {
             return null;
         }
@@ -137,7 +139,9 @@ public final class ClusterProblems {
         return new ClusterProblem(
                 false,
                 brief,
-                brief + ": " + count + ", " + quorum.needed() + " are needed",
+                usable > quorum.needed()
+                        ? brief + ", if it hits the leader"
+                        : brief + ": " + count + ", " + quorum.needed() + " are needed",
                 new ProblemAdvice(view).noSpare());
     }
 
@@ -151,24 +155,9 @@ public final class ClusterProblems {
                             + " or a firewall drops packets."))
                     : List.of();
         }
-        Quorum quorum = view.quorum();
-        if (quorum == null || !view.has(Reason.Code.NO_QUORUM)) {
-            return List.of();
-        }
-        Step stale = Step.note("Stale reads still work:").command("kv", "get", "KEY", "--stale");
-        if (!MemberLookup.reportsNoLeader(view)) {
-            return List.of(stale);
-        }
-        List<String> missing = MemberLookup.missingVoters(view);
-        int fatal = quorum.voters() - quorum.needed() + 1;
-        String disks = missing.size() > fatal
-                ? fatal + " of the disks are"
-                : fatal == 1
-                        ? "the disk of " + missing.get(0) + " is"
-                        : "the disks of " + Phrases.and(missing)
-                                + (fatal == 2 ? " are both" : " are all");
-        return List.of(
-                stale,
-                Step.note("Only if " + disks + " lost for good:").command("recover", "--help"));
+        return view.has(Reason.Code.NO_QUORUM)
+                ? List.of(
+                        Step.note("Stale reads still work:").command("kv", "get", "KEY", "--stale"))
+                : List.of();
     }
 }

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds out from a {@link ClusterView} which members have failed, moved or lost their disks. */
 public final class MemberLookup {
+    private static final int SHOWN_DISK = 8;
+
     private MemberLookup() {}
 
     /**
@@ -46,17 +48,19 @@ public final class MemberLookup {
                 .toList();
     }
 
-    /**
-     * Returns how many more voters an election needs. A voter does not count while it is rebuilding
-     * its log, because it cannot vote during that time.
-     */
+    /** Returns how many more voters an election needs. */
     public static int missingVotes(ClusterView view) {
-        int able = voters(
-                        view,
-                        node -> (node.isReachable() || node.witness() != null)
-                                && !node.isRebuilding())
-                .size();
-        return view.quorum() == null ? 0 : Math.max(0, view.quorum().needed() - able);
+        return view.quorum() == null
+                ? 0
+                : Math.max(0, -view.voters().surplus(node -> canVote(view, node)));
+    }
+
+    /** Returns whether the member runs, at whatever address, and is not rebuilding its log. */
+    static boolean canVote(ClusterView view, NodeView member) {
+        return (member.isReachable()
+                        || member.witness() != null
+                        || newAddress(view, member) != null)
+                && !member.isRebuilding();
     }
 
     /** Returns whether a member says itself that it has no leader. Only then may recovery help. */
@@ -87,20 +91,22 @@ public final class MemberLookup {
                 .orElse(null);
     }
 
-    /**
-     * Detects a member that was restarted on an empty data directory. Such a member appears
-     * unreachable, while a non-member answers with the same id. Returns that non-member, or null.
-     */
-    public static @Nullable NodeView onEmptyDisk(ClusterView view, NodeView member) {
-        if (member.isReachable()) {
-            return null;
-        }
-        return view.nodes().stream()
-                .filter(node -> node.name().equals(member.id())
-                        && node.status() != null
-                        && node.status().getCluster().isEmpty())
-                .findFirst()
-                .orElse(null);
+    /** Returns whether the member is silent, while another data directory answers under its id. */
+    public static boolean hasLostDisk(ClusterView view, NodeView member) {
+        return Newcomer.inPlaceOf(member, view) != null
+                || !member.isReachable()
+                        && view.nodes().stream()
+                                .anyMatch(node -> node.name().equals(member.id())
+                                        && node.isReachable()
+                                        && (node.membership() != NodeView.Membership.NONE
+                                                || node.address().equals(member.address())));
+    }
+
+    /** Returns the member's id, with the start of its disk id if another member has that id too. */
+    public static String uniqueName(ClusterView view, NodeView member) {
+        return view.allCalled(member.name()).size() < 2 || member.diskId() == null
+                ? member.name()
+                : member.name() + "/" + member.diskId().substring(0, SHOWN_DISK);
     }
 
     /** Returns the node's host, or its whole address if that address is invalid. */

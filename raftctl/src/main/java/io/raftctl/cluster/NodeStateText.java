@@ -60,6 +60,9 @@ public final class NodeStateText {
         if (!alarms.isEmpty()) {
             return alarms.get(0).state();
         }
+        if (has(view, node, Reason.Code.STALLED)) {
+            return "stalled";
+        }
         if (has(view, node, Reason.Code.LAGGING)) {
             return "lagging";
         }

@@ -1,13 +1,12 @@
 package io.raftctl.cluster;
 
 import io.raftctl.output.Tone;
-import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Reason;
-import io.raftd.names.AlarmCode;
 import io.raftd.names.MemberState;
 import io.raftd.protocol.wire.Status;
+import io.raftd.quorum.Fitness;
 import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
@@ -38,9 +37,6 @@ record ProblemAdvice(
     /** About how much of the state a lease takes. */
     private static final long LEASE_BYTES = 192;
 
-    /** A node that has answered the leader within this time is still running. */
-    private static final long RUNNING_MS = 500;
-
     ProblemAdvice(ClusterView view) {
         this(view, false, node -> null);
     }
@@ -49,23 +45,37 @@ record ProblemAdvice(
         NodeView node = MemberLookup.subject(view, reason);
         return switch (reason.code()) {
             case NOT_FORMED -> notFormed();
-            case NO_QUORUM, NO_LEADER -> unlessMoved(view.members(), noLeader());
+            case NO_QUORUM, NO_LEADER -> members().noLeader();
             case WRITES_REFUSED ->
                 List.of(Step.deed(
                                 Deed.FREE_DISK,
                                 "free disk space there",
-                                view.alarms().stream()
-                                        .filter(alarm ->
-                                                AlarmCode.of(alarm.code()) == AlarmCode.NO_SPACE)
-                                        .map(alarm -> alarm.node())
-                                        .toList())
+                                MemberLookup.voters(
+                                        view, voter -> view.fitness(voter) == Fitness.DISK_FULL))
                         .thenRun("wait", "healthy"));
             case NOT_SERVING -> List.of(Step.run("elections", "history", "--since", "10m"));
-            case UNREACHABLE ->
-                node == null ? List.of() : unlessMoved(List.of(node), unreachable(node));
-            case CUT_OFF -> node == null ? List.of() : unlessMoved(List.of(node), cutOff(node));
-            case LAGGING, REBUILDING -> List.of(Step.run("wait", "caught-up=" + reason.node()));
+            case UNREACHABLE -> node == null ? List.of() : unreachable(node);
+            case CUT_OFF ->
+                node == null
+                        ? List.of()
+                        : Objects.requireNonNullElse(members().ifMoved(node), cutOff(node));
+            case LAGGING, REBUILDING ->
+                List.of(
+                        Step.run("wait", "caught-up=" + reason.node()),
+                        linkToLeader(
+                                        "if it does not catch up: check its link to the leader",
+                                        String.valueOf(reason.node()))
+                                .otherwise());
+            case STALLED -> node == null ? List.of() : stalled(node);
+            case NO_CONNECTION ->
+                view.brokenLinks().stream()
+                        .filter(link -> link.reason().equals(reason))
+                        .findFirst()
+                        .map(members()::link)
+                        .orElse(List.of());
+            case WRITES_STALLED -> List.of(Step.run("doctor"));
             case ALARM,
+                    DISK_STALLED,
                     CERTIFICATE_EXPIRES,
                     CERTIFICATE_UNUSABLE,
                     ACCEPTS_PLAIN,
@@ -89,20 +99,6 @@ record ProblemAdvice(
         };
     }
 
-    /**
-     * If one of the members has moved, returns the advice to update that member's address.
-     * Otherwise returns {@code advice}.
-     */
-    private List<Step> unlessMoved(List<NodeView> members, List<Step> advice) {
-        for (NodeView member : members) {
-            String address = MemberLookup.newAddress(view, member);
-            if (address != null) {
-                return List.of(Step.run("member", "update", member.name(), address));
-            }
-        }
-        return advice;
-    }
-
     private List<Step> notFormed() {
         List<NodeView> waiting = view.nodes().stream()
                 .filter(node -> node.status() != null
@@ -120,99 +116,36 @@ record ProblemAdvice(
         return steps;
     }
 
-    private List<Step> noLeader() {
-        int votes = MemberLookup.missingVotes(view);
-        if (votes == 0) {
-            return List.of(
-                    Step.note("If this lasts, check the network between the voters."),
-                    Step.run("events", "--since", "5m", "--type", "election_timeout,prevote,vote"));
-        }
-        List<String> stopped = MemberLookup.voters(
-                view, node -> !node.isReachable() && MemberLookup.onEmptyDisk(view, node) == null);
-        if (stopped.size() < votes && !MemberLookup.reportsNoLeader(view)) {
-            return List.of(Step.run("status"));
-        }
-        if (stopped.size() < votes) {
-            return List.of(
-                    Step.note("Too few voters still have their logs to elect a leader."),
-                    Step.deed(Deed.RECOVER, "if the logs are lost for good:")
-                            .command("recover", "survey", "--help"));
-        }
-        String nodes = stopped.size() == votes
-                ? Phrases.and(stopped)
-                : votes == 1
-                        ? Phrases.or(stopped) + " (one is enough)"
-                        : "any " + votes + " of " + Phrases.and(stopped);
-        return List.of(Step.deed(Deed.START, "start raftd on " + nodes, stopped)
-                .thenRun("wait", "leader"));
+    private MemberAdvice members() {
+        return new MemberAdvice(view);
     }
 
     private List<Step> unreachable(NodeView node) {
-        if (node.contact().obstacle() == Obstacle.DENIAL) {
-            return List.of(Step.of("compare its certificate with yours:")
-                    .command("tls", "show", node.address()));
-        }
-        if (node.witness() != null) {
-            return List.of(Step.of("check your network path to it, or upgrade " + node.witness()
-                    + " so that it relays"));
-        }
-        if (MemberLookup.missingVotes(view) > 0) {
-            return List.of();
-        }
-        String id = node.name();
-        String caughtUp = "caught-up=" + id;
-        List<String> replace = node.isVoter()
-                ? List.of("member", "replace", id, id)
-                : List.of("member", "remove", id);
-        if (MemberLookup.onEmptyDisk(view, node) != null) {
-            return List.of(Step.of("mount its old disk, or:").command(replace));
-        }
-        if (answersLeader(node)) {
-            return List.of(
-                    Step.note("It still answers the leader."),
-                    Step.of("check your network path to it").thenRun("wait", caughtUp));
-        }
-        NodeView learner = spareLearner(id);
-        if (node.isVoter() && learner != null) {
-            return List.of(Step.of("let " + learner.name() + " take its place:")
-                    .command("member", "replace", id, learner.name()));
-        }
-        Step start =
-                Step.deed(Deed.START, "start raftd on that host", id).thenRun("wait", caughtUp);
         Long silent = silentMs.apply(node);
-        return silent != null && silent < RESTART_MS
-                ? List.of(start)
-                : List.of(
-                        start, Step.of("if its disk is lost:").command(replace).otherwise());
+        return members().unreachable(node, silent == null || silent >= RESTART_MS);
     }
 
-    private static boolean answersLeader(NodeView node) {
-        NodeView.Progress progress = node.progress();
-        return progress != null
-                && progress.reachable()
-                && progress.lastContactMs() != null
-                && progress.lastContactMs() < RUNNING_MS;
+    /** If the entries have arrived, it is the disk that holds them up. */
+    private List<Step> stalled(NodeView node) {
+        String id = node.name();
+        Step check = SecondLook.hasUnstoredEntries(node)
+                ? Step.deed(Deed.MEND_DISK, "check the disk of " + id, id)
+                : linkToLeader("check its link to the leader", id);
+        return List.of(check.thenRun("wait", "caught-up=" + id));
     }
 
-    /**
-     * Returns a learner that could replace the voter, or null. Prefers a learner that has the same
-     * id as the voter.
-     */
-    private @Nullable NodeView spareLearner(String voter) {
-        return view.nodes().stream()
-                .filter(node -> node.isLearner() && node.isReachable())
-                .max(Comparator.comparing(node -> node.name().equals(voter)))
-                .orElse(null);
+    private Step linkToLeader(String text, String node) {
+        return Step.deed(
+                Deed.MEND_LINK,
+                text,
+                Stream.concat(Stream.of(node), Stream.ofNullable(view.leader())).toList());
     }
 
     private List<Step> cutOff(NodeView node) {
         return List.of(
-                Step.deed(
-                        Deed.MEND_LINK,
+                linkToLeader(
                         "check the network between " + node.name() + " and " + view.leader(),
-                        Stream.of(node.name(), view.leader())
-                                .filter(Objects::nonNull)
-                                .toList()),
+                        node.name()),
                 Step.run("-e", node.address(), "health", "--local"),
                 Step.note("before you stop another voter:").command("member", "can-stop", "ID"));
     }
@@ -236,9 +169,22 @@ record ProblemAdvice(
                     Step.run("leases"),
                     Step.run("leases", "revoke", "--empty"));
         }
+        List<String> smallest = view.members().stream()
+                .flatMap(member -> Stream.ofNullable(member.status()))
+                .min(Comparator.comparingLong(Status::getStateLimit))
+                .map(Status::getStateLimitedBy)
+                .filter(id -> !id.isEmpty())
+                .stream()
+                .toList();
         return node == null
-                ? List.of(
-                        Step.of("delete keys, or give all nodes more heap or a larger --max-state"))
+                ? List.of(Step.deed(
+                        Deed.ADD_MEMORY,
+                        "delete keys, or give "
+                                + (smallest.isEmpty() ? "all nodes" : smallest.get(0))
+                                + " more heap or a larger --max-state",
+                        smallest.isEmpty()
+                                ? view.members().stream().map(NodeView::name).toList()
+                                : smallest))
                 : List.of(
                         Step.note("A snapshot or a restore may need that copy."),
                         Step.deed(
@@ -274,7 +220,8 @@ record ProblemAdvice(
      */
     private @Nullable String successor() {
         return view.usableVoters().stream()
-                .filter(node -> NodeStateText.tone(view, node) == Tone.PLAIN)
+                .filter(node -> NodeStateText.tone(view, node) == Tone.PLAIN
+                        && view.voters().canLead(node))
                 .sorted(Comparator.comparing(NodeView::name))
                 .min(Comparator.comparingLong(node ->
                         Objects.requireNonNullElse(NodeStateText.lag(node), Long.MAX_VALUE)))
@@ -285,10 +232,17 @@ record ProblemAdvice(
     List<Step> noSpare() {
         List<NodeView> usable = view.usableVoters();
         List<String> failed = MemberLookup.voters(view, node -> !usable.contains(node));
+        if (failed.isEmpty()) {
+            return List.of(Step.of(
+                    "do not stop " + view.leader() + " until the other voters reach each other"));
+        }
         String until = Phrases.or(failed) + " is back";
         if (MemberLookup.missingVoters(view).isEmpty()) {
             until = Phrases.or(failed) + " works again";
-        } else if (spareLearner(failed.get(0)) != null) {
+        } else if (view.members().stream()
+                .anyMatch(node -> node.isVoter()
+                        && !node.isReachable()
+                        && members().spareLearner(node) != null)) {
             until = (usable.size() == 2 ? "a third" : "another") + " voter is up";
         }
         return List.of(Step.of("do not stop "

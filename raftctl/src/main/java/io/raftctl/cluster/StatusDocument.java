@@ -74,12 +74,13 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
         page.next(commands.address(joinCommand(joiner)));
     }
 
-    /** A joiner with a member's id has lost that member's disk. */
+    /**
+     * Returns the command that brings the joiner in, or {@code doctor} if something must come
+     * first.
+     */
     private Step joinCommand(Joiner joiner) {
-        String id = joiner.getNode();
-        return view.member(id) == null
-                ? Step.run("member", "add", id, joiner.getAddress())
-                : Step.run("member", "replace", id, id, joiner.getAddress());
+        List<String> command = Steps.firstCommand(new MemberAdvice(view).join(Newcomer.of(joiner)));
+        return command.isEmpty() ? Step.run("doctor") : Step.run(command);
     }
 
     private void overview(TextPage page) {
@@ -139,7 +140,9 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
         for (ClusterProblem problem : problems) {
             page.line(problem.brief());
             if (problem.critical()) {
-                Steps.labelled(commands.address(problem.steps()))
+                Steps.labelled(commands.address(problem.steps().stream()
+                                .filter(step -> step.kind() != Step.Kind.OTHERWISE)
+                                .toList()))
                         .forEach(line -> page.line("  " + line));
             }
         }

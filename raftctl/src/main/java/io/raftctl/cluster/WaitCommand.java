@@ -47,7 +47,8 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
                 "  caught-up=ID     the node has applied the log up to a fixed target: the",
                 "                   leader's commit index at the moment when raftctl first",
                 "                   reaches both the leader and the node.",
-                "                   Later writes do not move the target");
+                "                   Later writes do not move the target. The node must also",
+                "                   have stored that much, and keep up with the leader");
         syntax.parameters("COND", 1)
                 .about("one or more of the conditions above")
                 .takesAll(String.class, values -> texts = values);
@@ -81,7 +82,9 @@ public final class WaitCommand extends Verb implements Callable<Integer> {
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             while (true) {
                 Duration pollTimeout = deadline.left(MIN_POLL_TIMEOUT, MAX_POLL_TIMEOUT);
-                ClusterView seen = probe.tryView(ClusterProbe.MAX_LAG, pollTimeout);
+                ClusterView seen = service
+                        ? probe.trySettledView(pollTimeout)
+                        : probe.tryView(ClusterProbe.MAX_LAG, pollTimeout);
                 ClusterView view = service ? probe.checkService(seen, pollTimeout) : seen;
                 List<WaitCondition> missing = conditions.stream()
                         .filter(condition -> !condition.holds(view))

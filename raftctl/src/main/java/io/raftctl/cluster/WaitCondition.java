@@ -4,6 +4,7 @@ import io.raftctl.cli.Failure;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Reason;
+import io.raftd.quorum.Fitness;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Phrases;
 import io.raftd.text.Spelling;
@@ -98,7 +99,11 @@ public record WaitCondition(
     private static Predicate<ClusterView> isVoter(String name) {
         return view -> {
             NodeView node = view.member(name);
-            return view.leader() != null && node != null && node.isVoter();
+            return view.leader() != null
+                    && !view.joint()
+                    && node != null
+                    && node.isVoter()
+                    && !MemberLookup.hasLostDisk(view, node);
         };
     }
 
@@ -150,9 +155,9 @@ public record WaitCondition(
     }
 
     /**
-     * The condition that a node has applied a target index and is not rebuilding its log. The
-     * target is the leader's commit index at the first poll that both the leader and the node
-     * answer. Later writes do not move the target.
+     * The condition that a node is fit, and has stored and applied a target index. The target is
+     * the leader's commit index at the first poll that both the leader and the node answer. Later
+     * writes do not move the target.
      */
     private static final class CaughtUp implements Predicate<ClusterView> {
         private final String name;
@@ -177,8 +182,8 @@ public record WaitCondition(
             }
             NodeView.Progress progress = node.progress();
             return progress != null
-                    && progress.reachable()
-                    && !node.isRebuilding()
+                    && view.fitness(node) == Fitness.FIT
+                    && progress.matchIndex() >= target
                     && node.status().getAppliedIndex() >= target;
         }
     }

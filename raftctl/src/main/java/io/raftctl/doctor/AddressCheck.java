@@ -1,5 +1,6 @@
 package io.raftctl.doctor;
 
+import io.raftctl.cluster.MemberAdvice;
 import io.raftctl.cluster.MemberLookup;
 import io.raftd.client.view.NodeView;
 import io.raftd.text.Step;
@@ -23,6 +24,7 @@ final class AddressCheck implements DoctorCheck {
                                 member.name() + " is at " + address
                                         + ", but its configured address is " + member.address(),
                                 Step.run("member", "update", member.name(), address))
+                        .advising(new MemberAdvice(facts.now()).moved(member, address))
                         .with("address", address)
                         .with("configAddress", member.address()));
             }

@@ -4,11 +4,12 @@ import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
 /**
- * A check of {@code raftctl doctor} that finds nodes whose wall clock is far from the median of all
+ * A check of {@code raftctl doctor} that finds nodes whose wall clock is far from that of most
  * nodes. A wrong wall clock affects only the timestamps in event journals, logs and snapshots.
  * Sessions and timeouts use monotonic clocks.
  */
@@ -21,20 +22,35 @@ final class ClockCheck implements DoctorCheck {
         clocks.sort(Comparator.comparingLong(ClockOffset::offsetMs));
         List<Finding> findings = new ArrayList<>();
         if (clocks.size() > 1) {
-            ClockOffset median = clocks.get((clocks.size() - 1) / 2);
+            ClockOffset reference = reference(clocks);
             for (ClockOffset clock : clocks) {
-                long apart = Math.abs(clock.offsetMs() - median.offsetMs());
-                if (apart - clock.errorMs() - median.errorMs() > LIMIT_MS) {
-                    String others = clocks.size() == 2 ? "that of " + median.node() : "the others";
-                    findings.add(offset(clock, median, others));
+                if (differ(clock, reference)) {
+                    String others =
+                            clocks.size() == 2 ? "that of " + reference.node() : "the others";
+                    findings.add(offset(clock, reference, others));
                 }
             }
         }
         return findings;
     }
 
-    private static Finding offset(ClockOffset clock, ClockOffset median, String others) {
-        long offset = clock.offsetMs() - median.offsetMs();
+    /** Returns the clock with which the fewest differ. In a tie, this machine's clock decides. */
+    private static ClockOffset reference(List<ClockOffset> clocks) {
+        return Collections.min(
+                clocks,
+                Comparator.<ClockOffset>comparingLong(clock -> clocks.stream()
+                                .filter(other -> differ(clock, other))
+                                .count())
+                        .thenComparingLong(clock -> Math.abs(clock.offsetMs())));
+    }
+
+    private static boolean differ(ClockOffset one, ClockOffset other) {
+        return Math.abs(one.offsetMs() - other.offsetMs()) - one.errorMs() - other.errorMs()
+                > LIMIT_MS;
+    }
+
+    private static Finding offset(ClockOffset clock, ClockOffset reference, String others) {
+        long offset = clock.offsetMs() - reference.offsetMs();
         return Finding.of(
                         FindingCode.CLOCK_OFFSET,
                         clock.node(),
@@ -48,7 +64,7 @@ final class ClockCheck implements DoctorCheck {
                         clock.node()))
                 .explained("Only the timestamps of events and log entries are affected.")
                 .with("offsetMs", offset)
-                .with("errorMs", clock.errorMs() + median.errorMs())
+                .with("errorMs", clock.errorMs() + reference.errorMs())
                 .with("limitMs", LIMIT_MS);
     }
 }

@@ -45,7 +45,7 @@ final class ConfigurationCheck implements DoctorCheck {
         }
         Quorum quorum = facts.now().quorum();
         if (quorum != null) {
-            checkFaultTolerance(facts.now(), quorum, findings);
+            checkFaultTolerance(facts, quorum, findings);
         }
         return findings;
     }
@@ -104,7 +104,8 @@ final class ConfigurationCheck implements DoctorCheck {
 
     /** Reports weak fault tolerance. Unreachable voters are reported by {@link HealthCheck}. */
     private static void checkFaultTolerance(
-            ClusterView view, Quorum quorum, List<Finding> findings) {
+            ClusterFacts facts, Quorum quorum, List<Finding> findings) {
+        ClusterView view = facts.now();
         int voters = quorum.voters();
         List<String> add = List.of("member", "add", "ID", "HOST:PORT");
         if (voters == 1) {
@@ -119,7 +120,10 @@ final class ConfigurationCheck implements DoctorCheck {
                     .advising(List.of(Step.of("add one more voter:").command(add))));
         }
         ClusterProblem noSpare = ClusterProblems.noSpare(view);
-        if (noSpare != null) {
+        // Like a broken link itself, its effect counts only if it lasts.
+        boolean passing = view.usableVoters().size() == voters
+                && facts.first().brokenLinks().isEmpty();
+        if (noSpare != null && !passing) {
             findings.add(with(view, FindingCode.NO_SPARE, noSpare.brief().toLowerCase(Locale.ROOT))
                     .advising(noSpare.steps()));
         }

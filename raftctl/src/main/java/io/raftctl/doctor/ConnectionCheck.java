@@ -1,16 +1,14 @@
 package io.raftctl.doctor;
 
+import io.raftctl.cluster.MemberAdvice;
+import io.raftctl.cluster.MemberLookup;
 import io.raftctl.doctor.ClusterFacts.Answer;
-import io.raftd.protocol.wire.Status;
-import io.raftd.text.Deed;
+import io.raftd.client.view.BrokenLink;
+import io.raftd.client.view.ClusterView;
 import io.raftd.text.Step;
 import io.raftd.text.WireText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A check of {@code raftctl doctor} that finds members that cannot connect to each other, although
@@ -20,72 +18,53 @@ import org.jspecify.annotations.Nullable;
 final class ConnectionCheck implements DoctorCheck {
     @Override
     public List<Finding> examine(ClusterFacts facts) {
+        List<BrokenLink> earlier = facts.first().brokenLinks();
+        List<BrokenLink> lasting = facts.now().brokenLinks().stream()
+                .filter(link -> earlier.stream().anyMatch(each -> ends(each).equals(ends(link))))
+                .toList();
         List<Finding> findings = new ArrayList<>();
-        for (Answer from : facts.members()) {
-            lasting(facts, from).forEach((to, cause) -> {
-                Answer other = member(facts, to);
-                if (other != null) {
-                    boolean oneWay = !lasting(facts, other).containsKey(from.name());
-                    if (oneWay || from.name().compareTo(to) < 0) {
-                        findings.add(unconnected(from, to, cause, oneWay));
-                    }
-                }
-            });
+        for (BrokenLink link : lasting) {
+            boolean oneWay = lasting.stream().noneMatch(link::isReverseOf);
+            // AddressCheck reports a member that has moved, once for all its links.
+            boolean moved =
+                    link.misdirected() && MemberLookup.newAddress(facts.now(), link.to()) != null;
+            boolean twice = link.from().name().compareTo(link.to().name()) > 0
+                    && lasting.stream()
+                            .anyMatch(back -> back.isReverseOf(link)
+                                    && !back.misdirected()
+                                    && !link.misdirected());
+            if (!moved && !twice) {
+                findings.add(unconnected(facts.now(), link, oneWay));
+            }
         }
         return findings;
     }
 
-    /**
-     * Returns the member's connection errors by peer id. Includes only peers that were disconnected
-     * in both the first and the last poll.
-     */
-    private static Map<String, String> lasting(ClusterFacts facts, Answer from) {
-        Status before = facts.statusBefore(from.node());
-        Map<String, String> lasting = problems(from.status());
-        lasting.keySet().retainAll(before == null ? Set.of() : problems(before).keySet());
-        return lasting;
+    private static List<String> ends(BrokenLink link) {
+        return List.of(link.from().name(), link.to().name());
     }
 
     /** Returns the ids of the members that have no connection to the node. */
     static List<String> unconnectedTo(ClusterFacts facts, String node) {
         return facts.members().stream()
-                .filter(member -> problems(member.status()).containsKey(node))
+                .filter(member -> member.status().getProblemsList().stream()
+                        .anyMatch(
+                                problem -> WireText.linkProblem(problem).peer().equals(node)))
                 .map(Answer::name)
                 .toList();
     }
 
-    private static @Nullable Answer member(ClusterFacts facts, String id) {
-        return facts.members().stream()
-                .filter(member -> member.name().equals(id))
-                .findFirst()
-                .orElse(null);
-    }
-
-    private static Finding unconnected(Answer from, String to, String cause, boolean oneWay) {
+    private static Finding unconnected(ClusterView view, BrokenLink link, boolean oneWay) {
         return Finding.of(
                         FindingCode.NO_CONNECTION,
-                        List.of(from.name(), to),
-                        from.name() + " cannot connect to " + to + ": " + cause,
-                        Step.run("-e", from.node().address(), "status", "-o", "wide"))
-                .first(Step.deed(
-                        Deed.MEND_LINK,
-                        "check the network and the firewalls between them",
-                        from.name(),
-                        to))
+                        ends(link),
+                        link.reason().message(),
+                        Step.run("-e", link.from().address(), "status", "-o", "wide"))
+                .advising(new MemberAdvice(view).link(link))
                 .explained("The opposite direction " + (oneWay ? "works." : "fails too."))
-                .with("from", from.name())
-                .with("to", to)
-                .with("cause", cause)
+                .with("from", link.from().name())
+                .with("to", link.to().name())
+                .with("cause", link.cause())
                 .with("oneWay", oneWay);
-    }
-
-    /** Returns the connection errors in a status, by peer id. */
-    private static Map<String, String> problems(Status status) {
-        Map<String, String> problems = new TreeMap<>();
-        for (String problem : status.getProblemsList()) {
-            WireText.LinkProblem link = WireText.linkProblem(problem);
-            problems.put(link.peer(), link.cause());
-        }
-        return problems;
     }
 }

@@ -3,6 +3,7 @@ package io.raftctl.doctor;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.MemberLookup;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftctl.events.CollectedEvents;
 import io.raftd.client.Outcome;
@@ -15,6 +16,7 @@ import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -73,7 +75,11 @@ final class FactCollector implements Closeable {
         TimedView latest = polls.get(last);
         polls.set(last, new TimedView(latest.atMs(), probe.checkService(latest.view(), timeout)));
         return new ClusterFacts(
-                globals.machine().currentTimeMillis(), polls, clocks(), journals, maxLag);
+                globals.machine().currentTimeMillis(),
+                polls,
+                clocks(),
+                journals,
+                maxLag == ClusterView.LAG_BY_TIME ? ClusterView.DEFAULT_MAX_LAG : maxLag);
     }
 
     private void poll(Duration wait) {
@@ -92,10 +98,17 @@ final class FactCollector implements Closeable {
     /** Measures the clock offsets one node at a time, so that each round trip is timed exactly. */
     private List<ClockOffset> clocks() {
         List<ClockOffset> clocks = new ArrayList<>();
-        for (Answer member : ClusterFacts.members(polls.get(polls.size() - 1).view())) {
+        ClusterView view = polls.get(polls.size() - 1).view();
+        for (Answer member : ClusterFacts.members(view)) {
             long beforeMs = globals.machine().currentTimeMillis();
             long before = globals.machine().nanoTime();
-            Outcome outcome = probe.client().ask(member.node().address(), QUERY, shortTimeout);
+            Outcome outcome = probe.client()
+                    .ask(
+                            Objects.requireNonNullElse(
+                                    MemberLookup.newAddress(view, member.node()),
+                                    member.node().address()),
+                            QUERY,
+                            shortTimeout);
             Failure.checkInterrupted();
             long tripMs = TimeUnit.NANOSECONDS.toMillis(globals.machine().nanoTime() - before);
             if (outcome.ok()) {

@@ -18,10 +18,13 @@ enum FindingCode {
     NO_LEADER(ERROR),
     /** The disk is full on the leader or on too many followers. */
     WRITES_REFUSED(ERROR),
+    /** There is a leader, but too few voters store its entries. */
+    WRITES_STALLED(ERROR),
     /** A leader exists but does not serve linearizable reads. */
     NOT_SERVING(ERROR),
     /** A node raises an alarm, such as NO_SPACE. */
     ALARM(ERROR),
+    DISK_STALLED(ERROR),
 
     UNREACHABLE(WARNING),
     /** A member's actual address differs from its configured address. */

@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  * with evidence and a suggested command.
  *
  * <p>{@link DigestCheck} and {@link DivergenceCheck} handle diverged replicas.
- * {@link NonMemberCheck} handles nodes of other clusters.
+ * {@link NonMemberCheck} handles nodes of other clusters, and {@link ConnectionCheck} broken links.
  */
 final class HealthCheck implements DoctorCheck {
     private static final Set<Reason.Code> HANDLED_ELSEWHERE =
-            Set.of(Reason.Code.DIVERGED, Reason.Code.OTHER_CLUSTER);
+            Set.of(Reason.Code.DIVERGED, Reason.Code.OTHER_CLUSTER, Reason.Code.NO_CONNECTION);
 
     @Override
     public List<Finding> examine(ClusterFacts facts) {
@@ -57,6 +57,8 @@ final class HealthCheck implements DoctorCheck {
         return switch (reason.code()) {
             case NO_QUORUM -> noQuorum(view, finding);
             case NO_LEADER -> noLeader(view, finding);
+            case WRITES_STALLED ->
+                finding.advising(List.of(Step.note("The other findings name the causes.")));
             case NOT_SERVING -> finding.with("leader", String.valueOf(view.leader()));
             default -> node == null ? finding : withEvidence(facts, node, finding);
         };
@@ -71,7 +73,8 @@ final class HealthCheck implements DoctorCheck {
         List<String> words =
                 first.isEmpty() ? List.of("wait", "caught-up=" + reason.node()) : first;
         return switch (reason.code()) {
-            case NOT_FORMED, STATE_SIZE, HISTORY_SHORT -> Step.run("status", "-o", "wide");
+            case NOT_FORMED, STATE_SIZE, WRITES_STALLED, HISTORY_SHORT ->
+                Step.run("status", "-o", "wide");
             case WRITES_REFUSED -> Step.run("log", "stats");
             case LOW_DISK -> Step.run("log", "stats", "--node", String.valueOf(reason.node()));
             default ->
@@ -134,6 +137,10 @@ final class HealthCheck implements DoctorCheck {
                         finding.with("leader", String.valueOf(facts.now().leader())),
                         node.progress());
             case LAGGING -> withLag(finding.with("maxLagEntries", facts.maxLag()), node.progress());
+            case STALLED ->
+                withLag(finding, node.progress())
+                        .with("elapsedMs", facts.now().pace(node).getStalledMs());
+            case DISK_STALLED -> finding.with("stalledMs", status.getDiskStalledMs());
             case ALARM -> withDisk(finding.with("alarms", status.getAlarmsList()), status);
             case LOW_DISK ->
                 withDisk(finding, status)

@@ -1,13 +1,16 @@
 package io.raftctl.doctor;
 
-import io.raftctl.cluster.MemberLookup;
+import io.raftctl.cluster.MemberAdvice;
+import io.raftctl.cluster.Newcomer;
 import io.raftctl.doctor.ClusterFacts.Answer;
+import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.ClusterView.Removed;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Membership;
 import io.raftd.names.MemberState;
 import io.raftd.text.Deed;
 import io.raftd.text.Step;
+import io.raftd.text.Steps;
 import io.raftd.text.WireText;
 import java.util.List;
 
@@ -42,18 +45,8 @@ final class NonMemberCheck implements DoctorCheck {
                             "stop raftd at " + address + "; you can then delete its data directory",
                             name)));
         }
-        for (NodeView member : facts.now().members()) {
-            if (nonMember.node().equals(MemberLookup.onEmptyDisk(facts.now(), member))) {
-                Step replace = Step.run("member", "replace", name, name);
-                return Finding.of(FindingCode.LOST_DISK, name, name + " has an empty disk", replace)
-                        .advising(List.of(
-                                Step.note("It does not vote or store writes."),
-                                Step.of("mount the old one, or").command(replace.arguments())))
-                        .with("memberDiskId", String.valueOf(member.diskId()));
-            }
-        }
         if (nonMember.status().getCluster().isEmpty()) {
-            return waiting(nonMember);
+            return empty(facts.now(), nonMember);
         }
         String cluster = ClusterFacts.id(nonMember.status().getCluster());
         boolean other = !cluster.equals(String.valueOf(facts.now().clusterId()));
@@ -67,6 +60,32 @@ final class NonMemberCheck implements DoctorCheck {
                                         + " has this cluster's data, but is not a member",
                         Step.run("-e", address, "status"))
                 .with("clusterId", cluster);
+    }
+
+    private static Finding empty(ClusterView view, Answer nonMember) {
+        if (view.clusterId() == null) {
+            return waiting(nonMember);
+        }
+        String name = nonMember.name();
+        List<Step> steps = new MemberAdvice(view)
+                .join(new Newcomer(
+                        name,
+                        String.valueOf(nonMember.node().diskId()),
+                        nonMember.node().address(),
+                        nonMember.status().getStateLimit()));
+        List<String> command = Steps.firstCommand(steps);
+        Step next = command.isEmpty() ? Step.run("status") : Step.run(command);
+        NodeView member = view.member(name);
+        if (member != null && !member.isReachable()) {
+            return Finding.of(FindingCode.LOST_DISK, name, name + " has an empty disk", next)
+                    .advising(steps)
+                    .explained("It does not vote or store writes.")
+                    .with("memberDiskId", String.valueOf(member.diskId()));
+        }
+        Finding plain = waiting(nonMember);
+        return plain.code() == FindingCode.FORMING || plain.next().equals(next)
+                ? plain
+                : Finding.of(plain.code(), name, plain.message(), next).advising(steps);
     }
 
     private static boolean isRemoved(ClusterFacts facts, Answer nonMember) {

@@ -4,7 +4,9 @@ import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.NodeView.Transfer;
+import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Status;
+import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.util.ArrayList;
@@ -122,11 +124,17 @@ final class ReplicationCheck implements DoctorCheck {
         Transfer transfer = member.transfer();
         String elapsed = Phrases.duration(facts.elapsedMs());
         if (transfer == null && before == null) {
+            if (!facts.now().pace(member).equals(PeerStatus.Pace.getDefaultInstance())) {
+                // Whether it has stalled is known from more than two polls, and HealthCheck says
+                // so.
+                return null;
+            }
             return Finding.of(
                             FindingCode.STALLED,
                             member.name(),
                             member.name() + behind(now) + "; it received none in " + elapsed,
-                            Step.run("snapshot", "install", member.name()))
+                            Step.run("wait", "caught-up=" + member.name()))
+                    .first(Step.deed(Deed.MEND_LINK, "check its link to the leader", member.name()))
                     .with("lagEntries", now.lagEntries())
                     .with("matchIndex", now.matchIndex())
                     .with("elapsedMs", facts.elapsedMs());

@@ -103,7 +103,8 @@ final class LeadershipTransfer {
         NodeView node = MemberArguments.required(view, name);
         if (!node.isVoter()) {
             throw new Failure(ErrorCode.REFUSED, node.name() + " is a learner and cannot lead")
-                    .withNext(Step.run("member", "promote", node.name()));
+                    .withNext(Step.note("if it is to vote:")
+                            .command("member", "promote", node.name()));
         }
         return node.name();
     }

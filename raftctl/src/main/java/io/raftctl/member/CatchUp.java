@@ -14,6 +14,7 @@ import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.LogStats;
 import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.Request;
+import io.raftd.quorum.Fitness;
 import io.raftd.text.Phrases;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -23,11 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Waits until a learner has nearly all of the leader's log, and shows the learner's progress. */
 final class CatchUp {
-    /**
-     * The largest lag, in entries, at which a learner counts as caught up. This is well below the
-     * lag at which the leader refuses to promote a learner.
-     */
-    private static final long CAUGHT_UP_LAG = 500;
 
     private static final Request LOG_STATS =
             Request.newBuilder().setLogStats(LogStats.getDefaultInstance()).build();
@@ -73,8 +69,14 @@ final class CatchUp {
             while (true) {
                 ClusterView view = probe.tryView(ClusterProbe.MAX_LAG, PROBE_TIMEOUT);
                 NodeView node = find(view, learner);
-                if (isCaughtUp(node)) {
+                JoinStep step = JoinStep.of(view, node);
+                if (step == JoinStep.READY) {
                     return;
+                }
+                if (step == JoinStep.SUPERSEDED) {
+                    throw new Failure(
+                            ErrorCode.MISMATCH,
+                            learner.getNode() + " has lost its disk while it caught up");
                 }
                 Reached next = reached(node);
                 if (next.isBeyond(reached)) {
@@ -82,7 +84,7 @@ final class CatchUp {
                 }
                 reached = next;
                 show(progress, view, node, globals.machine().nanoTime());
-                check(stall, learner.getNode(), node);
+                check(stall, view, learner.getNode(), node);
                 globals.pause(INTERVAL);
             }
         }
@@ -90,7 +92,13 @@ final class CatchUp {
 
     /** Polls the cluster once and returns whether the learner has caught up. */
     boolean isCaughtUp(Name learner) {
-        return isCaughtUp(find(probe.tryView(ClusterProbe.MAX_LAG, PROBE_TIMEOUT), learner));
+        ClusterView view = probe.tryView(ClusterProbe.MAX_LAG, PROBE_TIMEOUT);
+        return JoinStep.of(view, find(view, learner)) == JoinStep.READY;
+    }
+
+    /** Returns the time until which a busy leader is asked again. */
+    Deadline patience() {
+        return globals.deadline(deadline.left(Duration.ZERO, stallTimeout));
     }
 
     private static @Nullable NodeView find(ClusterView view, Name learner) {
@@ -98,14 +106,6 @@ final class CatchUp {
                 .filter(node -> MemberArguments.exactly(node).equals(learner))
                 .findFirst()
                 .orElse(null);
-    }
-
-    private static boolean isCaughtUp(@Nullable NodeView node) {
-        NodeView.Progress progress = node == null ? null : node.progress();
-        return progress != null
-                && progress.reachable()
-                && progress.matchIndex() > 0
-                && progress.lagEntries() <= CAUGHT_UP_LAG;
     }
 
     private static Reached reached(@Nullable NodeView node) {
@@ -116,7 +116,7 @@ final class CatchUp {
                 transfer == null ? 0 : transfer.doneBytes());
     }
 
-    private void check(Deadline stall, String id, @Nullable NodeView node) {
+    private void check(Deadline stall, ClusterView view, String id, @Nullable NodeView node) {
         if (Thread.currentThread().isInterrupted()) {
             throw new Failure(ErrorCode.INTERRUPTED, "interrupted while waiting for " + id);
         }
@@ -129,11 +129,11 @@ final class CatchUp {
                             ErrorCode.WAIT_TIMED_OUT,
                             id + " made no progress for "
                                     + Phrases.duration(stallTimeout.toMillis()))
-                    .withDetails(List.of(describeProgress(node)));
+                    .withDetails(List.of(describeProgress(view, node)));
         }
     }
 
-    private static String describeProgress(@Nullable NodeView node) {
+    private static String describeProgress(ClusterView view, @Nullable NodeView node) {
         if (node == null) {
             return "it is no longer a member";
         }
@@ -141,7 +141,10 @@ final class CatchUp {
         if (progress == null) {
             return "there is no leader to report its progress";
         }
-        String heard = progress.reachable() ? "" : ", and does not answer the leader";
+        Fitness fitness = view.fitness(node);
+        String heard = fitness == Fitness.FIT || fitness == Fitness.LAGGING
+                ? ""
+                : ", and " + fitness.phrase;
         return "it has entries up to index " + progress.matchIndex() + heard;
     }
 

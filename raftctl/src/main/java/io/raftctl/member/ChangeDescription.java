@@ -3,7 +3,6 @@ package io.raftctl.member;
 import io.raftd.client.view.Quorum;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -46,6 +45,6 @@ public record ChangeDescription(String done, List<String> notes) {
             return quorum.toString();
         }
         return quorum.reachable() + " of " + Phrases.count(quorum.voters(), "voter")
-                + " up, can lose " + (quorum.canLose() == 0 ? "none" : quorum.canLose());
+                + " up, can lose " + (wire.getCanLose() == 0 ? "none" : wire.getCanLose());
     }
 }

@@ -3,18 +3,25 @@ package io.raftctl.member;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.MemberAdvice;
+import io.raftctl.cluster.MemberLookup;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Quorum;
+import io.raftd.client.view.Reason;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MembersChanged;
+import io.raftd.quorum.Fitness;
+import io.raftd.quorum.Margin;
+import io.raftd.quorum.Voters;
 import io.raftd.text.Step;
 import java.io.Closeable;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +35,7 @@ public final class ChangeRequester implements Closeable {
     private final ChangeOptions options;
     private final ClusterProbe probe;
     private final ClusterView view;
+    private ClusterView latest;
     private @Nullable Long ifConfig;
 
     /** Probes the cluster. Fails if no node answers or no cluster has formed. */
@@ -43,6 +51,7 @@ public final class ChangeRequester implements Closeable {
             probe.close();
             throw e;
         }
+        latest = view;
     }
 
     /** Returns the view, or fails if no cluster has formed yet. */
@@ -105,29 +114,51 @@ public final class ChangeRequester implements Closeable {
     }
 
     /**
-     * Returns the plan for a change with several steps. The caller estimates the final quorum,
-     * because the leader plans only one step at a time.
+     * Returns the plan for a change with several steps. This estimates the final margin, because
+     * the leader plans only one step at a time.
+     *
+     * @param staying the members that will vote
+     * @param joining how many further nodes will vote. They are assumed to work.
      */
-    MembersChanged estimate(Quorum after) {
+    MembersChanged estimate(Predicate<NodeView> staying, int joining) {
+        Voters<NodeView> now = view.voters();
+        List<NodeView> next =
+                new ArrayList<>(view.members().stream().filter(staying).toList());
+        Voters<NodeView> later = now;
+        for (int i = 0; i < joining; i++) {
+            NodeView newcomer = new NodeView(
+                    null,
+                    "newcomer " + i,
+                    null,
+                    NodeView.Membership.NONE,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null);
+            next.add(newcomer);
+            later = later.with(newcomer);
+        }
         return currentMembers()
-                .setBefore(quorum(count(NodeView::isVoter)))
-                .setAfter(quorum(after))
+                .setAfter(quorum(later.changingTo(next).changed().margin()))
                 .build();
     }
 
-    /** Returns how many members are selected, and how many of those members are up. */
-    Quorum count(Predicate<NodeView> selected) {
-        List<NodeView> nodes = view.members().stream().filter(selected).toList();
-        return new Quorum(
-                nodes.size(), (int) nodes.stream().filter(ChangeRequester::isUp).count());
+    /** Fails if another data directory answers under the member's name. */
+    void checkDisk(@Nullable NodeView member) {
+        if (member != null && MemberLookup.hasLostDisk(view, member)) {
+            List<Step> steps = new MemberAdvice(view).unreachable(member, true);
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            member.name() + " is a " + (member.isVoter() ? "voter" : "learner")
+                                    + " already, on another disk")
+                    .withNext(steps.isEmpty() ? List.of(Step.run("doctor")) : steps);
+        }
     }
 
-    /**
-     * Returns whether a member answers the leader. If there is no leader, returns whether the
-     * member answers this client.
-     */
-    static boolean isUp(NodeView node) {
-        return node.progress() == null ? node.isReachable() : node.progress().reachable();
+    /** Polls the cluster again, so that the next change is checked against its present state. */
+    void lookAgain() {
+        latest = probe.trySettledView(globals.timeout(Globals.REQUEST_TIMEOUT));
     }
 
     /** Asks the leader for a dry run. Fails if the leader would refuse the change. */
@@ -201,7 +232,42 @@ public final class ChangeRequester implements Closeable {
     }
 
     private MembersChanged send(ChangeMembers.Builder change) {
-        return call(probe.client(), change);
+        if (change.getForce() || !hasHiddenFaults()) {
+            return call(probe.client(), change);
+        }
+        MembersChanged plan = call(probe.client(), change.clone().setDryRun(true));
+        List<String> disks = plan.getVotersList().stream()
+                .map(voter -> MemberArguments.diskId(voter.getDisk()))
+                .toList();
+        Voters<NodeView> during = latest.voters()
+                .changingTo(latest.members().stream()
+                        .filter(node -> disks.contains(node.diskId()))
+                        .toList());
+        if (!plan.getUnchanged() && !during.canCommit()) {
+            throw new Failure(ErrorCode.REFUSED, "this would stop all writes")
+                    .withDetails(latest.reasons().stream().map(Reason::message).toList())
+                    .withNext(Step.run("doctor"), Step.note("--force overrides this check"));
+        }
+        return (change.getDryRun() ? plan : call(probe.client(), change))
+                .toBuilder()
+                        .setBefore(quorum(latest.voters().margin()))
+                        .setAfter(quorum(during.changed().margin()))
+                        .build();
+    }
+
+    /**
+     * Returns whether the reports show faults that older nodes do not tell their leader, or heed.
+     */
+    private boolean hasHiddenFaults() {
+        return latest.leader() != null
+                && (latest.has(Reason.Code.NO_CONNECTION)
+                        || latest.members().stream()
+                                .map(latest::fitness)
+                                .anyMatch(
+                                        EnumSet.of(
+                                                Fitness.STALLED,
+                                                Fitness.DISK_STALLED,
+                                                Fitness.DISK_FULL)::contains));
     }
 
     private MembersChanged call(ClusterClient client, ChangeMembers.Builder change) {
@@ -220,6 +286,13 @@ public final class ChangeRequester implements Closeable {
         }
     }
 
+    /** Returns "unchanged" for a voter. Unless the view proves that, the leader must confirm it. */
+    MembersChanged confirmVoter(NodeView voter) {
+        return view.hasCommittedMembers()
+                ? unchanged()
+                : attempt(ChangeMembers.newBuilder().setPromote(MemberArguments.exactly(voter)));
+    }
+
     /** Builds an "unchanged" result without asking the leader. */
     MembersChanged unchanged() {
         return currentMembers().setUnchanged(true).build();
@@ -227,8 +300,7 @@ public final class ChangeRequester implements Closeable {
 
     /** Builds a result that lists the members and the quorum of {@link #view()}. */
     MembersChanged.Builder currentMembers() {
-        Quorum quorum = view.quorum();
-        MembersChanged.Quorum count = quorum(quorum == null ? new Quorum(0, 0) : quorum);
+        MembersChanged.Quorum count = quorum(view.voters().margin());
         MembersChanged.Builder seen =
                 MembersChanged.newBuilder().setBefore(count).setAfter(count);
         if (view.configIndex() != null) {
@@ -249,11 +321,11 @@ public final class ChangeRequester implements Closeable {
         return seen;
     }
 
-    static MembersChanged.Quorum quorum(Quorum quorum) {
+    private static MembersChanged.Quorum quorum(Margin quorum) {
         return MembersChanged.Quorum.newBuilder()
                 .setVoters(quorum.voters())
                 .setNeeded(quorum.needed())
-                .setReachable(quorum.reachable())
+                .setReachable(quorum.working())
                 .setCanLose(quorum.canLose())
                 .build();
     }

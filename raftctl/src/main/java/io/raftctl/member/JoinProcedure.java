@@ -1,5 +1,6 @@
 package io.raftctl.member;
 
+import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Interrupts;
@@ -8,6 +9,7 @@ import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Phrases;
+import io.raftd.text.Step;
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,10 +38,10 @@ final class JoinProcedure implements Closeable {
     /**
      * Adds the node as a learner.
      *
-     * @param inPlace whether the node will replace the voter that has the same id
+     * @param admission the request for that
      */
-    MembersChanged admit(JoiningNode joining, boolean inPlace) {
-        MembersChanged admitted = orPartlyDone(() -> changes.request(joining.asLearner(inPlace)));
+    MembersChanged admit(JoiningNode joining, ChangeMembers.Builder admission) {
+        MembersChanged admitted = orPartlyDone(() -> request(admission));
         if (first == null) {
             first = admitted;
         }
@@ -76,7 +78,8 @@ final class JoinProcedure implements Closeable {
             while (true) {
                 learners.forEach(catchUp::await);
                 try {
-                    return changes.request(last);
+                    changes.lookAgain();
+                    return request(last);
                 } catch (Failure e) {
                     if (e.code() != ErrorCode.REFUSED
                             || learners.stream().allMatch(catchUp::isCaughtUp)) {
@@ -91,6 +94,20 @@ final class JoinProcedure implements Closeable {
                         .setUnchanged(false)
                         .setBefore(first.getBefore())
                         .build();
+    }
+
+    /** The leader makes one change at a time, so a step may have to wait for those of others. */
+    private MembersChanged request(ChangeMembers.Builder change) {
+        Deadline patience = catchUp.patience();
+        while (true) {
+            try {
+                return changes.request(change);
+            } catch (Failure e) {
+                if (e.code() != ErrorCode.BUSY || patience.isOver()) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** Runs a step. Once a learner has been added, any failure becomes {@code PARTLY_DONE}. */
@@ -117,7 +134,12 @@ final class JoinProcedure implements Closeable {
         details.add(0, cause.problem());
         Failure failure = new Failure(ErrorCode.PARTLY_DONE, names + state, cause.endpoints())
                 .withDetails(details);
-        return (cause.code() == ErrorCode.REFUSED ? failure.withNext(cause.next()) : failure)
+        return (cause.code() == ErrorCode.REFUSED
+                        ? failure.withNext(cause.next())
+                        : cause.code() == ErrorCode.WAIT_TIMED_OUT
+                                        || cause.code() == ErrorCode.MISMATCH
+                                ? failure.withNext(Step.run("doctor"))
+                                : failure)
                 .then(GeneralSteps.RUN_AGAIN);
     }
 

@@ -2,6 +2,7 @@ package io.raftctl.member;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
+import io.raftctl.cluster.Newcomer;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.ClusterMemory;
@@ -101,6 +102,7 @@ record JoiningNode(Endpoint address, Status status) {
                         .setAddress(joiner.getAddress())
                         .setState(MemberState.WAITING.word())
                         .setMaxFeatureLevel(joiner.getFeatureLevel())
+                        .setStateLimit(joiner.getMaxStateBytes())
                         .build();
             }
         }
@@ -130,7 +132,10 @@ record JoiningNode(Endpoint address, Status status) {
         return this;
     }
 
-    /** Fails if the node belongs to another cluster, was removed, or is forming a new cluster. */
+    /**
+     * Fails if the node belongs to another cluster, was removed, is forming a new cluster, or is
+     * too small.
+     */
     JoiningNode checkCanJoin(ChangeRequester changes, boolean inPlace) {
         Step advice = Step.deed(
                 Deed.START_EMPTY, "restart " + id() + " " + howToStart(changes.view()), id());
@@ -160,7 +165,15 @@ record JoiningNode(Endpoint address, Status status) {
         if (changes.view().removed().stream().anyMatch(r -> r.diskId().equals(diskId()))) {
             changes.checkConflict(asLearner(inPlace));
         }
+        String tooSmall = newcomer().sizeProblem(changes.view());
+        if (tooSmall != null) {
+            throw new Failure(ErrorCode.REFUSED, tooSmall).withNext(newcomer().addMemory());
+        }
         return this;
+    }
+
+    Newcomer newcomer() {
+        return new Newcomer(id(), diskId(), address.toString(), status.getStateLimit());
     }
 
     /**
@@ -173,6 +186,18 @@ record JoiningNode(Endpoint address, Status status) {
         change.getAddLearnerBuilder()
                 .setInPlace(inPlace)
                 .setFeatureLevel(Math.max(FIRST_LEVEL, status.getMaxFeatureLevel()));
+        return change;
+    }
+
+    /**
+     * Like {@link #asLearner(boolean)}, but the node may have the address of one of these members.
+     */
+    ChangeMembers.Builder asLearner(boolean inPlace, List<NodeView> leaving) {
+        ChangeMembers.Builder change = asLearner(inPlace);
+        change.getAddLearnerBuilder()
+                .setTakesAddress(leaving.stream()
+                        .anyMatch(member ->
+                                !id().equals(member.id()) && newcomer().collidesWith(member)));
         return change;
     }
 

@@ -6,7 +6,6 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Quorum;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.NodeId;
 import io.raftd.protocol.Uuids;
@@ -109,16 +108,18 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
                 .checkId(id)
                 .checkCanJoin(changes, false);
         if (options.isDryRun()) {
-            return withPromotion(changes.plan(node.asLearner(false)), true);
+            return withPromotion(
+                    changes.plan(node.asLearner(false)), changes.estimate(NodeView::isVoter, 1));
         }
         try (JoinProcedure join = timeouts.startJoin(globals(), changes)) {
-            return finish(join, node.name(), join.admit(node, false));
+            return finish(join, node.name(), join.admit(node, node.asLearner(false)));
         }
     }
 
     /** Performs the remaining steps, if any, for a node that is already a member. */
     private MembersChanged resume(ChangeRequester changes, NodeView member, Endpoint address) {
         Name name = MemberArguments.exactly(member);
+        changes.checkDisk(member);
         changes.checkAddress(member, address);
         if (member.isVoter() && staysLearner()) {
             changes.checkConflict(ChangeRequester.addLearner(name, address));
@@ -127,7 +128,10 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
             globals().say(member.id() + " is a member, but does not answer: " + member.error());
             globals().say("  next: " + SuggestedCommands.of(globals()).address(Step.run("doctor")));
         }
-        if (member.isVoter() || noWait) {
+        if (member.isVoter()) {
+            return changes.confirmVoter(member);
+        }
+        if (noWait) {
             return changes.unchanged();
         }
         JoiningNode node = tryConnect(changes.view(), member.name(), address);
@@ -135,7 +139,9 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
             changes.checkConflict(node.asLearner(false));
         }
         if (options.isDryRun()) {
-            return withPromotion(changes.currentMembers().build(), node != null);
+            return withPromotion(
+                    changes.currentMembers().build(),
+                    changes.estimate(each -> each.isVoter() || each.equals(member), 0));
         }
         try (JoinProcedure join = timeouts.startJoin(globals(), changes)) {
             join.track(name);
@@ -174,13 +180,9 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
      * Adjusts the result of a dry run to count the learner as a voter. This is computed here,
      * because the leader rejects even a dry run of the promotion until the learner has caught up.
      */
-    private MembersChanged withPromotion(MembersChanged plan, boolean reachable) {
-        if (staysLearner()) {
-            return plan;
-        }
-        MembersChanged.Quorum before = plan.getBefore();
-        Quorum after =
-                new Quorum(before.getVoters() + 1, before.getReachable() + (reachable ? 1 : 0));
-        return plan.toBuilder().setAfter(ChangeRequester.quorum(after)).build();
+    private MembersChanged withPromotion(MembersChanged plan, MembersChanged estimate) {
+        return staysLearner()
+                ? plan
+                : plan.toBuilder().setAfter(estimate.getAfter()).build();
     }
 }

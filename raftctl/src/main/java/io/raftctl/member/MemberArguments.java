@@ -2,6 +2,7 @@ package io.raftctl.member;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
+import io.raftctl.cluster.MemberLookup;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.Endpoint;
@@ -20,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * commands. A disk id is the UUID of a node's data directory.
  */
 public final class MemberArguments {
-    private static final int SHOWN_DISK = 8;
 
     private MemberArguments() {}
 
@@ -115,18 +115,9 @@ public final class MemberArguments {
         return disk.size() == Uuids.BYTES ? Uuids.uuid(disk).toString() : null;
     }
 
-    /**
-     * Formats {@code ID/DISK} with a shortened disk id. {@link NodeView#isCalled} accepts this
-     * form.
-     */
-    static String withDisk(@Nullable String id, @Nullable String diskId) {
-        return id + (diskId == null ? "" : "/" + diskId.substring(0, SHOWN_DISK));
-    }
-
     /** Formats a member, for example {@code n3 (voter, 127.0.0.1:7003)}. */
     static String described(ClusterView view, NodeView node) {
-        boolean alone = view.allCalled(node.name()).size() == 1;
-        return (alone ? node.name() : withDisk(node.id(), node.diskId())) + " ("
-                + (node.isVoter() ? "voter" : "learner") + ", " + node.address() + ")";
+        return MemberLookup.uniqueName(view, node) + " (" + (node.isVoter() ? "voter" : "learner")
+                + ", " + node.address() + ")";
     }
 }

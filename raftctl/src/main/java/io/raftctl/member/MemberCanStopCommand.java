@@ -5,6 +5,8 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.MemberLookup;
+import io.raftctl.cluster.StopCheck;
 import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
@@ -13,7 +15,6 @@ import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Advice;
 import io.raftd.text.Deed;
-import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import io.raftd.text.WireText;
 import java.time.Duration;
@@ -33,7 +34,8 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
                 "Check whether a node can be stopped",
                 "The exit code is 0 if the cluster keeps its quorum without the node, and 6"
                         + " if it does not. A voter counts towards that quorum only if it"
-                        + " is up, has caught up and can write.");
+                        + " is up, keeps up with the leader, and has a disk that works. Without the"
+                        + " leader, the others must also reach each other.");
         syntax.parameter("ID")
                 .about("id or address of the node")
                 .takes(String.class, value -> name = MemberArguments.normalize(value));
@@ -47,15 +49,16 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
         try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
             ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
             NodeView node = MemberArguments.required(view, name);
-            Quorum left = view.without(node, ClusterProbe.MAX_LAG);
-
-            if (view.leader() == null || !left.isThere()) {
-                throw refusal(view, node, left);
+            StopCheck check = new StopCheck(view, node);
+            String obstacle = check.obstacle();
+            if (obstacle != null) {
+                throw refusal(view, node, obstacle);
             }
+            Quorum left = check.left();
             globals()
                     .output()
                     .print(
-                            "yes: " + count(left, left.reachable() == 1 ? "stays" : "stay"),
+                            "yes: " + check.count(left.reachable() == 1 ? "stays" : "stay"),
                             json -> json.put("id", node.id())
                                     .put("canStop", true)
                                     .put("voters", left.voters())
@@ -65,12 +68,7 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    private static String count(Quorum left, String verb) {
-        return left.reachable() + " of " + Phrases.count(left.voters(), "voter") + " " + verb
-                + " up, " + Phrases.count(left.needed(), "is", "are") + " needed";
-    }
-
-    private static Failure refusal(ClusterView view, NodeView node, Quorum left) {
+    private static Failure refusal(ClusterView view, NodeView node, String cause) {
         for (NodeView member : view.members()) {
             if (member.contact().obstacle() == Obstacle.DENIAL) {
                 Advice denial = WireText.advice(String.valueOf(member.error()));
@@ -86,7 +84,7 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
                     .withDetails(view.reasons().stream().map(Reason::message).toList())
                     .withNext("run this command on a machine that reaches every node");
         }
-        String cause = view.leader() == null ? "there is no leader" : count(left, "would stay");
+
         List<Reason> reasons = view.reasons().stream()
                 .filter(reason -> !node.name().equals(reason.node()))
                 .toList();
@@ -97,27 +95,18 @@ final class MemberCanStopCommand extends Verb implements Callable<Integer> {
 
     private static Step advice(ClusterView view, List<Reason> reasons) {
         for (Reason reason : reasons) {
-            String id = reason.node();
-            if (id != null
-                    && reason.code() == Reason.Code.UNREACHABLE
-                    && isStoppedVoter(view, id)) {
-                return Step.deed(Deed.START, "start raftd on " + id, id)
-                        .thenRun("wait", "caught-up=" + id);
+            NodeView node = MemberLookup.subject(view, reason);
+            if (node != null
+                    && node.isVoter()
+                    && !node.isReachable()
+                    && !MemberLookup.hasLostDisk(view, node)
+                    && MemberLookup.newAddress(view, node) == null) {
+                return Step.deed(Deed.START, "start raftd on " + node.name(), node.name())
+                        .thenRun("wait", "caught-up=" + node.name());
             }
         }
         return reasons.isEmpty()
                 ? Step.of("add a voter first:").command("member", "add", "ID", "HOST:PORT")
                 : Step.run("doctor");
-    }
-
-    /**
-     * Returns whether the node is a voter whose process seems to be stopped. Returns false for a
-     * voter that was restarted on an empty disk. Such a voter also counts as unreachable, but its
-     * process is already running.
-     */
-    private static boolean isStoppedVoter(ClusterView view, String id) {
-        return view.nodes().stream()
-                .filter(node -> id.equals(node.id()))
-                .allMatch(node -> node.isVoter() && !node.isReachable());
     }
 }

@@ -3,7 +3,6 @@ package io.raftctl.member;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.ChangeMembers;
-
 import java.util.concurrent.Callable;
 
 /** {@code raftctl member promote} turns a learner that has caught up into a voter. */
@@ -34,6 +33,7 @@ final class MemberPromoteCommand extends Verb implements Callable<Integer> {
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             ChangeMembers.Name learner = MemberArguments.of(changes.view(), name);
             String id = learner.getNode();
+            changes.checkDisk(changes.view().member(name));
             return changes.execute(
                     ChangeMembers.newBuilder().setPromote(learner),
                     new ChangeDescription(id + " is a voter now"));

@@ -5,7 +5,6 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Quorum;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.NodeId;
 import io.raftd.protocol.wire.ChangeMembers;
@@ -14,7 +13,6 @@ import io.raftd.protocol.wire.ChangeMembers.Seat;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Phrases;
 import io.raftd.text.TypedText;
-
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,14 +69,14 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
                 return changes.confirmAndExecute(request(wanted), description, question);
             }
             if (options.isDryRun()) {
-                joiningNodes.forEach(node -> changes.plan(node.asLearner(false)));
+                joiningNodes.forEach(node -> changes.plan(node.asLearner(false, leaving)));
                 changes.print(description, estimate(changes, wanted, joiningNodes));
                 return 0;
             }
             changes.confirm(description, estimate(changes, wanted, joiningNodes), question);
             try (JoinProcedure join = timeouts.startJoin(globals(), changes)) {
                 learners.forEach(join::track);
-                joiningNodes.forEach(node -> join.admit(node, false));
+                joiningNodes.forEach(node -> join.admit(node, node.asLearner(false, leaving)));
                 changes.print(description, join.complete(request(wanted)));
                 return 0;
             }
@@ -112,6 +110,7 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
     private List<JoiningNode> joiningNodes(ChangeRequester changes, Map<String, Endpoint> wanted) {
         List<JoiningNode> joiningNodes = new ArrayList<>();
         wanted.forEach((id, address) -> {
+            changes.checkDisk(changes.view().member(id));
             if (changes.view().members().stream().noneMatch(node -> id.equals(node.id()))) {
                 joiningNodes.add(JoiningNode.at(id, address, changes.view(), globals())
                         .checkId(id)
@@ -146,15 +145,8 @@ final class MemberReconfigureCommand extends Verb implements Callable<Integer> {
                 + (leaving.isEmpty() ? "?" : ", and remove " + names + " for good?");
     }
 
-    /** Estimates the final quorum. A member that gets a new address does not count as up. */
     private static MembersChanged estimate(
             ChangeRequester changes, Map<String, Endpoint> wanted, List<JoiningNode> joiningNodes) {
-        int reachable = joiningNodes.size();
-        for (NodeView node : changes.view().members()) {
-            Endpoint address = wanted.get(node.name());
-            boolean stays = address != null && address.toString().equals(node.address());
-            reachable += stays && ChangeRequester.isUp(node) ? 1 : 0;
-        }
-        return changes.estimate(new Quorum(wanted.size(), reachable));
+        return changes.estimate(node -> wanted.containsKey(node.name()), joiningNodes.size());
     }
 }

@@ -3,9 +3,9 @@ package io.raftctl.member;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.cluster.MemberLookup;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Quorum;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.NodeId;
@@ -14,6 +14,7 @@ import io.raftd.protocol.wire.ChangeMembers.Name;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Deed;
 import io.raftd.text.Step;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,8 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                         + " voter in one step. The old voter can never join again with its"
                         + " old data directory.",
                 "If a node has lost its disk, start the node with an empty data directory"
-                        + " and --join. Then give the node's id as both OLD and NEW.",
+                        + " and --join. Then give the node's id as both OLD and NEW."
+                        + " If an earlier successor has lost its disk too, it is removed.",
                 "Asks for confirmation. Prints 'unchanged' if the voter was already"
                         + " replaced. Exit code 11 means that the new node is a learner, but the"
                         + " change is not complete. Run the same command again to continue.");
@@ -79,6 +81,7 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
             NodeView old = voter(view, oldName);
             String id = successorId(view);
             if (old == null) {
+                changes.checkDisk(view.member(id));
                 return withoutOld(changes, id);
             }
             if (old.isLearner()) {
@@ -97,7 +100,7 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
             Successor successor = successor(changes, old, id, address);
             if (successor.name().equals(MemberArguments.exactly(old))) {
                 changes.checkAddress(old, address);
-                changes.print(description(id, id), changes.unchanged());
+                changes.print(description(id, id), changes.confirmVoter(old));
                 if (!globals().format().isJson()) {
                     globals().say(id + " already votes with its current disk");
                 }
@@ -153,16 +156,20 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                 .filter(node -> id.equals(node.id()) && !node.equals(old))
                 .findFirst()
                 .orElse(null);
-        if (member != null) {
+        if (member != null
+                && (member.isVoter() || !MemberLookup.hasLostDisk(changes.view(), member))) {
+            changes.checkDisk(member);
             changes.checkAddress(member, address);
             return new Successor(MemberArguments.exactly(member), member.isLearner(), null);
         }
         boolean sameId = id.equals(old.id());
-        if (address == null && !sameId) {
+        if (address == null && !sameId && member == null) {
             throw Failure.usage(id + " is not a member yet, so its address is needed")
                     .withNext(Step.run("member", "replace", old.name(), id, "HOST:PORT"));
         }
-        Endpoint at = address == null ? MemberArguments.address(old.address()) : address;
+        Endpoint at = address == null
+                ? MemberArguments.address((member == null ? old : member).address())
+                : address;
         JoiningNode joining = connect(changes.view(), id, at).checkId(id);
         if (!joining.diskId().equals(old.diskId())) {
             joining.checkCanJoin(changes, sameId);
@@ -196,12 +203,19 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                         .setOld(MemberArguments.exactly(old))
                         .setNew(next));
         JoiningNode joining = successor.joining();
+        List<NodeView> superseded =
+                joining == null ? List.of() : joining.newcomer().supersededLearners(changes.view());
         if (options.isDryRun()) {
             // If the successor is not a member yet, the leader can check only the first step, which
             // adds the successor as a learner. The final quorum is then an estimate.
             MembersChanged plan = joining == null
                     ? changes.plan(exchange)
-                    : changes.plan(joining.asLearner(sameId)).toBuilder()
+                    : changes
+                            .plan(
+                                    superseded.isEmpty()
+                                            ? admission(changes, joining, sameId)
+                                            : removal(superseded.get(0)))
+                            .toBuilder()
                             .setAfter(estimate(changes, old, successor).getAfter())
                             .build();
             changes.print(description, plan);
@@ -213,7 +227,8 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                 question(old.name(), next.getNode()));
         try (JoinProcedure join = timeouts.startJoin(globals(), changes)) {
             if (joining != null) {
-                join.admit(joining, sameId);
+                superseded.forEach(learner -> changes.request(removal(learner)));
+                join.admit(joining, admission(changes, joining, sameId));
             } else if (successor.isLearner()) {
                 join.track(next);
             }
@@ -222,14 +237,29 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
         }
     }
 
+    /**
+     * The successor answers at its address, so a silent member that is listed there has left it.
+     */
+    private static ChangeMembers.Builder admission(
+            ChangeRequester changes, JoiningNode joining, boolean sameId) {
+        return joining.asLearner(
+                sameId,
+                changes.view().members().stream()
+                        .filter(member -> !member.isReachable())
+                        .toList());
+    }
+
+    private static ChangeMembers.Builder removal(NodeView learner) {
+        return ChangeMembers.newBuilder().setRemove(MemberArguments.exactly(learner));
+    }
+
     /** Estimates the final quorum, assuming that a joining successor stays up. */
     private static MembersChanged estimate(
             ChangeRequester changes, NodeView old, Successor successor) {
-        Quorum staying = changes.count(node -> node.isVoter()
-                ? !node.equals(old)
-                : MemberArguments.exactly(node).equals(successor.name()));
-        int joining = successor.joining() == null ? 0 : 1;
         return changes.estimate(
-                new Quorum(staying.voters() + joining, staying.reachable() + joining));
+                node -> node.isVoter()
+                        ? !node.equals(old)
+                        : MemberArguments.exactly(node).equals(successor.name()),
+                successor.joining() == null ? 0 : 1);
     }
 }

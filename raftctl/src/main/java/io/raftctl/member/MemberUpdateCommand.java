@@ -55,6 +55,7 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
             NodeView node = changes.view().member(name);
             String id = member.getNode();
             boolean answers = node != null && answers(changes.view(), node, address);
+            changes.checkDisk(node);
             ChangeMembers.Builder change = ChangeMembers.newBuilder()
                     .setUpdate(ChangeMembers.Update.newBuilder()
                             .setMember(member)
@@ -62,21 +63,27 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
                             .setAnswers(answers));
             ChangeDescription moved = new ChangeDescription(
                     id + " is at " + address + " now", List.of(id + " moves to " + address));
-            if (node != null && answers && !changes.isDryRun() && changes.view().leader() == null) {
-                return updateWithoutLeader(changes, node, address, change, moved);
+            boolean unheard = answers
+                    ? changes.view().leader() == null
+                    : changes.view().brokenLinks().stream()
+                            .anyMatch(link -> link.misdirected()
+                                    && link.to().equals(node)
+                                    && link.to().address().equals(address.toString()));
+            if (node != null && unheard && !changes.isDryRun()) {
+                return announceAndUpdate(changes, node, address, change, moved);
             }
             return changes.execute(change, moved);
         }
     }
 
-    private int updateWithoutLeader(
+    private int announceAndUpdate(
             ChangeRequester changes,
             NodeView node,
             Endpoint address,
             ChangeMembers.Builder change,
             ChangeDescription moved) {
-        try (LeaderlessAddressUpdate update =
-                new LeaderlessAddressUpdate(globals(), changes.view(), node, address)) {
+        try (AddressAnnouncement update =
+                new AddressAnnouncement(globals(), changes.view(), node, address)) {
             update.announceAddresses();
             changes.print(moved, changes.send(update.client(), change));
             update.printRemainingUpdates(node);

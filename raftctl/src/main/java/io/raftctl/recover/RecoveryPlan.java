@@ -4,6 +4,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.recover.Survivor.MemberInfo;
 import io.raftd.node.ClusterIds;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.quorum.Voters;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ record RecoveryPlan(
     /** The size of a voter set, and the number of its voters that survived intact. */
     record Group(int voters, int intact) {
         int needed() {
-            return voters / 2 + 1;
+            return Voters.majority(voters);
         }
 
         boolean isQuorum() {

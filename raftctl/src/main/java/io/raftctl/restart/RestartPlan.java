@@ -1,11 +1,9 @@
 package io.raftctl.restart;
 
-import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.cluster.StopCheck;
 import io.raftd.client.Contact.Obstacle;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Quorum;
-import io.raftd.text.Phrases;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -109,12 +107,9 @@ final class RestartPlan {
         if (order.isEmpty()) {
             return null;
         }
-        Quorum left = view.without(order.get(0), ClusterProbe.MAX_LAG);
-        return left.isThere()
+        String obstacle = new StopCheck(view, order.get(0)).obstacle();
+        return obstacle == null
                 ? null
-                : "the cluster cannot lose " + order.get(0).name() + ": " + left.reachable()
-                        + " of "
-                        + Phrases.count(left.voters(), "voter") + " would stay up, "
-                        + Phrases.count(left.needed(), "is", "are") + " needed";
+                : "the cluster cannot lose " + order.get(0).name() + ": " + obstacle;
     }
 }

@@ -71,7 +71,7 @@ final class RollingRestart {
 
     ClusterPoll poll() {
         long askedMs = nowMs();
-        latest = probe.tryView(ClusterProbe.MAX_LAG, Globals.REQUEST_TIMEOUT);
+        latest = probe.trySettledView(Globals.REQUEST_TIMEOUT);
         if (latest.leader() != null) {
             leaderChanges += leader == null || leader.equals(latest.leader()) ? 0 : 1;
             leader = latest.leader();

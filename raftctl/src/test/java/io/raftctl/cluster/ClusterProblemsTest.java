@@ -47,7 +47,7 @@ class ClusterProblemsTest {
         assertThat(ClusterProblems.forDashboard(view, node -> 3_000L).get(0).advice())
                 .hasSize(1);
         assertThat(ClusterProblems.forDashboard(view, node -> 60_000L).get(0).advice())
-                .endsWith("if its disk is lost: raftctl member replace n3 n3");
+                .endsWith("and then: raftctl member replace n3 n3");
     }
 
     @Test
@@ -63,7 +63,7 @@ class ClusterProblemsTest {
 
     @Test
     void advisesTransferToAVoterWithEnoughDiskSpace() {
-        ClusterView view = view(n1.setDiskFreeBytes(1), n2.setDiskFreeBytes(1), n3);
+        ClusterView view = view(n1.setDiskFreeBytes(9 << 20), n2.setDiskFreeBytes(9 << 20), n3);
         assertThat(ClusterProblems.forDashboard(view, node -> null).get(0).advice())
                 .endsWith("next: press T to hand leadership to n3, then free space on 127.0.0.1");
     }

@@ -116,7 +116,11 @@ class HealthCommandTest {
     @Test
     void degradedWhenLagExceedsMaxLag() {
         change("n1", status -> {
-            status.getPeersBuilder(1).setMatchIndex(100);
+            status.getPeersBuilder(1)
+                    .setMatchIndex(100)
+                    .getPaceBuilder()
+                    .setLagMs(10)
+                    .setLimitMs(2000);
             return status;
         });
         assertThat(cluster.cli().run("health").exit()).isZero();
@@ -213,5 +217,31 @@ class HealthCommandTest {
         assertThat(result.out()).contains("low_disk", "n1 has 0 B of disk left; it needs 512 MiB");
         assertThat(cluster.cli().run("health", "--local").exit()).isEqualTo(5);
         assertThat(cluster.cli().run("wait", "healthy").exit()).isZero();
+    }
+
+    @Test
+    void findsAHungDiskWithALeaderThatDoesNotMeasureThePace() {
+        change("n1", status -> {
+            status.getPeersBuilder(1).setMatchIndex(100);
+            return status;
+        });
+        Result health = cluster.cli().run("health");
+        assertThat(health.out())
+                .contains(
+                        "can lose none", "n3 answers the leader, but has stored no entry for 2 s");
+        assertThat(cluster.cli().run("member", "can-stop", "n2").exit()).isEqualTo(6);
+    }
+
+    @Test
+    void followerThatKeepsUpInTimeMayLackManyEntries() {
+        change("n1", status -> {
+            status.setLastIndex(50_000)
+                    .getPeersBuilderList()
+                    .forEach(peer -> peer.getPaceBuilder().setLagMs(300).setLimitMs(2000));
+            return status;
+        });
+        assertThat(cluster.cli().run("health").exit()).isZero();
+        assertThat(cluster.cli().run("member", "can-stop", "n2").exit()).isZero();
+        assertThat(cluster.cli().run("health", "--max-lag", "10000").exit()).isEqualTo(5);
     }
 }

@@ -235,11 +235,15 @@ class DoctorCommandTest {
     @Test
     void honorsMaxLagOption() {
         change("n1", status -> {
-            status.getPeersBuilder(1).setMatchIndex(100);
+            status.getPeersBuilder(1)
+                    .setMatchIndex(100)
+                    .getPaceBuilder()
+                    .setLagMs(10)
+                    .setLimitMs(2000);
             return status;
         });
         Result result = cli().run("doctor", "--max-lag", "19", "-o", "json");
-        assertThat(codes(result)).containsExactly("LAGGING", "STALLED");
+        assertThat(codes(result)).containsExactly("LAGGING");
     }
 
     @Test

@@ -31,7 +31,7 @@ class HealthCheckTest {
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"DIVERGED", "OTHER_CLUSTER"})
+            names = {"DIVERGED", "OTHER_CLUSTER", "NO_CONNECTION"})
     void everyHealthReasonBecomesFinding(Reason.Code code) {
         FactsFixture fixture = new FactsFixture().healthReason(new Reason(code, "n2", "it is so"));
         Finding finding = fixture.finding(FindingCode.valueOf(code.name()));

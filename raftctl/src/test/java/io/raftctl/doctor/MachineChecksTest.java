@@ -50,7 +50,7 @@ class MachineChecksTest {
         assertThat(finding.nodes()).containsExactly("n3");
         assertThat(finding.message()).startsWith("the clock of n3 is 1.2 s ahead of the others");
         assertThat(finding.evidence())
-                .containsEntry("offsetMs", 1200L)
+                .containsEntry("offsetMs", 1203L)
                 .containsEntry("errorMs", 20L);
     }
 
@@ -58,7 +58,7 @@ class MachineChecksTest {
     void namesBothNodesWhenOnlyTwoClocksExist() {
         FactsFixture fixture = new FactsFixture(2).clock("n1", 0, 1).clock("n2", -900, 1);
         assertThat(fixture.finding(FindingCode.CLOCK_OFFSET).message())
-                .startsWith("the clock of n1 is 900 ms ahead of that of n2");
+                .startsWith("the clock of n2 is 900 ms behind that of n1");
     }
 
     /** A slow round trip makes the measured offset less precise. */

@@ -22,7 +22,7 @@ class ReplicationCheckTest {
         assertThat(fixture.codes()).containsExactly(FindingCode.STALLED);
         Finding finding = fixture.finding(FindingCode.STALLED);
         assertThat(finding.message()).isEqualTo("n3 is 50 entries behind; it received none in 1 s");
-        assertThat(finding.next()).hasToString("raftctl snapshot install n3");
+        assertThat(finding.next()).hasToString("raftctl wait caught-up=n3");
     }
 
     @Test

@@ -33,7 +33,6 @@ import io.raftctl.cli.CodedException;
 import io.raftctl.cli.SystemTerminal;
 import io.raftctl.cli.Verb;
 import io.raftctl.house.Sources.Source;
-import io.raftd.client.view.Quorum;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
@@ -89,6 +88,7 @@ class LayeringTest {
     private static final String MEMORY = "io.raftd.memory";
     private static final String WORK = "io.raftd.work";
     private static final String READ = "io.raftd.read";
+    private static final String QUORUM = "io.raftd.quorum";
     private static final String NAMES = "io.raftd.names";
     private static final String TEXT = "io.raftd.text";
     private static final String TLS = "io.raftd.tls";
@@ -121,8 +121,8 @@ class LayeringTest {
 
     /**
      * Maps each layer to the layers it may use. Verb packages are covered by the next two fields.
-     * Every layer except the Raft core may also use {@link #TEXT}, {@link #NAMES}, {@link #MEMORY}
-     * and {@link #KEYS}.
+     * Every layer except the Raft core may also use {@link #TEXT}, {@link #NAMES}, {@link #MEMORY},
+     * {@link #QUORUM} and {@link #KEYS}.
      */
     private static final Map<String, Set<String>> LAYERS = Map.ofEntries(
             Map.entry(RAFT, Set.of()),
@@ -174,6 +174,7 @@ class LayeringTest {
             Map.entry(TEXT, Set.of()),
             Map.entry(KEYS, Set.of()),
             Map.entry(NAMES, Set.of()),
+            Map.entry(QUORUM, Set.of()),
             Map.entry(BUDGET, Set.of(SECURITY, TLS, PROTOCOL)),
             Map.entry(WORK, Set.of()),
             Map.entry(MEMORY, Set.of()),
@@ -316,7 +317,7 @@ class LayeringTest {
                                 .dependOnClassesThat(in(layers())
                                         .as("are in this project")
                                         .and(not(in(layer)
-                                                .or(in(TEXT, KEYS, NAMES, MEMORY))
+                                                .or(in(TEXT, KEYS, NAMES, MEMORY, QUORUM))
                                                 .or(allowedFor(layer)))))));
     }
 
@@ -480,10 +481,7 @@ class LayeringTest {
         if (layer.equals(RAFTCTL)) {
             return VERBS.or(in(CLI, OUTPUT, PROTOCOL));
         }
-        if (layer.equals(NODE) || layer.equals(SERVER)) {
-            // Quorum is the only type of the client library that these layers may use.
-            return in(LAYERS.getOrDefault(layer, Set.of())).or(belongToAnyOf(Quorum.class));
-        }
+
         return isVerbLayer(layer)
                 ? in(FOR_ALL_VERBS).or(in(FOR_SOME_VERBS.getOrDefault(layer, Set.of())))
                 : in(LAYERS.getOrDefault(layer, Set.of()));

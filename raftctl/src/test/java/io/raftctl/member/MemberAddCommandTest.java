@@ -208,7 +208,8 @@ class MemberAddCommandTest {
                 .contains(
                         "raftctl: n4 is a learner, not a voter yet",
                         "n4 made no progress for 300 ms",
-                        "next: run this command again");
+                        "next: raftctl doctor",
+                        "run this command again");
         assertThat(cluster.members(false)).containsExactly("n4");
         cluster.lag(n4, 0);
         Result resumed = add();

@@ -67,6 +67,25 @@ class HealthAlertsTest {
                                 .setLastContactMs(60_000));
             case LAGGING ->
                 one("RaftdPeerBehind", n -> n.leader.getPeersBuilder(0).setMatchIndex(1));
+            case DISK_STALLED -> alarm("RaftdDiskStalled", reason.name());
+            case STALLED ->
+                one(
+                        "RaftdFollowerStalled",
+                        n -> n.leader.getPeersBuilder(0).getPaceBuilder().setStalledMs(9000));
+            case WRITES_STALLED ->
+                one(
+                        "RaftdStalled",
+                        n -> n.leader
+                                .getPeersBuilderList()
+                                .forEach(peer -> peer.getPaceBuilder().setStalledMs(9000)));
+            case NO_CONNECTION ->
+                one(
+                        "RaftdLinkBroken",
+                        n -> n.follower
+                                .addProblems("n3: timed out")
+                                .addBrokenLinksBuilder()
+                                .setDisk(n.all.get(2).getDisk())
+                                .setAddress(n.all.get(2).getAddress()));
             case REBUILDING -> one("RaftdDegraded", n -> n.follower.setState("rebuilding"));
             case ALARM -> alarm("RaftdDegraded", "NO_SPACE");
             case DIVERGED ->
@@ -173,7 +192,14 @@ class HealthAlertsTest {
                 status.getRole().equals("leader") && status.getAlarmsList().contains("NO_SPACE");
         NodeSample sample = new NodeSample(
                 status,
-                new NodeCondition(0, true, 1, refuses),
+                new NodeCondition(
+                        0,
+                        true,
+                        1,
+                        refuses,
+                        status.getPeersCount() > 0
+                                && status.getPeersList().stream()
+                                        .allMatch(peer -> peer.getPace().getStalledMs() > 0)),
                 new NodeTotals(
                         0,
                         0,

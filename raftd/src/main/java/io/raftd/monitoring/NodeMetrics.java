@@ -10,7 +10,6 @@ import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Status;
-
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Locale;
@@ -22,8 +21,6 @@ import java.util.Set;
  * state.
  */
 final class NodeMetrics {
-    /** The default of {@code raftctl health --max-lag}. */
-    private static final long MAX_LAG = 10_000;
 
     /**
      * The health problems that a node cannot detect by itself. Only a client that asks several
@@ -162,18 +159,27 @@ final class NodeMetrics {
      */
     private Set<Reason.Code> reasons() {
         Set<Reason.Code> found = EnumSet.noneOf(Reason.Code.class);
-        ClusterView.ofNode(Sighting.answered(status.getAddress(), status, 0), MAX_LAG)
+        ClusterView.ofNode(
+                        Sighting.answered(status.getAddress(), status, 0), ClusterView.LAG_BY_TIME)
                 .reasons()
                 .forEach(reason -> found.add(reason.code()));
         for (PeerStatus peer : status.getPeersList()) {
             if (!peer.getRecentlyActive()) {
                 found.add(Reason.Code.UNREACHABLE);
-            } else if (peer.hasLastContactMs() && lag(peer) > MAX_LAG && isVoter(peer)) {
+            } else if (peer.getPace().getStalledMs() > peer.getPace().getLimitMs()
+                    && !peer.hasTransfer()) {
+                found.add(Reason.Code.STALLED);
+            } else if (peer.getPace().getLagMs() > peer.getPace().getLimitMs() && isVoter(peer)) {
                 found.add(Reason.Code.LAGGING);
             }
         }
         if (sample.condition().writesRefused()) {
             found.add(Reason.Code.WRITES_REFUSED);
+        } else if (sample.condition().writesStalled()) {
+            found.add(Reason.Code.WRITES_STALLED);
+        }
+        if (status.getBrokenLinksCount() > 0) {
+            found.add(Reason.Code.NO_CONNECTION);
         }
         return found;
     }

@@ -25,6 +25,12 @@ public record NodeSample(Status status, NodeCondition condition, NodeTotals tota
         if (status.getLeader().isEmpty()) {
             return "no leader";
         }
+        if (status.getDiskStalledMs() > 0) {
+            return "the disk has stalled";
+        }
+        if (condition.writesStalled() && !condition.writesRefused()) {
+            return "too few voters store new entries";
+        }
         return condition.caughtUp() ? null : "catching up: " + summary();
     }
 

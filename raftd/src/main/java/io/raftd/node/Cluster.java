@@ -19,6 +19,7 @@ final class Cluster {
     final PendingRequests requests;
     final SnapshotCoordinator snapshots;
     final MemberCapabilities capabilities;
+    final MemberHealth health;
 
     /** The time at which the leader sends its next invitations to new members, in ns. */
     long admitAt;
@@ -30,7 +31,14 @@ final class Cluster {
 
     boolean retiring;
 
-    Cluster(UUID id, @Nullable Entry genesis, Raft raft, Ports ports, NodeOptions options) {
+    Cluster(
+            UUID id,
+            @Nullable Entry genesis,
+            Raft raft,
+            Ports ports,
+            NodeOptions options,
+            DiskWatch disk) {
+        health = new MemberHealth(raft, disk);
         this.id = id;
         this.genesis = genesis;
         this.raft = raft;
@@ -38,11 +46,11 @@ final class Cluster {
         machine = new AppliedState(ports.machine(), snapshot == null ? 0 : snapshot.index());
         capabilities =
                 new MemberCapabilities(raft.self(), options.capabilities(), raft.configuration());
-        limit = new StateLimit(raft, machine, options.state(), capabilities::maxStateBytes);
+        limit = new StateLimit(raft, machine, options.state(), capabilities::lowestLimit);
         levelRaiser = new FeatureLevelRaiser(raft, capabilities, ClusterIds.automaticLevel(id));
         upkeep = new Upkeep(raft, machine, limit, levelRaiser);
         requests = new PendingRequests(
-                raft, machine, ports.storage(), options.inboxBytes(), limit, levelRaiser);
+                raft, machine, ports.storage(), options.inboxBytes(), limit, levelRaiser, health);
         snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
     }
 }

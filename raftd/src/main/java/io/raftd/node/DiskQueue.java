@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class DiskQueue {
     private final Ports ports;
     private final LongConsumer persisted;
+    private final DiskWatch watch;
     private List<Write> writes = new ArrayList<>();
     private List<Read> reads = new ArrayList<>();
     private boolean busy;
@@ -36,7 +37,8 @@ final class DiskQueue {
      * Creates a queue. After each job that included writes, {@code persisted} is called with the id
      * of the job's last write.
      */
-    DiskQueue(Ports ports, LongConsumer persisted) {
+    DiskQueue(Ports ports, DiskWatch watch, LongConsumer persisted) {
+        this.watch = watch;
         this.ports = ports;
         this.persisted = persisted;
     }
@@ -96,6 +98,7 @@ final class DiskQueue {
                     nextReads.get(i).then.accept(found.get(i));
                 }
                 if (!nextWrites.isEmpty()) {
+                    watch.synced();
                     persisted.accept(nextWrites.get(nextWrites.size() - 1).id());
                 }
             };
@@ -121,6 +124,13 @@ final class DiskQueue {
         });
     }
 
+    void probe() {
+        run(() -> {
+            ports.storage().probe();
+            return watch::synced;
+        });
+    }
+
     private Runnable reportCommitted() {
         Entry entry = committed;
         committed = null;
@@ -137,6 +147,7 @@ final class DiskQueue {
      */
     void run(Job job) {
         busy = true;
+        watch.started();
         ports.disk().execute(() -> {
             Runnable effect;
             try {
@@ -149,6 +160,7 @@ final class DiskQueue {
             Runnable outcome = effect;
             ports.completions().accept(new Input.Completed(() -> {
                 busy = false;
+                watch.finished();
                 outcome.run();
             }));
         });

@@ -4,8 +4,8 @@ import io.raftd.node.port.PeerCapabilities;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
-
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -29,8 +29,17 @@ final class MemberCapabilities {
     private Configuration configuration;
     private Map<ReplicaId, PeerCapabilities> known = Map.of();
     private Map<UUID, Long> earlierLimits = Map.of();
-    private long maxStateBytes;
+    private List<Limit> limits = List.of();
     private int common;
+
+    /**
+     * A member's limit on the size of the state.
+     *
+     * @param node the member's id, or "" if no other member allows more
+     */
+    record Limit(long bytes, String node, boolean learner) {
+        static final Limit NONE = new Limit(Long.MAX_VALUE, "", false);
+    }
 
     MemberCapabilities(ReplicaId self, PeerCapabilities own, Configuration configuration) {
         this.self = self;
@@ -39,9 +48,17 @@ final class MemberCapabilities {
         use(configuration);
     }
 
-    /** Returns the smallest size limit that any member has reported for its state machine. */
-    long maxStateBytes() {
-        return maxStateBytes;
+    /**
+     * Returns the lowest limit of any member. A learner does not count if the state is more than
+     * twice its limit, because refusing writes cannot save it.
+     */
+    Limit lowestLimit(long stateBytes) {
+        for (Limit limit : limits) {
+            if (!limit.learner || stateBytes / 2 <= limit.bytes) {
+                return limit;
+            }
+        }
+        return Limit.NONE;
     }
 
     /** Returns the highest feature level that all members have reported. */
@@ -66,11 +83,17 @@ final class MemberCapabilities {
                 .min()
                 .orElse(Configuration.FIRST_LEVEL);
         known = Collections.unmodifiableMap(members);
-        maxStateBytes = Stream.concat(Stream.of(self), next.members().stream().map(Member::replica))
-                .mapToLong(this::limitOf)
-                .filter(max -> max > 0)
-                .min()
-                .orElse(Long.MAX_VALUE);
+        List<ReplicaId> all = Stream.concat(
+                        Stream.of(self), next.members().stream().map(Member::replica))
+                .filter(replica -> limitOf(replica) > 0)
+                .sorted((a, b) -> Long.compare(limitOf(a), limitOf(b)))
+                .toList();
+        limits = all.stream()
+                .map(replica -> new Limit(
+                        limitOf(replica),
+                        limitOf(replica) < limitOf(all.get(all.size() - 1)) ? replica.node() : "",
+                        !next.isVoter(replica) && !replica.equals(self)))
+                .toList();
     }
 
     private long limitOf(ReplicaId replica) {

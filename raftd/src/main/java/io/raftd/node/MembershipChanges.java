@@ -1,23 +1,18 @@
 package io.raftd.node;
 
-import io.raftd.client.view.Quorum;
 import io.raftd.node.MembershipPlan.Next;
 import io.raftd.node.MembershipPlan.Refused;
 import io.raftd.node.MembershipPlan.Unchanged;
-import io.raftd.node.MembershipPlanner.LeaderView;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.MembershipOutcome;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
+import io.raftd.quorum.Margin;
 import io.raftd.raft.ChangeOutcome;
-import io.raftd.raft.PeerView;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Configuration;
-import io.raftd.raft.model.ReplicaId;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -36,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MembershipChanges {
     private final Raft raft;
+    private final MemberHealth health;
     private final IntFunction<@Nullable Refusal> levelRefusal;
     private final Supplier<Refusal> notLeader;
     private final List<Input.ChangeMembers> confirmed = new ArrayList<>();
@@ -48,8 +44,12 @@ final class MembershipChanges {
      * {@code notLeader} supplies the refusal to send if this node cannot act as leader.
      */
     MembershipChanges(
-            Raft raft, IntFunction<@Nullable Refusal> levelRefusal, Supplier<Refusal> notLeader) {
+            Raft raft,
+            MemberHealth health,
+            IntFunction<@Nullable Refusal> levelRefusal,
+            Supplier<Refusal> notLeader) {
         this.raft = raft;
+        this.health = health;
         this.levelRefusal = levelRefusal;
         this.notLeader = notLeader;
     }
@@ -65,6 +65,8 @@ final class MembershipChanges {
 
     /** Plans and proposes the queued requests. */
     void submit() {
+        // A change may have been committed in this turn. Answer it before the next one begins.
+        settle();
         List<Input.ChangeMembers> requests = List.copyOf(confirmed);
         confirmed.clear();
         requests.forEach(this::submit);
@@ -77,38 +79,26 @@ final class MembershipChanges {
         } else if (c.isJoint() || raft.configurationIndex() > raft.commit()) {
             request.reply().refused(refusal(ChangeOutcome.IN_PROGRESS));
         } else {
-            LeaderView view = new LeaderView(raft.self(), c, raft.lastIndex(), matches());
+            LeaderView view = health.view();
             MembershipPlan plan = MembershipPlanner.plan(view, request.change(), request.force());
             Long ifConfig = request.ifConfig();
             if (plan instanceof Unchanged) {
-                Quorum now = MembershipPlanner.now(view);
+                Margin now = view.voters().margin();
                 request.reply()
                         .done(new MembershipOutcome(
                                 true, raft.configurationIndex(), c, now, now, List.of()));
             } else if (ifConfig != null && ifConfig != raft.configurationIndex()) {
                 request.reply().refused(changedSince(ifConfig));
             } else if (plan instanceof Refused r) {
-                request.reply().refused(r.refusal());
+                request.reply()
+                        .refused(
+                                r.forHealth() && health.isUncertain()
+                                        ? new Refusal(Reason.BUSY, r.refusal().message())
+                                        : r.refusal());
             } else if (plan instanceof Next next) {
                 execute(request, next);
             }
         }
-    }
-
-    /**
-     * Returns the match index of each peer that has answered within an election timeout. Checking
-     * {@link PeerView#active} is not enough, because a new leader treats all peers as active before
-     * they have answered. Peers that are rebuilding a lost log are left out, because they cannot
-     * vote.
-     */
-    private Map<ReplicaId, Long> matches() {
-        Map<ReplicaId, Long> matches = new HashMap<>();
-        for (PeerView peer : raft.peers()) {
-            if (peer.active() && peer.answered() && !peer.rebuilding()) {
-                matches.put(peer.replica(), peer.match());
-            }
-        }
-        return matches;
     }
 
     private Refusal changedSince(long ifConfig) {

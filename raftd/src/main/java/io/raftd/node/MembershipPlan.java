@@ -1,7 +1,7 @@
 package io.raftd.node;
 
-import io.raftd.client.view.Quorum;
 import io.raftd.node.port.Refusal;
+import io.raftd.quorum.Margin;
 import io.raftd.raft.model.Configuration.Group;
 import io.raftd.raft.model.ReadLease;
 import java.util.List;
@@ -12,8 +12,16 @@ sealed interface MembershipPlan {
     /** The cluster is already in the requested state. */
     record Unchanged() implements MembershipPlan {}
 
-    /** The change is unsafe or impossible. */
-    record Refused(Refusal refusal) implements MembershipPlan {}
+    /**
+     * The change is unsafe or impossible.
+     *
+     * @param forHealth whether it would be allowed if all members were fit
+     */
+    record Refused(Refusal refusal, boolean forHealth) implements MembershipPlan {
+        Refused(Refusal refusal) {
+            this(refusal, false);
+        }
+    }
 
     /**
      * The configuration to propose.
@@ -27,8 +35,8 @@ sealed interface MembershipPlan {
             Group group,
             @Nullable ReadLease lease,
             int featureLevel,
-            Quorum before,
-            Quorum after,
+            Margin before,
+            Margin after,
             List<String> checks)
             implements MembershipPlan {}
 }

@@ -1,6 +1,5 @@
 package io.raftd.node;
 
-import io.raftd.client.view.Quorum;
 import io.raftd.node.MembershipPlan.Next;
 import io.raftd.node.MembershipPlan.Refused;
 import io.raftd.node.MembershipPlan.Unchanged;
@@ -18,19 +17,18 @@ import io.raftd.node.port.MembershipChange.SetLease;
 import io.raftd.node.port.MembershipChange.Update;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
-import io.raftd.raft.model.Configuration;
+import io.raftd.quorum.Fitness;
+import io.raftd.quorum.Margin;
+import io.raftd.quorum.Voters;
 import io.raftd.raft.model.Configuration.Group;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReadLease;
 import io.raftd.raft.model.ReplicaId;
-import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -41,25 +39,21 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>There is at least one voter.
- *   <li>Node ids and addresses are unique. There is one exception: if a voter has lost its disk,
- *       the learner that will replace it may have the same id and address.
- *   <li>A new voter has answered recently and has nearly the whole log (4.2.1).
+ *   <li>Node ids are unique, except that a learner may have that of the voter that it will replace.
+ *   <li>An address passes from one member to another only if the first is not there any more.
+ *   <li>A new voter keeps up with the leader (4.2.1).
  *   <li>A removed replica never rejoins, because its disk may hold state that the cluster has since
  *       discarded.
- *   <li>Majorities of both the old and the new voters are reachable, because joint consensus needs
- *       both (4.3). {@code --force} skips this rule.
+ *   <li>The {@link Voters} can commit during the change (4.3) and after it. {@code --force} skips
+ *       this rule.
  * </ul>
  */
 final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan> {
-    /**
-     * The maximum number of entries that a learner may lack when it is promoted. If the quorum
-     * needs the new voter, nothing can be committed until that voter has caught up. The limit keeps
-     * this delay well below an election timeout.
-     */
-    static final long MAX_LAG = 1_000;
 
     /** The maximum number of members that a configuration can hold. */
     static final int MAX_MEMBERS = 255;
+
+    private static final String ASK_DOCTOR = "; next: raftctl doctor";
 
     private final LeaderView view;
     private final boolean force;
@@ -67,19 +61,6 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     private final List<String> checks = new ArrayList<>();
     private final Set<ReplicaId> moved = new HashSet<>();
     private int featureLevel;
-
-    /**
-     * The leader's view of the cluster at planning time.
-     *
-     * @param self the leader, which always counts as reachable
-     * @param configuration the current configuration, which must not be joint
-     * @param matches the match index of each replica that has answered within an election timeout
-     */
-    record LeaderView(
-            ReplicaId self,
-            Configuration configuration,
-            long lastIndex,
-            Map<ReplicaId, Long> matches) {}
 
     private MembershipPlanner(LeaderView view, boolean force) {
         this.view = view;
@@ -97,11 +78,6 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         return change.accept(new MembershipPlanner(view, force));
     }
 
-    /** Returns the quorum of the current configuration. */
-    static Quorum now(LeaderView view) {
-        return new MembershipPlanner(view, false).before();
-    }
-
     @Override
     public MembershipPlan addLearner(AddLearner change) {
         Member added = change.member();
@@ -111,7 +87,10 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         }
         Refusal refusal = checkNewMember(change);
         if (refusal == null) {
-            refusal = addressTaken(added.address(), change.inPlace() ? added.replica() : null);
+            refusal = addressTaken(
+                    added.address(),
+                    change.inPlace() ? added.replica() : null,
+                    change.takesAddress());
         }
         if (refusal == null && current.voters().size() + current.learners().size() >= MAX_MEMBERS) {
             refusal = unsafe("the cluster has the maximum of " + MAX_MEMBERS
@@ -128,7 +107,9 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                     + "; next: raftctl member update " + show(m) + " " + address);
         }
         return current.voters().contains(m)
-                ? refused(show(m) + " is a voter already; next: raftctl member demote " + show(m))
+                ? refused(show(m)
+                        + " is a voter already; next: if it is not to vote: raftctl member demote "
+                        + show(m))
                 : new Unchanged();
     }
 
@@ -198,7 +179,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         }
         Refusal refusal = notReady(m);
         return refusal != null
-                ? new Refused(refusal)
+                ? new Refused(refusal, true)
                 : next(
                         plus(current.voters(), m),
                         minus(current.learners(), m),
@@ -207,16 +188,21 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
 
     /** Returns the reason why the learner cannot be promoted yet, or null if it can. */
     private @Nullable Refusal notReady(Member m) {
-        Long match = view.matches().get(m.replica());
-        if (match == null) {
-            return unsafe(show(m) + " has not answered the leader within an election timeout;"
-                    + " next: raftctl doctor");
-        }
-        long lag = Math.max(0, view.lastIndex() - match);
-        String behind =
-                show(m) + " is " + lag + " entries behind the leader (limit: " + MAX_LAG + ")";
-        checks.add(behind);
-        return lag <= MAX_LAG ? null : unsafe(behind + "; next: raftctl wait caught-up=" + show(m));
+        Fitness fitness = view.fitness(m);
+        return switch (fitness) {
+            case FIT -> {
+                checks.add(show(m) + " keeps up with the leader");
+                yield null;
+            }
+            case LAGGING, REBUILDING ->
+                unsafe(trouble(m) + "; next: raftctl wait caught-up=" + show(m));
+            case SILENT, DIVERGED, STALLED -> unsafe(trouble(m) + ASK_DOCTOR);
+            case DISK_FULL, DISK_STALLED -> force ? null : unsafe(trouble(m) + ASK_DOCTOR);
+        };
+    }
+
+    private String trouble(Member m) {
+        return show(m) + " " + view.fitness(m).phrase;
     }
 
     @Override
@@ -304,7 +290,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         }
         Refusal refusal = notReady(successor);
         return refusal != null
-                ? new Refused(refusal)
+                ? new Refused(refusal, true)
                 : next(
                         exchanged(current.voters(), old, successor),
                         minus(current.learners(), successor),
@@ -324,7 +310,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         if (m.address().equals(change.address())) {
             return new Unchanged();
         }
-        Refusal refusal = addressTaken(change.address(), m.replica());
+        Refusal refusal = addressTaken(change.address(), m.replica(), change.answers());
         if (refusal != null) {
             return new Refused(refusal);
         }
@@ -366,7 +352,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                 && current.learners().isEmpty()) {
             return new Unchanged();
         }
-        return refusal != null ? new Refused(refusal) : next(voters, List.of(), "this");
+        return refusal != null ? new Refused(refusal, true) : next(voters, List.of(), "this");
     }
 
     @Override
@@ -408,67 +394,66 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                 : null;
     }
 
-    private Quorum before() {
-        return quorum(current.voters(), this::answers);
-    }
-
-    private static Quorum quorum(List<Member> voters, Predicate<ReplicaId> isReachable) {
-        long count = voters.stream().map(Member::replica).filter(isReachable).count();
-        return new Quorum(voters.size(), (int) count);
-    }
-
-    private static String describe(Quorum q) {
-        return q.reachable() + " of " + Phrases.count(q.voters(), "voter") + " up, " + q.needed()
-                + " needed";
-    }
-
-    private boolean answers(ReplicaId replica) {
-        return replica.equals(view.self()) || view.matches().containsKey(replica);
-    }
-
-    /** Returns whether the replica answers now and is not moving to an unverified address. */
-    private boolean willAnswer(ReplicaId replica) {
-        return replica.equals(view.self()) || !moved.contains(replica) && answers(replica);
-    }
-
     private MembershipPlan next(List<Member> voters, List<Member> learners, String what) {
         return next(new Group(voters, learners), view.configuration().lease(), what);
     }
 
-    /** Returns the plan, or a refusal if the old or the new voters lack a reachable quorum. */
+    /** Returns the plan, or a refusal if the voters could not commit during or after the change. */
     private MembershipPlan next(Group group, @Nullable ReadLease lease, String what) {
-        List<Member> voters = group.voters();
-        Quorum before = before();
-        Quorum after = quorum(voters, this::willAnswer);
-        boolean live = before.isThere() && after.isThere();
-        if (!live && !force) {
-            return refused(
-                    before.isThere()
-                            ? what + " would stop all writes" + startFirst(voters) + " and leaves "
-                                    + describe(after)
-                            : "no quorum: " + describe(before) + startFirst(current.voters()));
+        Voters<ReplicaId> before = view.voters();
+        Voters<ReplicaId> during = before.changingTo(LeaderView.replicas(group.voters()));
+        for (ReplicaId replica : moved) {
+            // Peers answer at a member's address, so only a lone leader can do without it.
+            boolean alone = replica.equals(view.self())
+                    && current.voters().size() == 1
+                    && group.voters().size() == 1;
+            during = alone ? during : during.without(replica);
         }
-        checks.add("the change leaves " + describe(after) + (live ? "" : "; forced"));
-        return new Next(group, lease, featureLevel, before, after, checks);
+        Margin after = during.changed().margin();
+        boolean live = during.canCommit();
+        if (!live && !force) {
+            return new Refused(
+                    unsafe(
+                            before.canCommit()
+                                    ? what + " would stop all writes"
+                                            + obstacles(during, group.voters()) + " and leaves "
+                                            + after
+                                    : "no quorum: " + before.margin()
+                                            + obstacles(before, current.voters())),
+                    true);
+        }
+        checks.add("the change leaves " + after + (live ? "" : "; forced"));
+        return new Next(group, lease, featureLevel, before.margin(), after, checks);
     }
 
-    /** Returns the advice to start the voters that would be unreachable. */
-    private String startFirst(List<Member> voters) {
-        List<String> names = voters.stream()
-                .filter(m -> !willAnswer(m.replica()))
-                .map(m -> show(m) + (moved.contains(m.replica()) ? " at " + m.address() : ""))
-                .toList();
-        return "; next: start " + Phrases.and(names) + " first; --force overrides this check";
+    /** Returns the rest of a refusal: what is wrong with these voters, and what to do. */
+    private String obstacles(Voters<ReplicaId> voters, List<Member> members) {
+        List<String> obstacles = new ArrayList<>();
+        for (Member m : members) {
+            if (moved.contains(m.replica())) {
+                obstacles.add(show(m) + " has not answered at " + m.address());
+            } else if (view.fitness(m) != Fitness.FIT) {
+                obstacles.add(trouble(m));
+            }
+        }
+        voters.apart()
+                .forEach(pair -> obstacles.add(
+                        pair.get(0).node() + " and " + pair.get(1).node() + " are not connected"));
+        return (obstacles.isEmpty() ? "" : ": " + String.join(", ", obstacles))
+                + (moved.isEmpty() ? ASK_DOCTOR : "; next: start the node there first")
+                + "; --force overrides this check";
     }
 
     /**
      * Returns a refusal if a member already has the address. Members with the same node id as
-     * {@code mover} are ignored.
+     * {@code mover} are ignored. If the caller has {@code verified} that another node answers
+     * there, the member has left the address.
      */
-    private @Nullable Refusal addressTaken(String address, @Nullable ReplicaId mover) {
+    private @Nullable Refusal addressTaken(
+            String address, @Nullable ReplicaId mover, boolean verified) {
         for (Member m : members()) {
             boolean same = mover != null && mover.node().equals(m.replica().node());
-            if (m.address().equals(address) && !same) {
+            if (m.address().equals(address) && !same && !verified) {
                 return unsafe(address + " is the address of " + show(m)
                         + " already; next: give each member its own address");
             }

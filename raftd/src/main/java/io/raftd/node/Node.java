@@ -8,6 +8,7 @@ import io.raftd.node.port.BootstrapMessage.Bootstrapped;
 import io.raftd.node.port.BootstrapMessage.Greeting;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.InputHandler;
+import io.raftd.node.port.PeerHealth;
 import io.raftd.node.port.Ports;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.Refusal;
@@ -76,6 +77,7 @@ public final class Node {
     private final LongUnaryOperator randomness;
     private final Ports ports;
     private final DiskQueue disk;
+    private final DiskWatch diskWatch;
     private final Bootstrap bootstrap;
     private final CommitLag commitLag;
     private final StatusReader status;
@@ -128,10 +130,11 @@ public final class Node {
         this.diskBusyAt = now;
         this.filesCheckedAt = now;
         ports.attach(ports.machine());
-        this.disk = new DiskQueue(ports, this::persisted);
+        this.diskWatch = new DiskWatch(options.settings().patience(), now);
+        this.disk = new DiskQueue(ports, diskWatch, this::persisted);
         this.bootstrap = new Bootstrap(self, options, ports.transport(), now);
         this.commitLag = new CommitLag(now);
-        this.status = new StatusReader(self, options, ports.storage());
+        this.status = new StatusReader(self, options, ports.storage(), diskWatch);
         if (recovered.cluster() != null) {
             enter(
                     recovered.cluster(),
@@ -150,7 +153,7 @@ public final class Node {
                 .findFirst()
                 .orElse(null);
         raft.priorities().set(priority);
-        cluster = new Cluster(id, genesis, raft, ports, options);
+        cluster = new Cluster(id, genesis, raft, ports, options, diskWatch);
         cluster.admitAt = now;
         use(cluster, raft.configuration());
         return raft;
@@ -214,6 +217,7 @@ public final class Node {
      */
     public void turn(long nowNs, long wallMillis) {
         now = nowNs;
+        diskWatch.advance(now);
         if (cluster != null) {
             cluster.raft.advance(now, wallMillis);
             cluster.raft.diskSpace().report(ports.storage().isFull());
@@ -231,6 +235,9 @@ public final class Node {
             }
         }
         disk.start();
+        if (cluster != null && !cluster.retiring && diskWatch.wantsProbe()) {
+            disk.probe();
+        }
         if (disk.wantsIdle() && now - diskBusyAt >= IDLE_AFTER) {
             disk.idle();
         }
@@ -414,6 +421,14 @@ public final class Node {
         @Override
         public void on(Input.Met input) {
             joined().capabilities.met(input.replica(), input.capabilities());
+            if (input.capabilities().featureLevel() < PeerHealth.LEVEL) {
+                joined().health.reported(input.replica(), PeerHealth.SOUND);
+            }
+        }
+
+        @Override
+        public void on(Input.Reported input) {
+            joined().health.reported(input.replica(), input.health());
         }
 
         @Override
@@ -541,7 +556,7 @@ public final class Node {
     public NodeCondition condition() {
         return cluster == null
                 ? NodeCondition.WITHOUT_CLUSTER
-                : NodeCondition.of(cluster.raft, commitLag, now);
+                : NodeCondition.of(cluster, commitLag, now);
     }
 
     /** Returns the current term, or 0 without a cluster. This is cheaper than {@link #status}. */

@@ -3,6 +3,7 @@ package io.raftd.node;
 import io.raftd.names.MemberState;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.raft.Backlog;
+import io.raftd.raft.Pace;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.ReplicaId;
@@ -94,10 +95,14 @@ public record NodeStatus(
      *
      * @param full whether the disk has no space for new entries
      * @param diverged whether this node and its leader hold different histories
+     * @param diskStalledMs how long the disk has been taking, or 0 unless that is too long
      * @param hint the next step for the operator, or null
      */
     public record Alarms(
-            boolean full, boolean diverged, @Nullable String hint) {}
+            boolean full,
+            boolean diverged,
+            long diskStalledMs,
+            @Nullable String hint) {}
 
     /**
      * The extent of the log. Invariants: {@code firstIndex - 1 <= appliedIndex <= commitIndex <=
@@ -126,7 +131,8 @@ public record NodeStatus(
             @Nullable Long lastContactMs,
             boolean recentlyActive,
             long windowBytes,
-            @Nullable SnapshotProgress installing) {}
+            @Nullable SnapshotProgress installing,
+            Pace pace) {}
 
     /**
      * The progress of a snapshot transfer.
@@ -144,8 +150,10 @@ public record NodeStatus(
      * @param maxBytes the lowest of the members' size limits
      * @param twiceBytes the largest size at which two copies of the state fit into this node's heap
      * @param full whether less than 1 % is left of what the state may grow to
+     * @param limitedBy the member whose limit applies, or "" unless others allow more
      */
-    public record StateSize(long bytes, long maxBytes, long twiceBytes, boolean full) {}
+    public record StateSize(
+            long bytes, long maxBytes, long twiceBytes, boolean full, String limitedBy) {}
 
     /**
      * Unfinished work that the node holds in memory.

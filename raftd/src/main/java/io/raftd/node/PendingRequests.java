@@ -78,14 +78,15 @@ final class PendingRequests {
             Storage storage,
             long maxUndurableBytes,
             StateLimit limit,
-            FeatureLevelRaiser levelRaiser) {
+            FeatureLevelRaiser levelRaiser,
+            MemberHealth health) {
         this.raft = raft;
         this.machine = machine;
         this.storage = storage;
         this.maxUndurableBytes = maxUndurableBytes;
         this.limit = limit;
         this.levelRaiser = levelRaiser;
-        this.changes = new MembershipChanges(raft, levelRaiser::heldBack, this::notLeader);
+        this.changes = new MembershipChanges(raft, health, levelRaiser::heldBack, this::notLeader);
     }
 
     /** Returns the total size of the accepted but unanswered commands, measured as log entries. */

@@ -8,7 +8,7 @@ import io.raftd.raft.Raft;
 import io.raftd.raft.model.Entry;
 import io.raftd.text.Phrases;
 import java.util.ArrayDeque;
-import java.util.function.LongSupplier;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +42,7 @@ final class StateLimit {
     private final Raft raft;
     private final AppliedState machine;
     private final StateBudget own;
-    private final LongSupplier others;
+    private final LongFunction<MemberCapabilities.Limit> others;
 
     /**
      * The extra space reserved for unanswered commands, oldest first. A command needs such space if
@@ -62,9 +62,13 @@ final class StateLimit {
     /**
      * Creates the check for one node.
      *
-     * @param others supplies the lowest limit that any member has reported
+     * @param others supplies the lowest limit that any member has reported, for a state of a size
      */
-    StateLimit(Raft raft, AppliedState machine, StateBudget own, LongSupplier others) {
+    StateLimit(
+            Raft raft,
+            AppliedState machine,
+            StateBudget own,
+            LongFunction<MemberCapabilities.Limit> others) {
         this.raft = raft;
         this.machine = machine;
         this.own = own;
@@ -73,14 +77,18 @@ final class StateLimit {
 
     /** Returns the limit that applies, which is the lowest limit of any member. */
     long maxBytes() {
-        return Math.min(own.maxBytes(), others.getAsLong());
+        return Math.min(own.maxBytes(), lowest().bytes());
+    }
+
+    private MemberCapabilities.Limit lowest() {
+        return others.apply(machine.state().heapBytes());
     }
 
     NodeStatus.StateSize size() {
         long state = machine.state().heapBytes();
         long most = limitForGrowth(state, maxBytes());
         return new NodeStatus.StateSize(
-                state, maxBytes(), own.twiceBytes(), state > most - most / 100);
+                state, maxBytes(), own.twiceBytes(), state > most - most / 100, lowest().node());
     }
 
     /**
@@ -180,8 +188,11 @@ final class StateLimit {
                 : 0;
     }
 
-    private static String message(long state, long max) {
-        return "the state is full: it uses " + Phrases.sizeOf(state, max) + "; next: delete keys,"
-                + " or give all nodes more heap or a larger --max-state";
+    private String message(long state, long max) {
+        String node = lowest().node();
+        return "the state is full: it uses " + Phrases.sizeOf(state, max)
+                + (node.isEmpty() ? "" : ", which is the limit of " + node)
+                + "; next: delete keys, or give " + (node.isEmpty() ? "all nodes" : node)
+                + " more heap or a larger --max-state";
     }
 }

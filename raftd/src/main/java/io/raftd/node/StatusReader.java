@@ -19,8 +19,10 @@ final class StatusReader {
     private final ReplicaId self;
     private final NodeOptions options;
     private final Storage storage;
+    private final DiskWatch disk;
 
-    StatusReader(ReplicaId self, NodeOptions options, Storage storage) {
+    StatusReader(ReplicaId self, NodeOptions options, Storage storage, DiskWatch disk) {
+        this.disk = disk;
         this.self = self;
         this.options = options;
         this.storage = storage;
@@ -49,8 +51,9 @@ final class StatusReader {
                                 0,
                                 options.state().maxBytes(),
                                 options.state().twiceBytes(),
-                                false)),
-                new NodeStatus.Alarms(storage.isFull(), false, bootstrap.hint()),
+                                false,
+                                "")),
+                new NodeStatus.Alarms(storage.isFull(), false, disk.stalledMs(), bootstrap.hint()),
                 PendingWork.NONE);
     }
 
@@ -84,7 +87,7 @@ final class StatusReader {
                         c.machine.digestIndex(),
                         raft.clusterTimeMs(),
                         c.limit.size()),
-                new NodeStatus.Alarms(storage.isFull(), raft.hasDiverged(), null),
+                new NodeStatus.Alarms(storage.isFull(), raft.hasDiverged(), disk.stalledMs(), null),
                 new PendingWork(c.requests.bytes(), c.requests.reads(), raft.backlog()));
     }
 
@@ -106,7 +109,7 @@ final class StatusReader {
                 p.windowBytes(),
                 p.installing() == null
                         ? null
-                        : new NodeStatus.SnapshotProgress(
-                                p.installing(), p.installedBytes(), null));
+                        : new NodeStatus.SnapshotProgress(p.installing(), p.installedBytes(), null),
+                p.pace());
     }
 }

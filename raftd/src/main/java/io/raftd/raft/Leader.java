@@ -253,10 +253,15 @@ final class Leader implements Role {
         if (raft.outbox().isHardStateDurable()) {
             peers.forEach(this::stream);
         }
+        peers.values().forEach(this::measure);
         handOver();
         if (!raft.configuration().isVoter(raft.self()) && hasCommittedMembers()) {
             leave();
         }
+    }
+
+    private void measure(Progress p) {
+        p.measure(raft.now(), raft.commit(), raft.log().lastIndex(), isActive(p));
     }
 
     private void beginRound() {
@@ -387,6 +392,7 @@ final class Leader implements Role {
         transfers.settle(p);
         transfers.reportIfSent(m.from(), p, pending);
         advanceCommit();
+        measure(p);
         reads.settle();
         return true;
     }
@@ -532,7 +538,8 @@ final class Leader implements Role {
 
     List<PeerView> views() {
         List<PeerView> views = new ArrayList<>();
-        peers.forEach((peer, p) -> views.add(PeerView.of(peer, p, raft.now(), isActive(p))));
+        peers.forEach((peer, p) -> views.add(
+                PeerView.of(peer, p, raft.now(), isActive(p), raft.settings().patience())));
         return views;
     }
 

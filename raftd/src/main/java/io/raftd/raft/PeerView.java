@@ -3,7 +3,6 @@ package io.raftd.raft;
 import io.raftd.raft.Progress.Installation;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +27,9 @@ public record PeerView(
         boolean rebuilding,
         long windowBytes,
         @Nullable Snapshot installing,
-        long installedBytes) {
-    static PeerView of(ReplicaId replica, Progress p, long now, boolean active) {
+        long installedBytes,
+        Pace pace) {
+    static PeerView of(ReplicaId replica, Progress p, long now, boolean active, long patience) {
         Installation i = p.installation();
         return new PeerView(
                 replica,
@@ -40,6 +40,7 @@ public record PeerView(
                 p.isRebuilding(),
                 p.windowBytes(),
                 i == null ? null : i.snapshot(),
-                i == null ? 0 : Math.min(i.offset(), i.snapshot().bytes()));
+                i == null ? 0 : Math.min(i.offset(), i.snapshot().bytes()),
+                p.pace(now, patience));
     }
 }

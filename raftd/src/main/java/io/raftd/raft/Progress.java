@@ -76,6 +76,7 @@ final class Progress {
 
     private int priority = Priorities.DEFAULT;
     private long steadySince;
+    private final PaceMeter meter;
 
     /** The last index and the size of one batch in flight. */
     private record Sent(long last, long bytes) {}
@@ -92,6 +93,7 @@ final class Progress {
         this.contact = now;
         this.restUntil = now;
         this.steadySince = now;
+        this.meter = new PaceMeter(next - 1, now);
     }
 
     long match() {
@@ -108,6 +110,19 @@ final class Progress {
      */
     long acknowledged() {
         return acknowledged;
+    }
+
+    void measure(long now, long commit, long lastIndex, boolean active) {
+        meter.observe(
+                now,
+                match,
+                installation == null ? 0 : installation.offset,
+                commit,
+                active && match < lastIndex);
+    }
+
+    Pace pace(long now, long limit) {
+        return meter.pace(now, limit);
     }
 
     long next() {

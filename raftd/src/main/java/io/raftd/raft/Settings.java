@@ -61,6 +61,14 @@ public record Settings(
         return (long) tailBytes + windowBytes;
     }
 
+    /**
+     * Returns how long a disk or a follower may take before it counts as stalled or lagging: an
+     * election timeout, but from two to five seconds.
+     */
+    public long patience() {
+        return Math.max(2_000_000_000L, Math.min(5_000_000_000L, electionTimeout));
+    }
+
     /** Returns settings with the given times and the default size limits. */
     public static Settings of(long electionTimeout, long heartbeat) {
         return of(electionTimeout, heartbeat, 8 << 20, 4 << 20);

@@ -547,6 +547,15 @@ public final class DataDirectory implements Storage {
     }
 
     @Override
+    public void probe() {
+        idle();
+        // On a full copy-on-write file system, even an overwrite would fail.
+        if (hardState != null && !isFull()) {
+            hardState.rewrite();
+        }
+    }
+
+    @Override
     public void compact(long firstIndex) {
         disk.check();
         checkStored(firstIndex - 1, "index " + (firstIndex - 1));

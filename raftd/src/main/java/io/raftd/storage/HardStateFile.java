@@ -124,6 +124,11 @@ public final class HardStateFile {
         put(1, current);
     }
 
+    /** Writes and fsyncs one copy again, with the same bytes. */
+    void rewrite() {
+        put(0, current);
+    }
+
     private void put(int which, Copy copy) {
         disk.write(NAME, (long) which * COPY, ByteBuffer.wrap(encode(identity, copy)));
         disk.fsync(NAME);

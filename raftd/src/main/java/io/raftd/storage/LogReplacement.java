@@ -1,6 +1,7 @@
 package io.raftd.storage;
 
 import io.raftd.node.port.StorageFailure;
+import io.raftd.quorum.Voters;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Configuration.Group;
 import io.raftd.raft.model.ReplicaId;
@@ -48,7 +49,7 @@ public final class LogReplacement {
 
     private static @Nullable Advice alone(Group group, ReplicaId self) {
         int voters = group.voters().size();
-        int needed = voters / 2 + 1;
+        int needed = Voters.majority(voters);
         int others = (int)
                 group.voters().stream().filter(m -> !m.replica().equals(self)).count();
         if (others == voters || others >= needed) {

@@ -59,6 +59,11 @@ record TimedStorage(Storage storage, LongSupplier clock, LocalTimes times) imple
     }
 
     @Override
+    public void probe() {
+        storage.probe();
+    }
+
+    @Override
     public boolean isFull() {
         return storage.isFull();
     }

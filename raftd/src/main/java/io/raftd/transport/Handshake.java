@@ -258,7 +258,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         if (kind == FrameKind.MESSAGE) {
             PeerCapabilities capabilities =
                     new PeerCapabilities(hello.getFeatureLevel(), hello.getMaxStateBytes());
-            listener.links.met(from, hello.getAddress(), capabilities);
+            listener.links.met(from, hello.getAddress(), capabilities, ctx.channel());
         } else if (hello.getJoining()) {
             listener.links.joiners().add(ctx.channel(), hello);
         }

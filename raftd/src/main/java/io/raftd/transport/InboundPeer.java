@@ -71,6 +71,9 @@ final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
 
     private Input input(Frame frame) throws FrameException {
         try {
+            if (kind == FrameKind.MESSAGE && frame.header().length == 0) {
+                return new Input.Reported(from, HealthCodec.decode(frame));
+            }
             return kind == FrameKind.BIRTH
                     ? new Input.ReceivedBootstrap(BootstrapCodec.decode(frame, from, address))
                     : new Input.Received(MessageCodec.decode(

@@ -3,7 +3,6 @@ package io.raftd.transport;
 import io.netty.channel.Channel;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Joiner;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +26,7 @@ public final class Joiners {
                             .setDisk(hello.getDisk())
                             .setAddress(hello.getAddress())
                             .setFeatureLevel(hello.getFeatureLevel())
+                            .setMaxStateBytes(hello.getMaxStateBytes())
                             .build());
             channel.closeFuture().addListener(closed -> connected.remove(channel));
         }

@@ -11,6 +11,7 @@ import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.raftd.node.port.PeerCapabilities;
+import io.raftd.node.port.PeerHealth;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -72,6 +73,8 @@ final class PeerLink implements ForwardingLink {
     private boolean refused;
     private int failures;
     private int unanswered;
+    private int peerLevel;
+    private Runnable whenReady = () -> {};
     private @Nullable Long roundTripUs;
     /**
      * True if the peer closed a working connection and no handshake has succeeded since. While this
@@ -108,6 +111,20 @@ final class PeerLink implements ForwardingLink {
     PeerLink answeringTo(Receiver responses) {
         receiver = responses;
         return this;
+    }
+
+    /** Sets what runs after each handshake. */
+    PeerLink whenReady(Runnable action) {
+        whenReady = action;
+        return this;
+    }
+
+    /** Sends this node's health, if the peer understands that. */
+    void report(Frame health) {
+        if (peerLevel >= PeerHealth.LEVEL) {
+            send(health);
+            flush();
+        }
     }
 
     @Override
@@ -473,6 +490,8 @@ final class PeerLink implements ForwardingLink {
             ready = channel;
             reset = false;
             problem = null;
+            peerLevel = level;
+            whenReady.run();
             if (receiver == null) {
                 log.info("connected to {}", name);
             } else {

@@ -1,9 +1,13 @@
 package io.raftd.transport;
 
+import static java.util.Objects.requireNonNull;
+
+import io.netty.channel.Channel;
 import io.netty.util.concurrent.Future;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.BootstrapMessage;
 import io.raftd.node.port.PeerCapabilities;
+import io.raftd.node.port.PeerHealth;
 import io.raftd.node.port.Transport;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Frame;
@@ -16,8 +20,10 @@ import io.raftd.trace.FollowerTimes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -77,6 +83,9 @@ public final class PeerLinks implements Transport, AutoCloseable {
 
     /** The links over which a node without a cluster shows that it waits to be added. */
     private final List<PeerLink> joinLinks = new ArrayList<>();
+
+    /** The latest connection that each peer has opened to this node. */
+    private final Map<ReplicaId, Channel> inbound = new HashMap<>();
 
     private final Joiners joiners = new Joiners();
     private final long progressInterval;
@@ -209,7 +218,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
                 if (link != null) {
                     link.close();
                 }
-                PeerLink made = new PeerLink(dialer, Purpose.PEER, address, m.replica());
+                PeerLink made = memberLink(m.replica(), address);
                 peers.put(m.replica(), open ? dialled(made) : made);
             }
             TemporaryLink nonMember = nonMembers.remove(m.replica());
@@ -219,6 +228,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
             kept.add(m.replica());
         }
         elsewhere.keySet().retainAll(kept);
+        inbound.keySet().retainAll(kept);
         peers.entrySet().removeIf(e -> {
             boolean gone = !kept.contains(e.getKey());
             if (gone) {
@@ -262,16 +272,18 @@ public final class PeerLinks implements Transport, AutoCloseable {
         Move last = moves.get(replica);
         moves.put(replica, new Move(last == null ? link.address() : last.from, address));
         link.close();
-        peers.put(replica, dialled(new PeerLink(dialer, Purpose.PEER, address, replica)));
+        peers.put(replica, dialled(memberLink(replica, address)));
         return null;
     }
 
     /**
-     * Returns the peers that announce an address other than their configured address. Each result
-     * carries the announced address.
+     * Returns the connected peers that announce an address other than their configured address.
+     * Each result carries the announced address.
      */
     public List<Member> elsewhere() {
-        return List.copyOf(elsewhere.values());
+        return elsewhere.values().stream()
+                .filter(peer -> requireNonNull(inbound.get(peer.replica())).isActive())
+                .toList();
     }
 
     private void compareAddress(Member announced, String listed) {
@@ -298,6 +310,17 @@ public final class PeerLinks implements Transport, AutoCloseable {
                 .answeringTo(receiver));
     }
 
+    private PeerLink memberLink(ReplicaId member, String address) {
+        return new PeerLink(dialer, Purpose.PEER, address, member).whenReady(this::reportHealth);
+    }
+
+    private void reportHealth() {
+        Frame health = HealthCodec.encode(PeerHealth.of(
+                dialer.local().status().get().alarms().diskStalledMs() > 0,
+                problems().keySet()));
+        peers.values().forEach(link -> link.report(health));
+    }
+
     private static PeerLink dialled(PeerLink link) {
         link.dial();
         return link;
@@ -308,11 +331,12 @@ public final class PeerLinks implements Transport, AutoCloseable {
      * unknown replica gets a link, because it may be a member in a configuration that this node has
      * not received yet.
      */
-    void met(ReplicaId replica, String address, PeerCapabilities capabilities) {
+    void met(ReplicaId replica, String address, PeerCapabilities capabilities, Channel channel) {
         dialer.events().met(replica, capabilities);
         PeerLink peer = peers.get(replica);
         TemporaryLink nonMember = nonMembers.get(replica);
         if (peer != null) {
+            inbound.put(replica, channel);
             Move move = moves.get(replica);
             compareAddress(new Member(replica, address), move == null ? peer.address() : move.from);
             peer.peerConnected();
@@ -365,13 +389,14 @@ public final class PeerLinks implements Transport, AutoCloseable {
         nonMembers.values().forEach(s -> s.link.flush());
     }
 
-    /** Returns the disconnected peers, each with the reason. */
-    public Map<ReplicaId, String> problems() {
-        Map<ReplicaId, String> problems = new TreeMap<>();
-        peers.forEach((peer, link) -> {
-            String problem = link.problem();
-            if (problem != null) {
-                problems.put(peer, problem);
+    /** Returns why each disconnected peer is so. Its address is the one that this node tries. */
+    public Map<Member, String> problems() {
+        Map<Member, String> problems = new LinkedHashMap<>();
+        new TreeMap<>(peers).forEach((peer, link) -> {
+            if (!link.isReady()) {
+                problems.put(
+                        new Member(peer, link.address()),
+                        Objects.requireNonNullElse(link.problem(), "no answer yet"));
             }
         });
         return problems;
@@ -391,6 +416,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
 
     private void tick() {
         peers.values().forEach(PeerLink::tick);
+        reportHealth();
         bootstrapLinks.values().removeIf(bootstrap -> !bootstrap.tick());
         nonMembers.values().removeIf(nonMember -> !nonMember.tick());
         for (PeerLink link : List.copyOf(joinLinks)) {

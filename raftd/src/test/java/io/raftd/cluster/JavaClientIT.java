@@ -56,6 +56,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -380,6 +381,7 @@ class JavaClientIT {
     }
 
     @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void watchThatNeverReadsIsCancelledWhile999OthersGoOn() throws Exception {
         List<KeyWatch> readers = Stream.generate(() -> client.async().watch(Keys.of("many/tick")))
                 .limit(999)

@@ -5,7 +5,6 @@ import io.raftd.metrics.RequestMeter;
 import io.raftd.node.NodeCondition;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
-
 import java.util.UUID;
 
 /**
@@ -30,7 +29,7 @@ final class SampledNodes {
                         .setTerm(4)
                         .setCluster(Uuids.bytes(new UUID(1, 1)))
                         .build(),
-                new NodeCondition(17, caughtUp, 0, false),
+                new NodeCondition(17, caughtUp, 0, false, false),
                 new NodeTotals(
                         0,
                         0,

@@ -22,8 +22,10 @@ class DiskQueueTest {
 
     private final ManualPorts ports = new ManualPorts();
     private final List<Long> persisted = new ArrayList<>();
-    private final DiskQueue disk =
-            new DiskQueue(ports.ports(new NoSnapshots(), new IndexOnlyMachine()), persisted::add);
+    private final DiskQueue disk = new DiskQueue(
+            ports.ports(new NoSnapshots(), new IndexOnlyMachine()),
+            new DiskWatch(1, 0),
+            persisted::add);
 
     private static Write write(long id) {
         return new Write(id, new HardState(id, null), null, List.of());

@@ -100,6 +100,11 @@ final class ManualPorts {
         }
 
         @Override
+        public void probe() {
+            storageCalls.add("probe");
+        }
+
+        @Override
         public boolean isFull() {
             return full;
         }

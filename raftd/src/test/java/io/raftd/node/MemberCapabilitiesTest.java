@@ -49,21 +49,21 @@ class MemberCapabilitiesTest {
 
     @Test
     void stateLimitIsSmallestReportedLimit() {
-        assertThat(capabilities.maxStateBytes()).isEqualTo(10);
+        assertThat(capabilities.lowestLimit(0).bytes()).isEqualTo(10);
         capabilities.met(N2.replica(), new PeerCapabilities(1, 0));
-        assertThat(capabilities.maxStateBytes()).isEqualTo(10);
+        assertThat(capabilities.lowestLimit(0).bytes()).isEqualTo(10);
         capabilities.met(N2.replica(), new PeerCapabilities(1, 5));
-        assertThat(capabilities.maxStateBytes()).isEqualTo(5);
+        assertThat(capabilities.lowestLimit(0).bytes()).isEqualTo(5);
         capabilities.use(Configuration.of(List.of(N1, N3)));
-        assertThat(capabilities.maxStateBytes()).isEqualTo(10);
+        assertThat(capabilities.lowestLimit(0).bytes()).isEqualTo(10);
     }
 
     @Test
     void earlierLimitCountsUntilItsMemberReportsOrLeaves() {
         capabilities.recall(Map.of(N2.replica().disk(), 5L, N3.replica().disk(), 1L));
-        assertThat(capabilities.maxStateBytes()).isEqualTo(5);
+        assertThat(capabilities.lowestLimit(0).bytes()).isEqualTo(5);
         assertThat(capabilities.known()).containsOnlyKeys(N1.replica());
         capabilities.met(N2.replica(), OTHER);
-        assertThat(capabilities.maxStateBytes()).isEqualTo(10);
+        assertThat(capabilities.lowestLimit(0).bytes()).isEqualTo(10);
     }
 }

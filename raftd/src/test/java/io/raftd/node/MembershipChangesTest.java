@@ -2,7 +2,6 @@ package io.raftd.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.raftd.client.view.Quorum;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.MembershipChange;
 import io.raftd.node.port.MembershipChange.AddLearner;
@@ -13,6 +12,7 @@ import io.raftd.node.port.MembershipOutcome;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.Reply;
+import io.raftd.quorum.Margin;
 import io.raftd.raft.Raft;
 import io.raftd.raft.Settings;
 import io.raftd.raft.model.Configuration;
@@ -80,7 +80,10 @@ class MembershipChangesTest {
         Settings settings = Settings.of(ELECTION_TIMEOUT, ELECTION_TIMEOUT / 10);
         raft = new Raft(N1, settings, bound -> 0, stored, 0);
         changes = new MembershipChanges(
-                raft, level -> null, () -> new Refusal(Reason.NOT_LEADER, "n2 leads", SECOND));
+                raft,
+                new MemberHealth(raft, new DiskWatch(1, 0)),
+                level -> null,
+                () -> new Refusal(Reason.NOT_LEADER, "n2 leads", SECOND));
     }
 
     private void elect() {
@@ -173,7 +176,7 @@ class MembershipChangesTest {
         assertThat(outcome.unchanged()).isFalse();
         assertThat(outcome.index()).isEqualTo(9);
         assertThat(outcome.configuration().current().learners()).containsExactly(SECOND);
-        assertThat(outcome.before()).isEqualTo(new Quorum(2, 2));
+        assertThat(outcome.before()).isEqualTo(new Margin(2, 2, 0));
         assertThat(outcome.checks()).isNotEmpty();
         changes.settle();
         assertThat(answers).as("the request is answered only once").hasSize(1);
@@ -186,7 +189,7 @@ class MembershipChangesTest {
         MembershipOutcome outcome = outcome();
         assertThat(outcome.unchanged()).isTrue();
         assertThat(outcome.index()).isEqualTo(1);
-        assertThat(outcome.after()).isEqualTo(outcome.before()).isEqualTo(new Quorum(2, 2));
+        assertThat(outcome.after()).isEqualTo(outcome.before()).isEqualTo(new Margin(2, 2, 0));
         assertNothingProposed();
     }
 
@@ -297,5 +300,18 @@ class MembershipChangesTest {
         assertThat(raft.leader()).isNull();
         changes.settle();
         assertThat(outcome().configuration().current().voters()).containsExactly(SECOND);
+    }
+
+    @Test
+    void answersAChangeThatCommitsInTheTurnInWhichTheNextBegins() {
+        ask(ADD, null, false);
+        persist();
+        ask(
+                new AddLearner(new Member(new ReplicaId("n3", new UUID(3, 3)), "n3:1"), false),
+                null,
+                false);
+        persist();
+        changes.settle();
+        assertThat(answers).hasSize(2).hasOnlyElementsOfType(MembershipOutcome.class);
     }
 }

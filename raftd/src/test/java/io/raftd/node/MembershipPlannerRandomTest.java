@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.node.MembershipPlan.Next;
 import io.raftd.node.MembershipPlan.Unchanged;
-import io.raftd.node.MembershipPlanner.LeaderView;
 import io.raftd.node.port.MembershipChange;
 import io.raftd.node.port.MembershipChange.AddLearner;
 import io.raftd.node.port.MembershipChange.Demote;
@@ -15,6 +14,7 @@ import io.raftd.node.port.MembershipChange.Remove;
 import io.raftd.node.port.MembershipChange.Replace;
 import io.raftd.node.port.MembershipChange.Seat;
 import io.raftd.node.port.MembershipChange.Update;
+import io.raftd.quorum.Fitness;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Configuration.Group;
 import io.raftd.raft.model.ConfigurationCodec;
@@ -34,7 +34,6 @@ import org.junit.jupiter.api.Test;
 class MembershipPlannerRandomTest {
     private static final int CLUSTERS = 300;
     private static final int CHANGES = 100;
-    private static final long LAST = 100_000;
 
     private final SplittableRandom random = new SplittableRandom(20_240_607);
     private final Set<ReplicaId> removed = new HashSet<>();
@@ -90,13 +89,14 @@ class MembershipPlannerRandomTest {
      * some of those lag far behind.
      */
     private LeaderView view() {
-        Map<ReplicaId, Long> matches = new HashMap<>();
+        Map<ReplicaId, Fitness> members = new HashMap<>();
         for (Member m : configuration.members()) {
             if (random.nextInt(5) > 0) {
-                matches.put(m.replica(), LAST - (random.nextInt(4) == 0 ? 50_000 : 10));
+                members.put(m.replica(), random.nextInt(4) == 0 ? Fitness.LAGGING : Fitness.FIT);
             }
         }
-        return new LeaderView(self, configuration, LAST, matches);
+        members.put(self, Fitness.FIT);
+        return new LeaderView(self, configuration, members, (from, to) -> true);
     }
 
     private void assertSafe(LeaderView view, Next next, boolean force) {
@@ -106,18 +106,16 @@ class MembershipPlannerRandomTest {
         if (!force) {
             assertThat(reachable(view, before)).isGreaterThan(before.voters().size() / 2);
             assertThat(reachable(view, after)).isGreaterThan(after.voters().size() / 2);
-            assertThat(next.after().reachable())
+            assertThat(next.after().working())
                     .isGreaterThanOrEqualTo(next.after().needed());
         }
         assertThat(next.after().voters()).isEqualTo(after.voters().size());
         Set<ReplicaId> old = replicas(before.voters());
         for (Member voter : after.voters()) {
             assertThat(removed).doesNotContain(voter.replica());
-            Long match = view.matches().get(voter.replica());
-            assertThat(old.contains(voter.replica())
-                            || match != null && match >= LAST - MembershipPlanner.MAX_LAG)
-                    .as("voter %s was a voter before or has caught up", voter)
-                    .isTrue();
+            if (!old.contains(voter.replica())) {
+                assertThat(view.fitness(voter)).isEqualTo(Fitness.FIT);
+            }
         }
         after.learners().forEach(m -> assertThat(removed).doesNotContain(m.replica()));
         assertNoDuplicates(after);
@@ -130,7 +128,7 @@ class MembershipPlannerRandomTest {
         int count = 0;
         for (Member m : group.voters()) {
             boolean self = m.replica().equals(view.self());
-            count += self || view.matches().containsKey(m.replica()) ? 1 : 0;
+            count += self || view.fitness(m) == Fitness.FIT ? 1 : 0;
         }
         return count;
     }
@@ -182,7 +180,7 @@ class MembershipPlannerRandomTest {
             case 3 -> new Demote(anyName());
             case 4 -> new Remove(anyName());
             case 5 -> new Replace(anyName(), anyName());
-            case 6 -> new Update(anyName(), anyAddress(), random.nextBoolean());
+            case 6 -> anyUpdate();
             default -> anyReconfiguration();
         };
     }
@@ -216,5 +214,13 @@ class MembershipPlannerRandomTest {
 
     private String anyAddress() {
         return "n" + (1 + random.nextInt(8)) + ":1";
+    }
+
+    /** No node can answer at an address at which another member still runs. */
+    private Update anyUpdate() {
+        String address = anyAddress();
+        boolean free = configuration.members().stream()
+                .noneMatch(member -> member.address().equals(address));
+        return new Update(anyName(), address, free && random.nextBoolean());
     }
 }

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.raftd.acceptance.Case;
-import io.raftd.client.view.Quorum;
 import io.raftd.node.MembershipPlan.Next;
 import io.raftd.node.MembershipPlan.Refused;
 import io.raftd.node.MembershipPlan.Unchanged;
-import io.raftd.node.MembershipPlanner.LeaderView;
 import io.raftd.node.port.MembershipChange;
 import io.raftd.node.port.MembershipChange.AddLearner;
 import io.raftd.node.port.MembershipChange.Demote;
@@ -21,29 +19,32 @@ import io.raftd.node.port.MembershipChange.Seat;
 import io.raftd.node.port.MembershipChange.Update;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
+import io.raftd.quorum.Fitness;
+import io.raftd.quorum.Margin;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Configuration.Group;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests each rule for membership changes. Node n1 is the leader, and its log ends at index 5000.
- */
+/** Tests each rule for membership changes. Node n1 is the leader. */
 class MembershipPlannerTest {
-    private static final long LAST = 5000;
 
     private final List<Member> voters = new ArrayList<>();
     private final List<Member> learners = new ArrayList<>();
     private final List<ReplicaId> removed = new ArrayList<>();
-    private final Map<ReplicaId, Long> matches = new HashMap<>();
+    private final Set<String> cut = new HashSet<>();
+    private final Map<ReplicaId, Fitness> members = new HashMap<>();
 
     /**
      * Parses a member. {@code n4} is node n4 at address n4:1, and {@code n4+2} is the same node
@@ -78,10 +79,10 @@ class MembershipPlannerTest {
         featureLevel = 2;
         refused(
                 Reason.UNSAFE,
-                new AddLearner(member("n3"), false, 1),
+                new AddLearner(member("n3"), false, 1, false),
                 "n3 supports feature level 1 at most, but the cluster has level 2",
                 "install the newer release of raftd on n3");
-        expect(new AddLearner(member("n3"), false, 2), "n1 n2", "n3");
+        expect(new AddLearner(member("n3"), false, 2, false), "n1 n2", "n3");
         expect(new AddLearner(member("n3"), false), "n1 n2", "n3");
     }
 
@@ -97,14 +98,14 @@ class MembershipPlannerTest {
 
     private MembershipPlannerTest answering(String... names) {
         for (String name : names) {
-            matches.put(replica(name), LAST);
+            members.put(replica(name), Fitness.FIT);
         }
         return this;
     }
 
     private MembershipPlannerTest silent(String... names) {
         for (String name : names) {
-            matches.remove(replica(name));
+            members.remove(replica(name));
         }
         return this;
     }
@@ -118,7 +119,13 @@ class MembershipPlannerTest {
         Configuration c =
                 new Configuration(new Group(voters, learners), null, removed, null, featureLevel);
         return MembershipPlanner.plan(
-                new LeaderView(replica("n1"), c, LAST, matches), change, force);
+                new LeaderView(
+                        replica("n1"),
+                        c,
+                        members,
+                        (from, to) -> !cut.contains(from.node() + ">" + to.node())),
+                change,
+                force);
     }
 
     private Next planned(MembershipChange change) {
@@ -186,8 +193,8 @@ class MembershipPlannerTest {
     @Test
     void addsNewNodeAsLearner() {
         voters("n1", "n2", "n3").expect(add("n4"), "n1 n2 n3", "n4");
-        assertThat(planned(add("n4")).before()).isEqualTo(new Quorum(3, 3));
-        assertThat(planned(add("n4")).after()).isEqualTo(new Quorum(3, 3));
+        assertThat(planned(add("n4")).before()).isEqualTo(new Margin(3, 3, 1));
+        assertThat(planned(add("n4")).after()).isEqualTo(new Margin(3, 3, 1));
     }
 
     @Test
@@ -269,11 +276,11 @@ class MembershipPlannerTest {
         voters("n1", "n2", "n3").learners("n4", "n5");
         expect(new Promote(name("n4")), "n1 n2 n3 n4", "n5");
         Next next = planned(new Promote(name("n4")));
-        assertThat(next.before()).isEqualTo(new Quorum(3, 3));
-        assertThat(next.after()).isEqualTo(new Quorum(4, 4));
+        assertThat(next.before()).isEqualTo(new Margin(3, 3, 1));
+        assertThat(next.after()).isEqualTo(new Margin(4, 4, 1));
         assertThat(next.checks())
                 .containsExactly(
-                        "n4 is 0 entries behind the leader (limit: 1000)",
+                        "n4 keeps up with the leader",
                         "the change leaves 4 of 4 voters up, 3 needed");
         unchanged(new Promote(name("n2")));
         refused(Reason.NOT_FOUND, new Promote(name("n9")), "no member 'n9'");
@@ -284,17 +291,16 @@ class MembershipPlannerTest {
     @Test
     void refusesToPromoteLaggingOrSilentLearner() {
         voters("n1").learners("n4");
-        matches.put(replica("n4"), LAST - MembershipPlanner.MAX_LAG);
+        members.put(replica("n4"), Fitness.FIT);
         expect(new Promote(name("n4")), "n1 n4", "");
-        matches.put(replica("n4"), LAST - MembershipPlanner.MAX_LAG - 1);
+        members.put(replica("n4"), Fitness.LAGGING);
         refused(
                 Reason.UNSAFE,
                 new Promote(name("n4")),
-                "n4 is 1001 entries behind the leader",
-                "limit: 1000",
+                "n4 has not caught up",
                 "raftctl wait caught-up=n4");
         silent("n4");
-        refused(Reason.UNSAFE, new Promote(name("n4")), "n4 has not answered the leader");
+        refused(Reason.UNSAFE, new Promote(name("n4")), "n4 does not answer the leader");
     }
 
     @Test
@@ -305,7 +311,7 @@ class MembershipPlannerTest {
         unsafe(
                 new Promote(name("n4")),
                 "no quorum: 1 of 4 voters up, 3 needed",
-                "start n2, n3 and n5 first");
+                "n5 does not answer");
     }
 
     @Test
@@ -332,8 +338,8 @@ class MembershipPlannerTest {
     void removesMember() {
         voters("n1", "n2", "n3").learners("n4").silent("n3");
         expect(new Remove(name("n3")), "n1 n2", "n4");
-        assertThat(planned(new Remove(name("n3"))).after()).isEqualTo(new Quorum(2, 2));
-        assertThat(planned(new Remove(name("n3"))).before()).isEqualTo(new Quorum(3, 2));
+        assertThat(planned(new Remove(name("n3"))).after()).isEqualTo(new Margin(2, 2, 0));
+        assertThat(planned(new Remove(name("n3"))).before()).isEqualTo(new Margin(3, 2, 0));
         expect(new Remove(name("n4")), "n1 n2 n3", "");
         expect(new Remove(exactly("n4")), "n1 n2 n3", "");
     }
@@ -345,7 +351,7 @@ class MembershipPlannerTest {
                 new Remove(name("n2")),
                 "removing n2 would stop all writes",
                 "leaves 1 of 2 voters up, 2 needed",
-                "start n3 first");
+                "n3 does not answer");
         unsafe(new Remove(name("n1")), "would stop all writes", "leaves 1 of 2 voters up");
         unsafe(
                 new Demote(name("n2")),
@@ -355,7 +361,7 @@ class MembershipPlannerTest {
                 new Reconfigure(List.of(seat("n1", "n1:1"), seat("n3", "n3:1"))),
                 "this would stop all writes",
                 "leaves 1 of 2 voters up, 2 needed",
-                "start n3 first");
+                "n3 does not answer");
     }
 
     @Test
@@ -394,10 +400,10 @@ class MembershipPlannerTest {
         expect(new Replace(name("n2"), name("n4")), "n1 n4 n3", "n5");
         expect(new Replace(name("n1"), name("n4")), "n4 n2 n3", "n5");
         Next next = planned(new Replace(name("n3"), name("n4")));
-        assertThat(next.before()).isEqualTo(new Quorum(3, 2));
-        assertThat(next.after()).isEqualTo(new Quorum(3, 3));
-        matches.put(replica("n4"), 1L);
-        refused(Reason.UNSAFE, new Replace(name("n2"), name("n4")), "n4 is 4999 entries behind");
+        assertThat(next.before()).isEqualTo(new Margin(3, 2, 0));
+        assertThat(next.after()).isEqualTo(new Margin(3, 3, 1));
+        members.put(replica("n4"), Fitness.LAGGING);
+        refused(Reason.UNSAFE, new Replace(name("n2"), name("n4")), "n4 has not caught up");
     }
 
     @Test
@@ -439,7 +445,7 @@ class MembershipPlannerTest {
         refused(Reason.NOT_FOUND, new Update(name("n9"), "x:1", true), "no member 'n9'");
         refused(
                 Reason.UNSAFE,
-                new Update(name("n2"), "n3:1", true),
+                new Update(name("n2"), "n3:1", false),
                 "n3:1 is the address of n3 already");
     }
 
@@ -450,9 +456,9 @@ class MembershipPlannerTest {
                 new Update(name("n2"), "x:1", false),
                 "moving n2 would stop all writes",
                 "leaves 1 of 2 voters up",
-                "start n2 at x:1 first");
+                "n2 has not answered at x:1");
         expect(new Update(name("n2"), "x:1", true), "n1 n2@x:1", "");
-        expect(new Update(name("n1"), "x:1", false), "n1@x:1 n2", "");
+        unsafe(new Update(name("n1"), "x:1", false), "n1 has not answered at x:1");
     }
 
     private static Seat seat(String name, String address) {
@@ -471,11 +477,11 @@ class MembershipPlannerTest {
                 Reason.NOT_FOUND,
                 new Reconfigure(List.of(seat("n1", "n1:1"), seat("n9", "n9:1"))),
                 "no member 'n9'");
-        matches.put(replica("n4"), 1L);
+        members.put(replica("n4"), Fitness.LAGGING);
         refused(
                 Reason.UNSAFE,
                 new Reconfigure(List.of(seat("n1", "n1:1"), seat("n4", "n4:1"))),
-                "n4 is 4999 entries behind");
+                "n4 has not caught up");
     }
 
     @Test
@@ -511,9 +517,38 @@ class MembershipPlannerTest {
     @Test
     void nothingIsPlannedOnAJointConfiguration() {
         Group group = new Group(List.of(member("n1")), List.of());
-        LeaderView view =
-                new LeaderView(replica("n1"), new Configuration(group, group), LAST, Map.of());
+        LeaderView view = new LeaderView(
+                replica("n1"), new Configuration(group, group), Map.of(), (from, to) -> true);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> MembershipPlanner.plan(view, add("n4"), false));
+    }
+
+    @Test
+    void leaderStaysIfTheOthersCannotElectAnother() {
+        voters("n1", "n2", "n3");
+        cut.add("n2>n3");
+        unsafe(new Remove(name("n1")), "n2 and n3 are not connected");
+        unsafe(new Demote(name("n1")), "n2 and n3 are not connected");
+        assertThat(planned(new Remove(name("n2"))).before()).isEqualTo(new Margin(3, 3, 0));
+    }
+
+    @Test
+    void onlyFitVotersCount() {
+        voters("n1", "n2", "n3");
+        for (Fitness fault : EnumSet.complementOf(EnumSet.of(Fitness.FIT))) {
+            members.put(replica("n3"), fault);
+            unsafe(new Remove(name("n2")), "n3 " + fault.phrase);
+            expect(new Remove(name("n3")), "n1 n2", "");
+        }
+    }
+
+    @Test
+    void addressPassesToTheNodeThatAnswersThere() {
+        voters("n1", "n2", "n3").silent("n3");
+        expect(new Update(name("n2"), "n3:1", true), "n1 n2@n3:1 n3", "");
+        expect(
+                new AddLearner(new Member(replica("n4"), "n3:1"), false, 0, true),
+                "n1 n2 n3",
+                "n4@n3:1");
     }
 }

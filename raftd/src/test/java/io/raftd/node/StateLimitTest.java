@@ -114,7 +114,11 @@ class StateLimitTest {
             machine.apply(List.of(GENESIS), new Quota(1), (applied, result) -> {});
         }
         StateBudget budget = new StateBudget(MAX, chosen, MAX).withGrace(() -> grace);
-        Refusal refusal = new StateLimit(raft, machine, budget, () -> others)
+        Refusal refusal = new StateLimit(
+                        raft,
+                        machine,
+                        budget,
+                        state -> new MemberCapabilities.Limit(others, "", false))
                 .refusal(
                         new Input.Propose(new byte[(int) Math.max(10, growth)], new Ignored()),
                         pending,
@@ -189,7 +193,8 @@ class StateLimitTest {
     @Test
     void isFullOnlyWhereWritesAreRefused() {
         StateBudget budget = new StateBudget(MAX, false, MAX).withGrace(() -> grace);
-        StateLimit limit = new StateLimit(raft, machine, budget, () -> others);
+        StateLimit limit = new StateLimit(
+                raft, machine, budget, state -> new MemberCapabilities.Limit(others, "", false));
         state.heapBytes = MAX - MIB;
         assertThat(limit.size().full()).isFalse();
         state.heapBytes = MAX - 1000;

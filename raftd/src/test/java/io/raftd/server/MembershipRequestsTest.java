@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.raftd.client.view.Quorum;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.MembershipChange;
 import io.raftd.node.port.MembershipChange.Name;
@@ -26,6 +25,7 @@ import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MemberMoved;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.protocol.wire.Request;
+import io.raftd.quorum.Margin;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Configuration.Group;
 import io.raftd.raft.model.Member;
@@ -166,8 +166,8 @@ class MembershipRequestsTest {
                         true,
                         12,
                         new Configuration(new Group(List.of(voter), List.of(N3)), null),
-                        new Quorum(3, 2),
-                        new Quorum(4, 4),
+                        new Margin(3, 2, 0),
+                        new Margin(4, 4, 1),
                         List.of("all is well")));
         server.service.flush();
         MembersChanged changed = expect(client, 1, ErrorCode.OK).getMembersChanged();

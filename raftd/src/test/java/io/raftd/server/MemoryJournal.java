@@ -2,13 +2,12 @@ package io.raftd.server;
 
 import io.raftd.node.port.Journal;
 import io.raftd.node.port.JournalPage;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
 /** An in-memory event journal for tests. Reads and writes fail while {@link #failing} is set. */
-final class MemoryJournal implements Journal {
+public final class MemoryJournal implements Journal {
     final List<byte[]> events = new ArrayList<>();
     boolean failing;
 

@@ -216,6 +216,10 @@ class RequestDispatcherTest {
                         "state_full",
                         "memory_warnings",
                         "campaign",
+                        "old_voters",
+                        "new_voters",
+                        "disk_stalled_ms",
+                        "state_limited_by",
                         "uptime_ms");
         assertThat(status.getLearnersCount()).isZero();
         assertThat(status.getSnapshotIndex()).isEqualTo(12);

@@ -75,7 +75,7 @@ class RestoreRequestsTest {
     }
 
     private static StateSize size(long mib, long maxMib, long twiceMib) {
-        return new StateSize(mib << 20, maxMib << 20, twiceMib << 20, false);
+        return new StateSize(mib << 20, maxMib << 20, twiceMib << 20, false, "");
     }
 
     @Test

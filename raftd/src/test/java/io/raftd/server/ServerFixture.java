@@ -34,6 +34,7 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.protocol.wire.WriteTrace;
+import io.raftd.raft.Pace;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Configuration.Group;
 import io.raftd.raft.model.Event.RoleName;
@@ -219,7 +220,8 @@ final class ServerFixture {
                                 40L,
                                 true,
                                 0,
-                                new NodeStatus.SnapshotProgress(snapshot, 300, null))),
+                                new NodeStatus.SnapshotProgress(snapshot, 300, null),
+                                new Pace(0L, 0, 2_000_000_000L))),
                         Map.of(),
                         usableLevel),
                 new NodeStatus.Snapshots(
@@ -228,8 +230,8 @@ final class ServerFixture {
                         0xfeedL,
                         16,
                         1234,
-                        new NodeStatus.StateSize(100 << 20, 200 << 20, 200 << 20, false)),
-                new NodeStatus.Alarms(diskFull, false, "a hint"),
+                        new NodeStatus.StateSize(100 << 20, 200 << 20, 200 << 20, false, "")),
+                new NodeStatus.Alarms(diskFull, false, 0, "a hint"),
                 NodeStatus.PendingWork.NONE);
     }
 
@@ -316,8 +318,8 @@ final class ServerFixture {
         }
 
         @Override
-        public List<String> problems() {
-            return List.of("n2: connection refused");
+        public Map<Member, String> problems() {
+            return Map.of(new Member(N2, "127.0.0.1:7002"), "connection refused");
         }
     }
 

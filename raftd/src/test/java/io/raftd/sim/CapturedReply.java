@@ -2,11 +2,10 @@ package io.raftd.sim;
 
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
-
 import org.jspecify.annotations.Nullable;
 
 /** Records the reply to a request so that a test can inspect it. A second reply fails the test. */
-final class CapturedReply<T> implements Reply<T> {
+public final class CapturedReply<T> implements Reply<T> {
     private @Nullable T value;
     private @Nullable Refusal refusal;
 
@@ -30,7 +29,7 @@ final class CapturedReply<T> implements Reply<T> {
                 refusal);
     }
 
-    boolean isAnswered() {
+    public boolean isAnswered() {
         return value != null || refusal != null;
     }
 
@@ -41,7 +40,7 @@ final class CapturedReply<T> implements Reply<T> {
     }
 
     /** Returns the reason for the refusal, or null if the request was not refused. */
-    Refusal.@Nullable Reason refusal() {
+    public Refusal.@Nullable Reason refusal() {
         return refusal == null ? null : refusal.reason();
     }
 }

@@ -21,7 +21,7 @@ import java.util.SortedMap;
  * had reported as durable. If the node refuses to start, the simulator restores the original files,
  * like an operator who has a good copy.
  */
-final class DiskFaults {
+public final class DiskFaults {
     private DiskFaults() {}
 
     static void slow(FaultInstance fault) {
@@ -157,6 +157,24 @@ final class DiskFaults {
         }
         node.startIfDown();
         fault.undo(node::startIfDown);
+    }
+
+    /** Flips a bit in the log or in a snapshot, and lets the node try to start on that. */
+    public static void rot(SimNode node, SeededRandom random) {
+        node.losePower();
+        SortedMap<String, byte[]> good = node.files().image();
+        Image image = new Image(node.files());
+        List<byte[]> snapshots = image.files.subMap("snapshots/", "snapshots0").values().stream()
+                .filter(bytes -> bytes.length > 0)
+                .toList();
+        if (snapshots.isEmpty() || random.withProbability(0.5)) {
+            image.damageLog(random);
+        } else {
+            byte[] bytes = random.pick(snapshots);
+            bytes[random.below(bytes.length)] ^= 1;
+        }
+        node.files().replace(image.files);
+        node.startDamaged(good);
     }
 
     /** A byte range of a file. {@code to} is exclusive. */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * vote before sending it (I3), and starts an election only if it could win (I26). The numbers refer
  * to the list in {@link Invariants}.
  */
-final class ElectionInvariants {
+public final class ElectionInvariants {
     /** One replica's history as a voter and as a candidate, by term. */
     private static final class Ballots {
         private final Map<Long, ReplicaId> votes = new HashMap<>();
@@ -81,7 +81,7 @@ final class ElectionInvariants {
     }
 
     /** Checks that an outgoing vote is on disk and is the voter's only choice in this term. */
-    void votes(ReplicaId voter, long term, ReplicaId candidate, HardState disk) {
+    public void votes(ReplicaId voter, long term, ReplicaId candidate, HardState disk) {
         ReplicaId other = of(voter).votes.putIfAbsent(term, candidate);
         unless(
                 other == null || other.equals(candidate),
@@ -139,7 +139,7 @@ final class ElectionInvariants {
         highestTerm = Math.max(highestTerm, s.term());
     }
 
-    static boolean isMajority(Configuration c, Predicate<ReplicaId> yes) {
+    public static boolean isMajority(Configuration c, Predicate<ReplicaId> yes) {
         return isMajority(c.current(), yes) && (c.old() == null || isMajority(c.old(), yes));
     }
 

@@ -10,7 +10,7 @@ import java.util.Arrays;
  * action stays at a fixed index of {@link #actions}, called its slot. The heap holds slot numbers
  * instead of the actions.
  */
-final class EventQueue {
+public final class EventQueue {
     private static final int INITIAL = 64;
 
     private long[] times = new long[INITIAL];
@@ -35,7 +35,7 @@ final class EventQueue {
         return slots;
     }
 
-    long now() {
+    public long now() {
         return now;
     }
 
@@ -69,7 +69,7 @@ final class EventQueue {
         slots = more;
     }
 
-    void after(long delay, Runnable action) {
+    public void after(long delay, Runnable action) {
         at(now + delay, action);
     }
 
@@ -77,7 +77,7 @@ final class EventQueue {
      * Runs the next event if it is due by {@code end}. Otherwise advances the clock to {@code end}
      * and returns false.
      */
-    boolean next(long end) {
+    public boolean next(long end) {
         if (size == 0 || times[0] > end) {
             now = Math.max(now, end);
             return false;
@@ -91,7 +91,7 @@ final class EventQueue {
     }
 
     /** Runs all events that are due by {@code end}. */
-    void run(long end) {
+    public void run(long end) {
         boolean more = true;
         while (more) {
             more = next(end);

@@ -7,7 +7,7 @@ import java.util.Deque;
  * Keeps the last events of a simulated run for failure reports. It also hashes all events, so that
  * tests can check whether two runs were identical.
  */
-final class EventTrace {
+public final class EventTrace {
     private record Line(long time, String where, Object what) {
         @Override
         public String toString() {
@@ -26,7 +26,7 @@ final class EventTrace {
         this.kept = kept;
     }
 
-    void add(String where, String what) {
+    public void add(String where, String what) {
         add(where, what, what.hashCode());
     }
 
@@ -34,7 +34,7 @@ final class EventTrace {
      * Adds an event. The hash uses {@code fingerprint} in place of {@code what}, so {@code what} is
      * formatted only if the trace is printed.
      */
-    void add(String where, Object what, long fingerprint) {
+    public void add(String where, Object what, long fingerprint) {
         if (lines.size() == kept) {
             lines.removeFirst();
         }

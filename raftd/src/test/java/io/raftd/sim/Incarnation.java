@@ -6,11 +6,13 @@ import io.raftd.keys.KeyRange;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.mvcc.KeyCursor;
+import io.raftd.names.EventType;
 import io.raftd.names.MemberState;
 import io.raftd.node.Node;
 import io.raftd.node.NodeOptions;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Input;
+import io.raftd.node.port.PeerCapabilities;
 import io.raftd.node.port.Ports;
 import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.StateMachine;
@@ -53,13 +55,14 @@ final class Incarnation {
     private final DataDirectory storage;
     private final SimDisk disk;
 
-    /** The threads for snapshots, for writing the history and for reading it. */
+    /** The threads for snapshots, for writing the history, for reading it, and for events. */
     private final List<SimDisk> background = new ArrayList<>();
 
     private final SimWire wire;
     private final Invariants.Watched watched;
     private final RecoveredState recovered;
     private final Node node;
+    private final @Nullable SimServer server;
     private final StoreServices services = new StoreServices(
             this::query, this::offer, () -> ServiceBounds.PLAN, this::scheduleTurn);
     private final ServiceBounds bounds;
@@ -86,7 +89,8 @@ final class Incarnation {
         this.world = world;
         this.random = random;
         bounds = new ServiceBounds(machine.id(), services);
-        wire = new SimWire(world, machine);
+        wire = new SimWire(
+                world, machine, world.isOperated() ? new SimLinks(world, machine, this) : null);
         SimFiles files = machine.files();
         HistoryDirectory history = world.coordination().history().directory(machine);
         KeyValueStore empty = world.coordination().history().store(history, machine);
@@ -100,7 +104,7 @@ final class Incarnation {
                 empty);
         disk = new SimDisk(world.events(), random.fork("disk"), files, machine::died);
         disk.latency(machine.diskLatency());
-        for (String name : List.of("background", "history", "past")) {
+        for (String name : List.of("background", "history", "past", "events")) {
             background.add(new SimDisk(world.events(), random.fork(name), files, machine::died));
         }
         background.forEach(thread -> thread.latency(machine.diskLatency()));
@@ -129,14 +133,35 @@ final class Incarnation {
                 this::decided);
         NodeOptions options = new NodeOptions(
                 machine.address(),
-                world.bootstrap(),
+                machine.bootstrap(),
                 world.settings(),
                 world.inboxBytes(),
                 world.plan().snapshots(),
-                MixedReleases.capabilities(machine.release()),
-                world.state());
+                machine.capabilities(),
+                machine.budget());
         node = new Node(recovered, options, random.fork("core"), ports, localNow());
         node.prioritize(machine.priority());
+        server = world.isOperated()
+                ? new SimServer(
+                        this,
+                        node,
+                        new SimGauges(
+                                world,
+                                machine,
+                                wire.links(),
+                                storage,
+                                world.events().now()),
+                        background.get(3))
+                : null;
+    }
+
+    @Nullable
+    SimServer server() {
+        return server;
+    }
+
+    boolean isAlive() {
+        return !dead;
     }
 
     void prioritize(int priority) {
@@ -218,6 +243,9 @@ final class Incarnation {
             return;
         }
         stopping = true;
+        if (server != null) {
+            server.record(EventType.STOPPING, Map.of());
+        }
         offer(new Input.TransferLeadership(null, new CapturedReply<>()));
         world.events().after(random.below(MAX_SHUTDOWN_DELAY), () -> {
             if (!dead) {
@@ -267,6 +295,10 @@ final class Incarnation {
     }
 
     private void decided(Event event) {
+        if (server != null) {
+            server.record(event);
+        }
+        world.decided(machine, event);
         if (event instanceof Event.LeaderElected e) {
             world.invariants().elected(e.term(), recovered.self());
         }
@@ -310,9 +342,9 @@ final class Incarnation {
     }
 
     /** Handles a handshake in which a peer announces its feature level. */
-    void met(ReplicaId peer, int release) {
-        peerLevels.put(peer, release);
-        offer(new Input.Met(peer, MixedReleases.capabilities(release)));
+    void met(ReplicaId peer, PeerCapabilities capabilities) {
+        peerLevels.put(peer, capabilities.featureLevel());
+        offer(new Input.Met(peer, capabilities));
     }
 
     void stallUntil(long time, Runnable onEffect) {
@@ -361,9 +393,9 @@ final class Incarnation {
             return;
         }
         noteDiskFault();
-        long wall = Simulator.EPOCH_MS + world.events().now() / 1_000_000 + machine.wallOffsetMs();
+
         try {
-            node.turn(localNow(), wall);
+            node.turn(localNow(), machine.wallTimeMs());
         } catch (StorageFailure failure) {
             die();
             machine.ended(failure);
@@ -373,6 +405,7 @@ final class Incarnation {
         }
         NodeStatus before = status;
         status = node.status();
+        machine.reported(status);
         if (status.membership().index() > 0) {
             machine.joined();
         }
@@ -384,6 +417,13 @@ final class Incarnation {
             die();
             machine.retired(recovered.self());
             return;
+        }
+        if (machine.isTooSmallFor(status.machine().size().bytes())) {
+            machine.kill();
+            return;
+        }
+        if (server != null) {
+            server.turned(status);
         }
         checkNoBusyLoop(before, status);
         List<Runnable> replies = List.copyOf(answers);

@@ -78,7 +78,7 @@ import org.jspecify.annotations.Nullable;
  *   -   a long read shows one whole revision                SimReader
  * </pre>
  */
-final class Invariants {
+public final class Invariants {
     /**
      * The observed state of one replica, kept across restarts. A replica is a node together with a
      * particular disk.
@@ -180,8 +180,12 @@ final class Invariants {
     }
 
     /** Returns the highest commit index that any node has reached. */
-    long committedIndex() {
+    public long committedIndex() {
         return entryTree.committedIndex();
+    }
+
+    public Configuration committedConfiguration() {
+        return entryTree.committed(committedIndex()).configuration();
     }
 
     /** Returns the highest index of a write that was acknowledged to a client. */

@@ -20,6 +20,7 @@ import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.node.port.Storage;
 import io.raftd.raft.Backlog;
+import io.raftd.raft.Pace;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.LogSummary;
@@ -119,6 +120,9 @@ class InvariantsTest {
         public void idle() {}
 
         @Override
+        public void probe() {}
+
+        @Override
         public boolean isFull() {
             return false;
         }
@@ -158,7 +162,8 @@ class InvariantsTest {
         NodeStatus s = leader();
         PendingWork pending =
                 new PendingWork(commands, 0, new Backlog(undurable, tail, held, fetches));
-        List<Peer> peers = List.of(new Peer(follower().self(), 1, 0L, true, inFlight, null));
+        List<Peer> peers = List.of(new Peer(
+                follower().self(), 1, 0L, true, inFlight, null, new Pace(0L, 0, 2_000_000_000L)));
         assertThatThrownBy(() -> invariants.turned(with(s, s.term(), s.log(), peers, pending)))
                 .hasMessageContaining("Bounds: ")
                 .hasMessageContaining(what);

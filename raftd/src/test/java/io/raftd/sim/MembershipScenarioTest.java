@@ -160,7 +160,7 @@ class MembershipScenarioTest {
         CapturedReply<MembershipOutcome> reply = ask(leader, new Remove(name(live)));
         cluster.await("the request is answered", SECOND, reply::isAnswered);
         assertThat(reply.refusal()).isEqualTo(Reason.UNSAFE);
-        assertThat(done(leader, new Demote(name(dead))).after().reachable()).isEqualTo(2);
+        assertThat(done(leader, new Demote(name(dead))).after().working()).isEqualTo(2);
         cluster.write();
     }
 
@@ -180,6 +180,7 @@ class MembershipScenarioTest {
         ReplicaId nobody = new ReplicaId(gone.id(), new UUID(9, 9));
         done(leader, new AddLearner(new Member(nobody, before.address()), false));
         cluster.write();
+        cluster.run(Scenario.ELECTION_TIMEOUT);
         CapturedReply<MembershipOutcome> reply = ask(leader, new Promote(name(gone)));
         cluster.await("the request is answered", SECOND, reply::isAnswered);
         assertThat(reply.refusal()).isEqualTo(Reason.UNSAFE);

@@ -1,13 +1,11 @@
 package io.raftd.sim;
 
-import io.raftd.node.port.PeerCapabilities;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.SnapshotPoint;
-
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
@@ -35,10 +33,6 @@ final class MixedReleases {
     MixedReleases(boolean mixed, List<SimNode> nodes) {
         this.mixed = mixed;
         this.nodes = nodes;
-    }
-
-    static PeerCapabilities capabilities(int release) {
-        return new PeerCapabilities(release, 0);
     }
 
     /**

@@ -9,19 +9,19 @@ import java.util.function.LongUnaryOperator;
  * Each component gets its own stream from {@link #fork}, so a component can draw more numbers
  * without affecting the other components.
  */
-final class SeededRandom implements LongUnaryOperator {
+public final class SeededRandom implements LongUnaryOperator {
     private static final long STEP = 0x9e3779b97f4a7c15L;
 
     private final long seed;
     private long state;
 
-    SeededRandom(long seed) {
+    public SeededRandom(long seed) {
         this.seed = seed;
         this.state = seed;
     }
 
     /** Returns a new stream that depends only on this stream's seed and on {@code purpose}. */
-    SeededRandom fork(String purpose) {
+    public SeededRandom fork(String purpose) {
         long mixed = seed;
         for (int i = 0; i < purpose.length(); i++) {
             mixed = mix(mixed + STEP + purpose.charAt(i));
@@ -47,16 +47,16 @@ final class SeededRandom implements LongUnaryOperator {
     }
 
     /** Returns a number from 0 to {@code bound - 1}. */
-    long below(long bound) {
+    public long below(long bound) {
         return Long.remainderUnsigned(bits(), bound);
     }
 
-    int below(int bound) {
+    public int below(int bound) {
         return (int) below((long) bound);
     }
 
     /** Returns a number from {@code low} to {@code high}, inclusive. */
-    long between(long low, long high) {
+    public long between(long low, long high) {
         return low + below(high - low + 1);
     }
 
@@ -64,20 +64,20 @@ final class SeededRandom implements LongUnaryOperator {
         return (bits() >>> 11) * 0x1p-53;
     }
 
-    boolean withProbability(double probability) {
+    public boolean withProbability(double probability) {
         return unit() < probability;
     }
 
     /** Returns an exponentially distributed number, capped at 20 times the mean. */
-    long exponential(long mean) {
+    public long exponential(long mean) {
         return (long) Math.min(20.0 * mean, -StrictMath.log(1 - unit()) * mean);
     }
 
-    <T> T pick(List<T> some) {
+    public <T> T pick(List<T> some) {
         return some.get(below(some.size()));
     }
 
-    UUID uuid() {
+    public UUID uuid() {
         return new UUID(bits(), bits());
     }
 }

@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * loss can discard unsynced changes in any way that the contract of {@link DataFiles} allows. This
  * class can also inject crashes, I/O errors and a full disk.
  */
-final class SimFiles implements DataFiles {
+public final class SimFiles implements DataFiles {
     /** The free space of a healthy disk in bytes, which is more than any run needs. */
-    static final long AMPLE_SPACE = 1L << 40;
+    public static final long AMPLE_SPACE = 1L << 40;
 
     private static final int SECTOR = 512;
 
@@ -232,7 +232,7 @@ final class SimFiles implements DataFiles {
      * Allows {@code more} further modifying operations. The operation after those throws
      * {@link Killed}.
      */
-    void killAfter(long more) {
+    public void killAfter(long more) {
         killAt = operations + more;
     }
 
@@ -266,7 +266,7 @@ final class SimFiles implements DataFiles {
     }
 
     /** Returns whether free space is limited, so that any write may fail. */
-    boolean isFull() {
+    public boolean isFull() {
         return free < AMPLE_SPACE / 2;
     }
 
@@ -282,12 +282,12 @@ final class SimFiles implements DataFiles {
     }
 
     /** Sets the number of bytes by which the files can still grow. */
-    void setFree(long bytes) {
+    public void setFree(long bytes) {
         setFree(bytes, () -> {});
     }
 
     /** Sets the free space. Runs {@code callback} whenever a write does not fit. */
-    void setFree(long bytes, Runnable callback) {
+    public void setFree(long bytes, Runnable callback) {
         free = bytes;
         full = callback;
     }
@@ -314,7 +314,7 @@ final class SimFiles implements DataFiles {
     }
 
     /** Discards none, some or all of the changes that were not fsynced. */
-    void losePower() {
+    public void losePower() {
         Surviving surviving = random.pick(List.of(Surviving.values()));
         for (DirectoryChange r : directoryChanges) {
             if (surviving == Surviving.ALL

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * link in each direction. A link delays messages, and can drop, duplicate or reorder them. By
  * default a link delivers in order, like a TCP connection.
  */
-final class SimNetwork {
+public final class SimNetwork {
     /** The mean delay of a late duplicate. The delay is long enough for the term to change. */
     private static final long REPLAY = 3 * SimPlan.SECOND;
 
@@ -32,7 +32,7 @@ final class SimNetwork {
     private static final int REPLAY_SAMPLING = 16;
 
     /** Selects traffic to drop. {@code message} is null for anything but a Raft message. */
-    interface Obstacle {
+    public interface Obstacle {
         boolean stops(int from, int to, @Nullable Message message);
     }
 
@@ -192,6 +192,10 @@ final class SimNetwork {
         pass(link, arrival, arrive);
     }
 
+    boolean isCut(int from, int to) {
+        return isStopped(from, to, null);
+    }
+
     private boolean isStopped(int from, int to, @Nullable Message message) {
         boolean stopped = false;
         for (int i = 0; i < obstacles.size(); i++) {
@@ -212,7 +216,7 @@ final class SimNetwork {
      * Drops the traffic that {@code obstacle} matches, and runs {@code stopped} for each dropped
      * message. To remove the obstacle, run the returned action or call {@link #heal}.
      */
-    Runnable addObstacle(Obstacle obstacle, Runnable stopped) {
+    public Runnable addObstacle(Obstacle obstacle, Runnable stopped) {
         ActiveObstacle raised = new ActiveObstacle(obstacle, stopped);
         obstacles.add(raised);
         return () -> obstacles.remove(raised);
@@ -239,7 +243,7 @@ final class SimNetwork {
      * Limits a link's bandwidth, and runs {@code slowed} whenever a message is noticeably delayed.
      * The returned action lifts the limit and resets the connection.
      */
-    Runnable narrow(int from, int to, int bytesPerSecond, Runnable slowed) {
+    public Runnable narrow(int from, int to, int bytesPerSecond, Runnable slowed) {
         Link link = links[from][to];
         link.bandwidth = new Bandwidth(bytesPerSecond, slowed);
         return () -> {
@@ -314,7 +318,7 @@ final class SimNetwork {
     }
 
     /** Sets a link's mean delay in nanoseconds and its fault probabilities. */
-    void quality(int from, int to, long delay, double loss, double repeat, double reorder) {
+    public void quality(int from, int to, long delay, double loss, double repeat, double reorder) {
         Link link = links[from][to];
         link.delay = delay;
         link.loss = loss;

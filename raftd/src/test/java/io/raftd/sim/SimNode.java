@@ -2,13 +2,16 @@ package io.raftd.sim;
 
 import io.raftd.node.NodeOptions;
 import io.raftd.node.NodeStatus;
+import io.raftd.node.StateBudget;
 import io.raftd.node.port.Input;
+import io.raftd.node.port.PeerCapabilities;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.Priorities;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.server.MemoryJournal;
 import io.raftd.storage.Identity;
 import io.raftd.storage.offline.LogRebuild;
 import io.raftd.storage.offline.LogRebuild.Verdict;
@@ -22,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * A simulated machine with a data directory and a clock. It starts, pauses, kills and restarts the
  * process of one node.
  */
-final class SimNode {
+public final class SimNode {
     /** The mean duration of a job on a healthy disk, in nanoseconds. */
-    static final long DISK_LATENCY = 300_000;
+    public static final long DISK_LATENCY = 300_000;
 
     private static final Pattern DAMAGE_MESSAGE = Pattern.compile("\\S+: offset \\d+: .+; .+");
     private static final long RESTART = 300 * SimPlan.MILLISECOND;
@@ -67,6 +70,11 @@ final class SimNode {
     /** The installed raftd release, identified by the highest feature level that it supports. */
     private int release = MixedReleases.NEW;
 
+    private String address;
+    private @Nullable StateBudget smallHeap;
+    private boolean diskHung;
+    private MemoryJournal journal = new MemoryJournal();
+    private @Nullable NodeStatus lastStatus;
     private Runnable died = () -> {};
     private Runnable waitedFor = () -> {};
 
@@ -74,23 +82,94 @@ final class SimNode {
         this.world = world;
         this.endpoint = endpoint;
         this.listed = listed;
+        this.address = listed.address();
         this.random = world.random().fork(listed.node());
         this.files = new SimFiles(random.fork("files"), world.crashPoints());
     }
 
-    String id() {
+    public String id() {
         return listed.node();
     }
 
-    String address() {
-        return listed.address();
+    public String address() {
+        return address;
+    }
+
+    /** Kills the process, and gives the next one another address. */
+    public void move(String next) {
+        kill();
+        note("moves to " + next);
+        address = next;
+    }
+
+    /** An operator starts a node with {@code --bootstrap} only to found the cluster. */
+    List<NodeOptions.Listed> bootstrap() {
+        boolean founds = !joined && world.bootstrap().contains(listed);
+        return founds || !world.isOperated() ? world.bootstrap() : List.of();
+    }
+
+    /** Sets the limit on the state for later processes. Null stands for the cluster's usual one. */
+    public void heap(@Nullable StateBudget small) {
+        smallHeap = small;
+    }
+
+    public boolean hasSmallHeap() {
+        return smallHeap != null;
+    }
+
+    public StateBudget budget() {
+        return smallHeap == null ? world.state() : smallHeap;
+    }
+
+    /** Returns whether a process runs out of memory with a state of this size. */
+    public boolean isTooSmallFor(long bytes) {
+        return smallHeap != null && bytes > 2 * smallHeap.maxBytes();
+    }
+
+    PeerCapabilities capabilities() {
+        return new PeerCapabilities(release, world.isOperated() ? budget().maxBytes() : 0);
+    }
+
+    MemoryJournal journal() {
+        return journal;
+    }
+
+    /** Returns the server of the running process, or null if nothing listens. */
+    public @Nullable SimServer server() {
+        return process == null || !process.isAlive() || process.isStopping()
+                ? null
+                : process.server();
+    }
+
+    void reported(NodeStatus status) {
+        lastStatus = status;
+    }
+
+    /** Returns the last status of any process on the current disk, or null. */
+    public @Nullable NodeStatus lastStatus() {
+        return lastStatus;
+    }
+
+    /** Hangs or frees the disk, also for later processes. */
+    public void hangDisk(boolean hung) {
+        diskHung = hung;
+        stallDisk(hung ? Long.MAX_VALUE / 2 : 0, () -> {});
+    }
+
+    public boolean isDiskHung() {
+        return diskHung;
+    }
+
+    /** Returns whether the node has refused to start on damaged files. */
+    public boolean isDamaged() {
+        return refused;
     }
 
     SimClock clock() {
         return clock;
     }
 
-    boolean isPaused() {
+    public boolean isPaused() {
         return paused;
     }
 
@@ -99,11 +178,11 @@ final class SimNode {
         waitedFor.run();
     }
 
-    long wallOffsetMs() {
-        return wallOffsetMs;
+    long wallTimeMs() {
+        return Simulator.EPOCH_MS + world.events().now() / SimPlan.MILLISECOND + wallOffsetMs;
     }
 
-    long diskLatency() {
+    public long diskLatency() {
         return diskLatency;
     }
 
@@ -112,11 +191,11 @@ final class SimNode {
         joined = true;
     }
 
-    int endpoint() {
+    public int endpoint() {
         return endpoint;
     }
 
-    SimFiles files() {
+    public SimFiles files() {
         return files;
     }
 
@@ -135,12 +214,12 @@ final class SimNode {
     }
 
     /** Sets the wall clock {@code ms} milliseconds ahead of true time. */
-    void wallOffset(long ms) {
+    public void wallOffset(long ms) {
         wallOffsetMs = ms;
     }
 
     /** Sets the mean disk latency in nanoseconds. Runs {@code onEffect} if the process is up. */
-    void slowDisk(long mean, Runnable onEffect) {
+    public void slowDisk(long mean, Runnable onEffect) {
         diskLatency = mean;
         if (process != null) {
             process.latency(mean);
@@ -148,7 +227,7 @@ final class SimNode {
         }
     }
 
-    void resetDisk() {
+    public void resetDisk() {
         diskLatency = DISK_LATENCY;
         if (process != null) {
             process.latency(DISK_LATENCY);
@@ -168,15 +247,14 @@ final class SimNode {
         return process;
     }
 
-    boolean isUp() {
+    public boolean isUp() {
         return process != null;
     }
 
     /**
      * Returns the node's status, or null if the process is down or its event loop has not run yet.
      */
-    @Nullable
-    NodeStatus status() {
+    public @Nullable NodeStatus status() {
         return process == null ? null : process.status();
     }
 
@@ -184,10 +262,12 @@ final class SimNode {
      * Restarts the node on an empty disk. The node becomes a new replica that the cluster does not
      * know. Cluster-wide checks skip the node until it rejoins.
      */
-    void loseDisk() {
+    public void loseDisk() {
         kill();
         note("loses its disk");
         files.wipe();
+        journal = new MemoryJournal();
+        lastStatus = null;
         good = null;
         lost = true;
         withoutLog = false;
@@ -207,7 +287,7 @@ final class SimNode {
     }
 
     /** Returns whether the node has ever been a member. */
-    boolean hasJoined() {
+    public boolean hasJoined() {
         return joined;
     }
 
@@ -247,6 +327,9 @@ final class SimNode {
         note("starts: " + process.recovered().hardState() + ", log up to "
                 + process.recovered().log().lastIndex());
         process.scheduleTurn();
+        if (diskHung) {
+            hangDisk(true);
+        }
     }
 
     /** Returns whether the directory's format is too new for the old raftd release. */
@@ -273,7 +356,7 @@ final class SimNode {
     }
 
     /** Returns the number of process starts so far. */
-    int starts() {
+    public int starts() {
         return starts;
     }
 
@@ -297,7 +380,7 @@ final class SimNode {
     /** Completes a handshake on {@code wire}, in which the peer announces its feature level. */
     void connected(SimWire wire, SimNode to) {
         if (process != null && process.wire() == wire && to.process != null) {
-            process.met(to.process.recovered().self(), to.release);
+            process.met(to.process.recovered().self(), to.capabilities());
         }
     }
 
@@ -305,7 +388,7 @@ final class SimNode {
      * Starts the process if it is down, unless the node was removed from the cluster or has found
      * damaged files.
      */
-    void startIfDown() {
+    public void startIfDown() {
         if (process == null && !refused && !retired) {
             start();
         }
@@ -343,7 +426,7 @@ final class SimNode {
      * Drops a damaged log, as {@code raftctl log rebuild} does. The first attempt may crash and be
      * repeated. Returns false, without changes, if a rebuild is unnecessary or impossible.
      */
-    boolean dropLog(ReplicaId self, SeededRandom by) {
+    public boolean dropLog(ReplicaId self, SeededRandom by) {
         files.cancelCrash();
         if (by.withProbability(0.3)) {
             files.killAfter(by.below(12));
@@ -363,6 +446,7 @@ final class SimNode {
             }
             note("has given its log up");
             withoutLog = true;
+            refused = false;
             world.coordination().history().excuse();
             world.invariants().watch(self).durableState().dropLog();
         }
@@ -371,12 +455,12 @@ final class SimNode {
     }
 
     /** Returns whether the log was dropped and has not been rebuilt yet. */
-    boolean isWithoutLog() {
+    public boolean isWithoutLog() {
         return withoutLog;
     }
 
     /** Records that the node has a complete log. */
-    void hasLog() {
+    public void hasLog() {
         withoutLog = false;
     }
 
@@ -421,7 +505,7 @@ final class SimNode {
      * Simulates SIGKILL. Data already written stays in the page cache, and the peers see their
      * connections close.
      */
-    void kill() {
+    public void kill() {
         if (process != null) {
             ReplicaId gone = process.recovered().self();
             die();
@@ -453,13 +537,13 @@ final class SimNode {
     }
 
     /** Cuts the power. Data that was not fsynced may be lost, and peers are not notified. */
-    void losePower() {
+    public void losePower() {
         die();
         note("loses power");
         files.losePower();
     }
 
-    void pause() {
+    public void pause() {
         pause(() -> {});
     }
 
@@ -467,7 +551,7 @@ final class SimNode {
      * Simulates SIGSTOP. Inputs are queued during the pause, and {@code onEffect} runs for each
      * queued input.
      */
-    void pause(Runnable onEffect) {
+    public void pause(Runnable onEffect) {
         if (process != null) {
             note("is halted");
             paused = true;
@@ -500,7 +584,7 @@ final class SimNode {
     }
 
     /** Passes an input to the node. Returns false if the process is down or rejects the input. */
-    boolean offer(Input input) {
+    public boolean offer(Input input) {
         if (process == null) {
             return false;
         }

@@ -3,7 +3,6 @@ package io.raftd.sim;
 import io.raftd.node.SnapshotPolicy;
 import io.raftd.raft.Settings;
 import io.raftd.raft.model.ReadLease;
-
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -40,8 +39,8 @@ public record SimPlan(
         long faultEvery,
         long duration,
         boolean coordination) {
-    static final long MILLISECOND = 1_000_000;
-    static final long SECOND = 1000 * MILLISECOND;
+    public static final long MILLISECOND = 1_000_000;
+    public static final long SECOND = 1000 * MILLISECOND;
     private static final long SMALLEST_SEGMENT = 64 << 10;
     /** The largest rate error that a fault can add to a clock's normal drift. */
     static final double MAX_RATE_ERROR = 0.1;

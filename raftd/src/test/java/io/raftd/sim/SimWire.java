@@ -7,7 +7,6 @@ import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.transport.Packet;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The transport of one simulated process. It encodes messages to known peers, and passes the
@@ -40,9 +40,17 @@ final class SimWire implements Transport {
 
     private Set<ReplicaId> peers = Set.of();
 
-    SimWire(Simulator world, SimNode from) {
+    /** Null in runs without an operator, in which nodes find each other by their ids. */
+    private final @Nullable SimLinks links;
+
+    SimWire(Simulator world, SimNode from, @Nullable SimLinks links) {
+        this.links = links;
         this.world = world;
         this.from = from;
+    }
+
+    SimLinks links() {
+        return Objects.requireNonNull(links);
     }
 
     void met(ReplicaId replica) {
@@ -77,11 +85,14 @@ final class SimWire implements Transport {
      * time of connecting.
      */
     private boolean isOpen(SimNode to, int process) {
-        return !world.plan().hasHandshakes() || to.starts() == process;
+        return links == null && !world.plan().hasHandshakes() || to.starts() == process;
     }
 
     @Override
     public void connect(List<Member> members) {
+        if (links != null) {
+            links.connect(members);
+        }
         Set<ReplicaId> before = peers;
         peers = new HashSet<>();
         for (Member m : members) {
@@ -101,7 +112,7 @@ final class SimWire implements Transport {
         }
         world.invariants().sent(message);
         SimNode to = world.node(message.to().node());
-        if (!isConnected(to)) {
+        if (links == null ? !isConnected(to) : !links.isOpen(message.to())) {
             return;
         }
         int process = to.starts();
@@ -132,17 +143,20 @@ final class SimWire implements Transport {
             return;
         }
         Message received = packet.open();
-        world.timeline().add(to.id(), received, packet.checksum());
+        trace(to, received, packet.checksum());
         to.receive(received);
     }
 
     @Override
     public void send(String address, BootstrapMessage message) {
         SimNode to = world.nodeAt(address);
+        if (to == null) {
+            return;
+        }
         Packet<BootstrapMessage> packet = Packet.of(message);
         unflushed.add(() -> world.network().send(from.endpoint(), to.endpoint(), () -> {
             BootstrapMessage received = packet.open();
-            world.timeline().add(to.id(), received, packet.checksum());
+            trace(to, received, packet.checksum());
             to.offer(new Input.ReceivedBootstrap(received));
         }));
     }
@@ -151,5 +165,12 @@ final class SimWire implements Transport {
     public void flush() {
         unflushed.forEach(Runnable::run);
         unflushed.clear();
+    }
+
+    /** In a run with an operator, the messages would drown the commands. */
+    private void trace(SimNode to, Object message, long checksum) {
+        if (links == null) {
+            world.timeline().add(to.id(), message, checksum);
+        }
     }
 }

@@ -4,6 +4,7 @@ import io.raftd.node.NodeOptions.Listed;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.StateBudget;
 import io.raftd.raft.Settings;
+import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
@@ -13,6 +14,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Simulator {
     /** The wall-clock time at which every run starts, in milliseconds since the epoch. */
-    static final long EPOCH_MS = 1_700_000_000_000L;
+    public static final long EPOCH_MS = 1_700_000_000_000L;
 
     private static final int FIRST_PORT = 7001;
     private static final int LINES = 200;
@@ -52,6 +54,8 @@ public final class Simulator {
     private final CrashPoints crashPoints = new CrashPoints();
     private final List<FaultInstance> activeFaults = new ArrayList<>();
     private StateBudget state = StateBudget.UNLIMITED;
+    private final boolean operated;
+    private final List<BiConsumer<SimNode, Event>> observers = new ArrayList<>();
     private boolean faulty;
     private boolean working;
 
@@ -62,6 +66,21 @@ public final class Simulator {
 
     /** Creates a simulator that keeps the last {@code lines} events for failure reports. */
     public Simulator(SimPlan plan, int lines) {
+        this(plan, lines, plan.nodes(), false);
+    }
+
+    /**
+     * Creates a simulator whose nodes answer raftctl, and starts the first {@code founders} of
+     * them. The others are spare machines.
+     */
+    public static Simulator operated(SimPlan plan, int founders, int lines) {
+        Simulator world = new Simulator(plan, lines, founders, true);
+        world.nodes.subList(0, founders).forEach(SimNode::start);
+        return world;
+    }
+
+    private Simulator(SimPlan plan, int lines, int founders, boolean operated) {
+        this.operated = operated;
         this.plan = plan;
         timeline = new EventTrace(events, lines);
         invariants = new Invariants(new MemoryBounds(plan.settings(), inboxBytes(), this::state));
@@ -85,6 +104,7 @@ public final class Simulator {
             node.clock(new SimClock(clocks.bits() >> 2, drift));
             nodes.add(node);
         }
+        bootstrap.subList(founders, plan.nodes()).clear();
         for (int i = 0; i < plan.clients(); i++) {
             SeededRandom own = random.fork("client " + i);
             clients.add(new SimClient(this, plan.nodes() + i, own, workload::next, plan.think()));
@@ -97,15 +117,15 @@ public final class Simulator {
         return plan;
     }
 
-    SeededRandom random() {
+    public SeededRandom random() {
         return random;
     }
 
-    EventQueue events() {
+    public EventQueue events() {
         return events;
     }
 
-    EventTrace timeline() {
+    public EventTrace timeline() {
         return timeline;
     }
 
@@ -114,11 +134,11 @@ public final class Simulator {
         return timeline.hash();
     }
 
-    Invariants invariants() {
+    public Invariants invariants() {
         return invariants;
     }
 
-    SimNetwork network() {
+    public SimNetwork network() {
         return network;
     }
 
@@ -146,11 +166,11 @@ public final class Simulator {
         return releases;
     }
 
-    List<SimNode> nodes() {
+    public List<SimNode> nodes() {
         return nodes;
     }
 
-    int size() {
+    public int size() {
         return nodes.size();
     }
 
@@ -184,11 +204,11 @@ public final class Simulator {
     }
 
     /** Returns the state size limit, which each node reads when it starts. */
-    StateBudget state() {
+    public StateBudget state() {
         return state;
     }
 
-    void state(StateBudget budget) {
+    public void state(StateBudget budget) {
         state = budget;
     }
 
@@ -200,13 +220,30 @@ public final class Simulator {
         return working;
     }
 
-    SimNode node(String id) {
+    public SimNode node(String id) {
         return nodes.get(Integer.parseInt(id.substring(1)) - 1);
     }
 
-    SimNode nodeAt(String address) {
-        return nodes.get(
-                Integer.parseInt(address.substring(address.indexOf(':') + 1)) - FIRST_PORT);
+    public @Nullable SimNode nodeAt(String address) {
+        for (SimNode node : nodes) {
+            if (node.address().equals(address)) {
+                return node;
+            }
+        }
+        return null;
+    }
+
+    boolean isOperated() {
+        return operated;
+    }
+
+    /** Adds an observer of the events of all nodes. It is called in the middle of a node's turn. */
+    public void observe(BiConsumer<SimNode, Event> observer) {
+        observers.add(observer);
+    }
+
+    void decided(SimNode node, Event event) {
+        observers.forEach(observer -> observer.accept(node, event));
     }
 
     SimNode anyNode(SeededRandom by) {
@@ -284,7 +321,7 @@ public final class Simulator {
      * Sets the quality of all links. Client links never duplicate messages, because each attempt
      * uses its own connection.
      */
-    void quality(SimPlan.Network quality) {
+    public void quality(SimPlan.Network quality) {
         SeededRandom skew = random.fork("skew");
         for (int from = 0; from < network.endpoints(); from++) {
             for (int to = 0; to < network.endpoints(); to++) {
@@ -313,7 +350,7 @@ public final class Simulator {
     }
 
     /** Runs for {@code duration} nanoseconds of virtual time. */
-    void run(long duration) {
+    public void run(long duration) {
         long end = events.now() + duration;
         guarded(() -> events.run(end));
     }
@@ -333,7 +370,7 @@ public final class Simulator {
     }
 
     /** Runs the action, and adds the seed, plan, recent events and node states to any failure. */
-    void guarded(Runnable action) {
+    public void guarded(Runnable action) {
         try {
             action.run();
         } catch (Violation | RuntimeException e) {
@@ -527,8 +564,7 @@ public final class Simulator {
     }
 
     /** Returns the leader with the highest term, or null if no node is a leader. */
-    @Nullable
-    SimNode leader() {
+    public @Nullable SimNode leader() {
         SimNode best = null;
         long term = -1;
         for (SimNode node : nodes) {

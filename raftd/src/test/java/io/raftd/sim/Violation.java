@@ -35,7 +35,7 @@ public final class Violation extends AssertionError {
 
     /** Throws a violation if {@code holds} is false. The message is formatted only in that case. */
     @SuppressWarnings("AnnotateFormatMethod") // the project has no dependency on @FormatMethod
-    static void unless(boolean holds, String invariant, @Nullable Object... values) {
+    public static void unless(boolean holds, String invariant, @Nullable Object... values) {
         if (!holds) {
             throw new Violation(invariant.formatted(values));
         }

@@ -74,6 +74,11 @@ record WatchedStorage(Storage storage, DurableState durableState, EventTrace tim
     }
 
     @Override
+    public void probe() {
+        storage.probe();
+    }
+
+    @Override
     public boolean isFull() {
         return storage.isFull();
     }

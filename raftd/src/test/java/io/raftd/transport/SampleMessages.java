@@ -107,8 +107,9 @@ final class SampleMessages {
                         Map.of(),
                         1),
                 new NodeStatus.Snapshots(null, null),
-                new NodeStatus.MachineStatus(0, 0, 1234, new NodeStatus.StateSize(0, 0, 0, false)),
-                new NodeStatus.Alarms(false, false, null),
+                new NodeStatus.MachineStatus(
+                        0, 0, 1234, new NodeStatus.StateSize(0, 0, 0, false, "")),
+                new NodeStatus.Alarms(false, false, 0, null),
                 NodeStatus.PendingWork.NONE);
     }
 }

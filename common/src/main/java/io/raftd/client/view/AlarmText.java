@@ -44,6 +44,9 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                         + " the old deny and [roles]: "
                         + node.getTls().getFailedReload();
             case RULE_MATCHES_NOTHING -> "on " + id + ", " + node.getTls().getFlawedRule();
+            case DISK_STALLED ->
+                "the disk of " + id + " has stalled: a write takes "
+                        + Phrases.duration(node.getDiskStalledMs()) + " or longer";
             case UNKNOWN -> id + " reports the alarm " + code;
         };
         return new AlarmText(
@@ -107,6 +110,9 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                         Step.of("copy a name or a subject from:")
                                 .command("tls", "show", "FILE", "-o", "wide"),
                         Step.of("send " + id + " SIGHUP"));
+            case DISK_STALLED ->
+                List.of(Step.deed(Deed.MEND_DISK, "repair that disk, or take other load off it", id)
+                        .thenRun("wait", "caught-up=" + id));
             case UNKNOWN -> List.of(Step.run("events", "--since", "1h"));
         };
     }

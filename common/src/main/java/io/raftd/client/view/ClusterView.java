@@ -3,10 +3,15 @@ package io.raftd.client.view;
 import io.raftd.names.AlarmCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Joiner;
+import io.raftd.protocol.wire.PeerStatus;
+import io.raftd.quorum.Fitness;
+import io.raftd.quorum.Margin;
+import io.raftd.quorum.Voters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,6 +44,14 @@ public record ClusterView(
         @Nullable Quorum quorum,
         List<NodeView> nodes,
         List<Removed> removed) {
+    /**
+     * As a limit on the lag, this asks only that a voter keeps up in time. If the leader does not
+     * measure that, the limit is {@link #DEFAULT_MAX_LAG} entries.
+     */
+    public static final long LAG_BY_TIME = -1;
+
+    public static final long DEFAULT_MAX_LAG = 10_000;
+
     /** A permanently removed replica, identified by its node id and disk id. */
     public record Removed(String id, String diskId) {}
 
@@ -47,11 +60,6 @@ public record ClusterView(
         /** Returns whether the node has entries that conflict with a leader's entries. */
         public boolean isDiverged() {
             return AlarmCode.DIVERGED.is(code);
-        }
-
-        /** Returns whether the node's disk has no space for new entries. */
-        boolean isFull() {
-            return AlarmCode.NO_SPACE.is(code);
         }
     }
 
@@ -66,7 +74,8 @@ public record ClusterView(
      * Builds a view from the nodes' answers. If the nodes belong to different clusters, the view
      * shows the cluster that has the most answering nodes.
      *
-     * @param maxLag the number of entries by which a voter may lag in a healthy cluster
+     * @param maxLag the number of entries by which a voter may lag in a healthy cluster, or
+     *     {@link #LAG_BY_TIME}
      */
     public static ClusterView of(List<Sighting> sightings, long maxLag) {
         return of(null, sightings, maxLag);
@@ -117,16 +126,23 @@ public record ClusterView(
         return reasons.stream().anyMatch(reason -> reason.code() == code);
     }
 
-    /** Returns the number of voters that are {@linkplain NodeView#isUp up}. */
+    /**
+     * Returns how many of the voters that {@link #quorum} counts are {@linkplain NodeView#isUp up}.
+     */
     public int votersUp() {
-        return (int)
-                nodes.stream().filter(node -> node.isVoter() && node.isUp()).count();
+        return (int) voters().weaker(NodeView::isReachable).stream()
+                .filter(NodeView::isUp)
+                .count();
     }
 
     /** Returns a copy with one more reason why the cluster is unhealthy. */
     public ClusterView with(Reason reason) {
         List<Reason> more = new ArrayList<>(reasons);
         more.add(reason);
+        return with(more, quorum);
+    }
+
+    ClusterView with(List<Reason> more, @Nullable Quorum counted) {
         return new ClusterView(
                 clusterId,
                 more,
@@ -137,7 +153,7 @@ public record ClusterView(
                 lease,
                 commitIndex,
                 alarms,
-                quorum,
+                counted,
                 nodes,
                 removed);
     }
@@ -211,50 +227,85 @@ public record ClusterView(
     }
 
     /**
-     * Returns the quorum that would remain if the given node stopped. Each remaining voter is
-     * counted as reachable only if it answered the poll, is in contact with the leader, and can
-     * vote and write. It must also lag by at most {@code maxLag} entries.
+     * Returns the quorum that would remain if the given node stopped. A voter counts as reachable
+     * only if it is fit, and lags by at most {@code maxLag}. If those could not commit, for example
+     * because they do not reach each other, the quorum is not there.
      */
     public Quorum without(NodeView stopped, long maxLag) {
-        int voters = 0;
-        int live = 0;
-        for (NodeView node : nodes) {
-            if (node.isVoter()) {
-                voters++;
-                NodeView.Progress progress = node.progress();
-                boolean holds = node.isReachable()
-                        && isUsable(node)
-                        && progress != null
-                        && progress.reachable()
-                        && progress.lagEntries() <= maxLag;
-                live += holds && !node.equals(stopped) ? 1 : 0;
-            }
+        Voters<NodeView> left = new Replication(this, maxLag).voters().without(stopped);
+        for (NodeView node : members()) {
+            left = node.isReachable() && node.progress() != null ? left : left.without(node);
         }
-        return new Quorum(voters, live);
+        Margin margin = left.margin();
+        return new Quorum(
+                margin.voters(),
+                left.canCommit() && !hasUnknownHalves()
+                        ? margin.working()
+                        : Math.min(margin.working(), margin.needed() - 1));
     }
 
     /**
-     * Returns how many more voters may fail before the cluster stops accepting writes. Unlike
-     * {@link Quorum#canLose}, this counts only the {@link #usableVoters}.
+     * Returns a number N such that the cluster accepts writes after any N more voters have failed.
+     * Unlike {@link Quorum#canLose}, this counts only the {@link #usableVoters}, and their links.
      */
     public int canLose() {
-        return quorum == null ? 0 : new Quorum(quorum.voters(), usableVoters().size()).canLose();
+        return quorum == null || health() == Health.UNAVAILABLE || hasUnknownHalves()
+                ? 0
+                : voters().canLose();
+    }
+
+    /** Older nodes do not say who the old and the new voters of a change are. */
+    private boolean hasUnknownHalves() {
+        return joint && voters().current().equals(voters().old());
+    }
+
+    /** Returns the voters that are {@link Fitness#FIT}. */
+    public List<NodeView> usableVoters() {
+        return nodes.stream()
+                .filter(node -> node.isVoter() && fitness(node) == Fitness.FIT)
+                .toList();
+    }
+
+    public Fitness fitness(NodeView member) {
+        return new Replication(this, LAG_BY_TIME).fitness(member);
+    }
+
+    /** Returns the voters, for the rule that decides whether they can commit. */
+    public Voters<NodeView> voters() {
+        return new Replication(this, LAG_BY_TIME).voters();
     }
 
     /**
-     * Returns the voters that can acknowledge a write. This excludes a voter that is down, cut off
-     * from the leader, rebuilding its log, diverged, or out of disk space.
+     * Returns what the leader reports of the member's pace. All fields are unset if that is
+     * unknown.
      */
-    public List<NodeView> usableVoters() {
-        return nodes.stream().filter(node -> node.isVoter() && isUsable(node)).toList();
+    public PeerStatus.Pace pace(NodeView member) {
+        return Stream.ofNullable(leaderNode())
+                .flatMap(node -> Stream.ofNullable(node.status()))
+                .flatMap(status -> status.getPeersList().stream())
+                .filter(peer -> peer.getNode().equals(member.id())
+                        && Objects.equals(ClusterViewBuilder.text(peer.getDisk()), member.diskId()))
+                .map(PeerStatus::getPace)
+                .findFirst()
+                .orElse(PeerStatus.Pace.getDefaultInstance());
     }
 
-    private boolean isUsable(NodeView node) {
-        for (Alarm alarm : alarms) {
-            if (AlarmCode.of(alarm.code()).isCritical() && alarm.node().equals(node.id())) {
-                return false;
-            }
-        }
-        return node.isUp() && !node.isRebuilding();
+    public List<BrokenLink> brokenLinks() {
+        List<NodeView> members = members();
+        return members.stream()
+                .filter(from -> from.status() != null && from.status().getProblemsCount() > 0)
+                .flatMap(from -> members.stream()
+                        .filter(to -> !to.equals(from))
+                        .flatMap(to -> Stream.ofNullable(BrokenLink.between(from, to))))
+                .toList();
+    }
+
+    /** Returns whether the leader has answered, and no change of members is under way. */
+    public boolean hasCommittedMembers() {
+        return leaderNode() != null
+                && !joint
+                && configIndex != null
+                && commitIndex != null
+                && configIndex <= commitIndex;
     }
 }

@@ -5,18 +5,15 @@ import io.raftd.client.Contact;
 import io.raftd.client.view.NodeView.Membership;
 import io.raftd.client.view.NodeView.Progress;
 import io.raftd.client.view.NodeView.Transfer;
-import io.raftd.client.view.Reason.Code;
-import io.raftd.names.MemberState;
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.SnapshotTransfer;
 import io.raftd.protocol.wire.Status;
-import io.raftd.text.Phrases;
+import io.raftd.quorum.Voters;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,18 +21,23 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Builds a {@link ClusterView} from the status that each node reported. It determines the leader
- * and the members, and collects the reasons why the cluster is unhealthy.
+ * and the members, and adds the {@link Reasons} why the cluster is unhealthy.
  */
 final class ClusterViewBuilder {
     /** The identity of a member: its node id and the disk that holds its log. */
     private record Replica(String node, ByteString disk) {}
 
-    private record Claim(long term, String leader) {}
+    private record Claim(long term, String leader) {
+        Claim(Status status) {
+            this(status.getTerm(), status.getLeader());
+        }
+    }
 
     private final List<Sighting> sightings;
     private final long maxLag;
@@ -49,7 +51,6 @@ final class ClusterViewBuilder {
     private final @Nullable Claim claim;
     private final @Nullable Status leader;
     private final List<NodeView> nodes = new ArrayList<>();
-    private final List<Reason> reasons = new ArrayList<>();
 
     /**
      * Selects the {@code preferred} cluster if one of its nodes answered. Otherwise selects the
@@ -74,8 +75,8 @@ final class ClusterViewBuilder {
         Status newest = own.stream()
                 .max(Comparator.comparingLong(Status::getConfigIndex))
                 .orElse(Status.getDefaultInstance());
-        Claim confirmed = confirmedClaim(newest.getVotersList());
-        claim = confirmed != null ? confirmed : reportedClaim(newest.getVotersList());
+        Claim confirmed = confirmedClaim(newest);
+        claim = confirmed != null ? confirmed : reportedClaim(newest);
         leader = own.stream().filter(this::isLeader).findFirst().orElse(null);
         configuration = leader == null ? newest : leader;
     }
@@ -85,10 +86,9 @@ final class ClusterViewBuilder {
         Status status = Objects.requireNonNull(sighting.status(), "no answer");
         builder.addOthers();
         List<ClusterView.Alarm> alarms = builder.alarms();
-        builder.checkSingleNode(status);
-        return new ClusterView(
+        ClusterView bare = new ClusterView(
                 uuid(builder.cluster),
-                builder.reasons,
+                List.of(),
                 emptyToNull(status.getLeader()),
                 status.getTerm(),
                 status.getConfigIndex(),
@@ -99,6 +99,7 @@ final class ClusterViewBuilder {
                 null,
                 builder.nodes,
                 builder.removed());
+        return bare.with(new Reasons(bare, builder.own, maxLag).ofNode(status), null);
     }
 
     private List<Status> statuses() {
@@ -127,39 +128,43 @@ final class ClusterViewBuilder {
         return commonest;
     }
 
-    /** Returns the leader and term that a majority of the voters report, or null. */
-    private @Nullable Claim confirmedClaim(List<MemberInfo> voters) {
-        Map<Claim, Integer> votes = new HashMap<>();
-        for (MemberInfo voter : voters) {
-            Status status = answer(voter);
-            if (status != null && !status.getLeader().isEmpty()) {
-                votes.merge(new Claim(status.getTerm(), status.getLeader()), 1, Integer::sum);
-            }
-        }
-        int needed = new Quorum(voters.size(), 0).needed();
-        return votes.entrySet().stream()
-                .filter(vote -> vote.getValue() >= needed)
-                .map(Map.Entry::getKey)
+    /** Returns the leader and term that a quorum of the voters in this status report, or null. */
+    private @Nullable Claim confirmedClaim(Status members) {
+        return own.stream()
+                .filter(status -> !status.getLeader().isEmpty())
+                .map(Claim::new)
+                .distinct()
+                .filter(each -> isQuorum(members, voter -> {
+                    Status status = answer(voter);
+                    return status != null && each.equals(new Claim(status));
+                }))
                 .max(Comparator.comparingLong(Claim::term))
                 .orElse(null);
+    }
+
+    private static boolean isQuorum(Status members, Predicate<MemberInfo> counts) {
+        return Stream.of(members.getOldVotersList(), members.getNewVotersList()).allMatch(disks -> {
+            List<MemberInfo> half = members.getVotersList().stream()
+                    .filter(voter -> disks.isEmpty() || disks.contains(voter.getDisk()))
+                    .toList();
+            return half.stream().filter(counts).count() >= Voters.majority(half.size());
+        });
     }
 
     /**
      * Returns the leader that the answering nodes follow, or null. Their word counts only if too
      * few voters answer this machine, and the voters with a witness make up the quorum.
      */
-    private @Nullable Claim reportedClaim(List<MemberInfo> voters) {
+    private @Nullable Claim reportedClaim(Status members) {
         Status newest =
                 own.stream().max(Comparator.comparingLong(Status::getTerm)).orElse(null);
-        int needed = new Quorum(voters.size(), 0).needed();
-        long answered = voters.stream().filter(voter -> answer(voter) != null).count();
-        long witnessed = voters.stream().filter(voter -> witness(voter) != null).count();
         return newest == null
                         || newest.getLeader().isEmpty()
-                        || answered >= needed
-                        || answered + witnessed < needed
+                        || isQuorum(members, voter -> answer(voter) != null)
+                        || !isQuorum(
+                                members, voter -> answer(voter) != null || witness(voter) != null)
                 ? null
-                : new Claim(newest.getTerm(), newest.getLeader());
+                : new Claim(newest);
     }
 
     /** Returns a node that is connected to a member which only this machine fails to reach. */
@@ -193,10 +198,11 @@ final class ClusterViewBuilder {
                 .orElse(null);
     }
 
+    /** A member that has just been added may not know its cluster yet. */
     private @Nullable Status answer(MemberInfo member) {
         Sighting sighting = answers.get(new Replica(member.getNode(), member.getDisk()));
         Status status = sighting == null ? null : sighting.status();
-        return status != null && status.getCluster().equals(cluster) ? status : null;
+        return status != null && !isForeign(status) ? status : null;
     }
 
     private boolean isLeader(Status status) {
@@ -210,22 +216,21 @@ final class ClusterViewBuilder {
         addMembers(configuration.getVotersList(), Membership.VOTER);
         addMembers(configuration.getLearnersList(), Membership.LEARNER);
         addOthers();
-        Quorum quorum = cluster.isEmpty() ? null : quorum();
-        List<ClusterView.Alarm> alarms = alarms();
-        check(quorum, alarms);
-        return new ClusterView(
+        ClusterView bare = new ClusterView(
                 uuid(cluster),
-                reasons,
+                List.of(),
                 claim == null ? null : claim.leader,
                 term(),
                 cluster.isEmpty() ? null : configuration.getConfigIndex(),
                 configuration.getJoint(),
                 lease(),
                 commitIndex(),
-                alarms,
-                quorum,
+                alarms(),
+                null,
                 nodes,
                 removed());
+        Quorum quorum = cluster.isEmpty() ? null : quorum(bare);
+        return bare.with(new Reasons(bare, own, maxLag).ofCluster(quorum), quorum);
     }
 
     private void addMembers(List<MemberInfo> members, Membership membership) {
@@ -381,16 +386,15 @@ final class ClusterViewBuilder {
         return !status.getCluster().isEmpty() && !status.getCluster().equals(cluster);
     }
 
-    private static String otherCluster(Status status) {
+    static String otherCluster(Status status) {
         return "belongs to another cluster, " + text(status.getCluster());
     }
 
-    private Quorum quorum() {
-        int reachable = 0;
-        for (NodeView node : nodes) {
-            reachable += node.isVoter() && node.isReachable() ? 1 : 0;
-        }
-        return new Quorum(configuration.getVotersCount(), reachable);
+    /** During a change, counts the old or the new voters, whichever are worse off. */
+    private static Quorum quorum(ClusterView view) {
+        List<NodeView> voters = view.voters().weaker(NodeView::isReachable);
+        return new Quorum(voters.size(), (int)
+                voters.stream().filter(NodeView::isReachable).count());
     }
 
     private List<ClusterView.Alarm> alarms() {
@@ -400,143 +404,6 @@ final class ClusterViewBuilder {
                     .forEach(code -> alarms.add(new ClusterView.Alarm(code, status.getNode())));
         }
         return alarms;
-    }
-
-    private void check(@Nullable Quorum quorum, List<ClusterView.Alarm> alarms) {
-        if (quorum == null) {
-            add(Code.NOT_FORMED, null, "no reachable node belongs to a cluster yet");
-        } else if (!quorum.isThere() && claim == null) {
-            add(Code.NO_QUORUM, null, "no quorum: " + quorum.outage());
-        } else if (claim == null) {
-            add(Code.NO_LEADER, null, "enough voters are up, but they have not elected a leader");
-        } else {
-            checkFullDisks(quorum, claim.leader, alarms);
-        }
-        for (NodeView node : nodes) {
-            if (node.membership() != Membership.NONE) {
-                check(node);
-            } else if (node.status() != null && isForeign(node.status())) {
-                add(
-                        Code.OTHER_CLUSTER,
-                        node.id(),
-                        node.name() + " at " + node.address() + " " + otherCluster(node.status()));
-            }
-        }
-        own.forEach(this::checkAlarms);
-        reasons.addAll(StateSize.reasons(own));
-        checkDigests();
-        reasons.addAll(BackupAge.reasons(own));
-        reasons.addAll(HistoryReach.reasons(own));
-    }
-
-    /** Checks for full disks. A write needs space on the leader and on a quorum of voters. */
-    private void checkFullDisks(Quorum quorum, String leading, List<ClusterView.Alarm> alarms) {
-        List<String> full = alarms.stream()
-                .filter(ClusterView.Alarm::isFull)
-                .map(ClusterView.Alarm::node)
-                .toList();
-        long withSpace = nodes.stream()
-                .filter(node -> node.isVoter() && !full.contains(node.id()))
-                .filter(node -> node.isReachable() || node.witness() != null)
-                .count();
-        if (withSpace < quorum.needed() || full.contains(leading)) {
-            add(
-                    Code.WRITES_REFUSED,
-                    null,
-                    "writes are refused: no disk space left on " + Phrases.and(full));
-        }
-    }
-
-    private void checkSingleNode(Status status) {
-        String node = status.getNode();
-        long behind = status.getCommitIndex() - status.getAppliedIndex();
-        if (cluster.isEmpty()) {
-            add(Code.NOT_FORMED, node, node + " does not belong to a cluster yet");
-        } else if (status.getLeader().isEmpty()) {
-            add(Code.NO_LEADER, node, node + " has no leader");
-        } else if (behind > maxLag) {
-            add(
-                    Code.LAGGING,
-                    node,
-                    node + " still has to apply " + Phrases.count(behind, "entry", "entries"));
-        }
-        if (MemberState.REBUILDING.is(status.getState())) {
-            add(Code.REBUILDING, node, rebuilding(node));
-        }
-        reasons.addAll(StateSize.reasons(own));
-        checkLowDisk(status);
-        own.forEach(this::checkAlarms);
-        reasons.addAll(BackupAge.reasons(own));
-        reasons.addAll(HistoryReach.reasons(own));
-    }
-
-    private void checkAlarms(Status node) {
-        NodeAlarm.raised(node).forEach(alarm -> reasons.add(alarm.reason()));
-    }
-
-    private void checkLowDisk(Status node) {
-        DiskHeadroom space = DiskHeadroom.of(node);
-        if (space.isLow()) {
-            reasons.add(space.reason(node.getNode()));
-        }
-    }
-
-    private void check(NodeView node) {
-        Progress progress = node.progress();
-        Long lag = progress == null ? null : progress.lag();
-        if (node.witness() != null) {
-            add(
-                    Code.UNREACHABLE,
-                    node.id(),
-                    node.name() + " is up according to " + node.witness()
-                            + ", but this machine cannot reach it: " + node.error());
-        } else if (!node.isReachable()) {
-            add(Code.UNREACHABLE, node.id(), node.name() + " is unreachable: " + node.error());
-        } else if (progress != null && !progress.reachable()) {
-            String hint = node.status() == null ? "" : node.status().getHint();
-            add(
-                    Code.CUT_OFF,
-                    node.id(),
-                    node.name() + " is cut off from the leader"
-                            + (hint.isEmpty() ? "" : ": " + hint));
-        } else if (node.isVoter() && lag != null && lag > maxLag) {
-            add(
-                    Code.LAGGING,
-                    node.id(),
-                    node.name() + " is " + Phrases.count(lag, "entry", "entries")
-                            + " behind the leader; the limit is " + maxLag);
-        }
-        if (node.isRebuilding()) {
-            add(Code.REBUILDING, node.id(), rebuilding(node.name()));
-        }
-        if (node.status() != null) {
-            checkLowDisk(node.status());
-        }
-    }
-
-    private static String rebuilding(String node) {
-        return node + " is rebuilding its log and cannot vote until it has caught up";
-    }
-
-    /** Checks that replicas at the same index have the same state digest. */
-    private void checkDigests() {
-        Map<Long, Status> first = new HashMap<>();
-        for (Status status : own) {
-            Status other = status.getDigestIndex() == 0
-                    ? null
-                    : first.putIfAbsent(status.getDigestIndex(), status);
-            if (other != null && other.getStateDigest() != status.getStateDigest()) {
-                add(
-                        Code.DIVERGED,
-                        status.getNode(),
-                        other.getNode() + " and " + status.getNode()
-                                + " have different data at index " + status.getDigestIndex());
-            }
-        }
-    }
-
-    private void add(Code code, @Nullable String node, String message) {
-        reasons.add(new Reason(code, node, message));
     }
 
     private @Nullable Long term() {
@@ -559,7 +426,7 @@ final class ClusterViewBuilder {
         return text.isEmpty() ? null : text;
     }
 
-    private static @Nullable String text(ByteString id) {
+    static @Nullable String text(ByteString id) {
         UUID uuid = uuid(id);
         return uuid == null ? null : uuid.toString();
     }

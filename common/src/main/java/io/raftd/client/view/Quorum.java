@@ -1,5 +1,6 @@
 package io.raftd.client.view;
 
+import io.raftd.quorum.Voters;
 import io.raftd.text.Phrases;
 
 /**
@@ -8,7 +9,7 @@ import io.raftd.text.Phrases;
  */
 public record Quorum(int voters, int reachable) {
     public int needed() {
-        return voters / 2 + 1;
+        return Voters.majority(voters);
     }
 
     public boolean isThere() {

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Reason(Code code, @Nullable String node, String message) {
     /**
-     * The kind of problem. The order matters: the codes up to and including NOT_SERVING mean that
-     * the cluster is unavailable.
+     * The kind of problem. The order matters: the codes up to and including NOT_SERVING, and
+     * WRITES_STALLED, mean that the cluster is unavailable.
      */
     public enum Code {
         NOT_FORMED,
@@ -45,7 +45,15 @@ public record Reason(Code code, @Nullable String node, String message) {
         /** A rule in {@code deny} or {@code [roles]} can match no certificate. */
         RULE_MATCHES_NOTHING,
         /** Changes come so fast that the history has room for less than a minute of them. */
-        HISTORY_SHORT;
+        HISTORY_SHORT,
+        /** A node's disk takes seconds for a write, or hangs. */
+        DISK_STALLED,
+        /** A member answers the leader, but does not store the entries that it lacks. */
+        STALLED,
+        /** One member cannot connect to another, although both run. */
+        NO_CONNECTION,
+        /** There is a leader, but too few voters store its entries. */
+        WRITES_STALLED;
 
         /**
          * Returns whether this is a warning about TLS. Such a problem does not affect requests yet.
@@ -61,7 +69,7 @@ public record Reason(Code code, @Nullable String node, String message) {
 
         /** Returns whether this problem makes the cluster unavailable. */
         public boolean isFatal() {
-            return compareTo(NOT_SERVING) <= 0;
+            return compareTo(NOT_SERVING) <= 0 || this == WRITES_STALLED;
         }
     }
 }

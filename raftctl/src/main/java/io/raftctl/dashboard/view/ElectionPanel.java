@@ -11,8 +11,8 @@ import io.raftctl.events.timeline.Campaign;
 import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.Status;
+import io.raftd.quorum.Voters;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -106,7 +106,7 @@ final class ElectionPanel {
                         Glyph.UP, CellStyle.GOOD, voter.name(), "waits for its election timeout"));
             }
         }
-        return "An election needs " + (voters.size() / 2 + 1) + " of the "
+        return "An election needs " + Voters.majority(voters.size()) + " of the "
                 + Phrases.count(voters.size(), "voter") + ".";
     }
 

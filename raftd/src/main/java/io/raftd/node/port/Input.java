@@ -182,6 +182,14 @@ public sealed interface Input {
         }
     }
 
+    /** A replica of this cluster has reported its health. */
+    record Reported(ReplicaId replica, PeerHealth health) implements Input {
+        @Override
+        public void deliverTo(InputHandler handler) {
+            handler.on(this);
+        }
+    }
+
     /** A replica of this cluster has reported its capabilities in a handshake. */
     record Met(ReplicaId replica, PeerCapabilities capabilities) implements Input {
         @Override

@@ -26,6 +26,8 @@ public interface InputHandler {
 
     void on(Input.Met input);
 
+    void on(Input.Reported input);
+
     void on(Input.Gone input);
 
     void on(Input.ReadLog input);

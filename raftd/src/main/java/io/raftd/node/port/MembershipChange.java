@@ -38,12 +38,13 @@ public sealed interface MembershipChange {
      *     lost its disk
      * @param featureLevel the highest feature level that the learner supports, or 0 if unknown. The
      *     level determines which kinds of entry a node understands.
+     * @param takesAddress whether it will replace the silent voter that has its address
      */
-    record AddLearner(Member member, boolean inPlace, int featureLevel)
+    record AddLearner(Member member, boolean inPlace, int featureLevel, boolean takesAddress)
             implements MembershipChange {
         /** Adds a learner whose feature level is unknown. */
         public AddLearner(Member member, boolean inPlace) {
-            this(member, inPlace, 0);
+            this(member, inPlace, 0, false);
         }
 
         @Override

@@ -1,8 +1,7 @@
 package io.raftd.node.port;
 
-import io.raftd.client.view.Quorum;
+import io.raftd.quorum.Margin;
 import io.raftd.raft.model.Configuration;
-
 import java.util.List;
 
 /**
@@ -11,17 +10,16 @@ import java.util.List;
  * @param unchanged whether the cluster was already in the requested state
  * @param index the log index of the current configuration
  * @param configuration the current configuration, or the planned one after a dry run
- * @param before how many voters the old configuration has, and how many of them the leader could
- *     reach when it planned the change
- * @param after the same two numbers for the planned configuration
+ * @param before the margin of the old voters when the leader planned the change
+ * @param after the margin of the planned configuration
  * @param checks one sentence for each safety check that passed
  */
 public record MembershipOutcome(
         boolean unchanged,
         long index,
         Configuration configuration,
-        Quorum before,
-        Quorum after,
+        Margin before,
+        Margin after,
         List<String> checks) {
     public MembershipOutcome {
         checks = List.copyOf(checks);

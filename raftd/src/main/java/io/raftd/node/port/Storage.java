@@ -66,6 +66,12 @@ public interface Storage extends AutoCloseable {
     void idle();
 
     /**
+     * Shows that the disk works, by a write and an fsync that change nothing. Measures the free
+     * space too.
+     */
+    void probe();
+
+    /**
      * Returns whether the disk has no space for new entries. Even then, the writes that are already
      * queued still fit. The result becomes false again when {@link #idle} finds free space. This
      * method is thread-safe and never blocks.

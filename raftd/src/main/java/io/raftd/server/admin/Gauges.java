@@ -49,8 +49,10 @@ public interface Gauges {
     /** Returns the rate of reads and writes over the last few seconds. */
     double opsPerSecond();
 
-    /** Returns one line for each peer that this node cannot reach, with the reason. */
-    List<String> problems();
+    /**
+     * Returns each peer that this node cannot reach, at the address that it tries, with the reason.
+     */
+    Map<Member, String> problems();
 
     /**
      * Returns the peers whose announced address differs from their address in the cluster's

@@ -1,7 +1,6 @@
 package io.raftd.server.admin;
 
 import com.google.protobuf.ByteString;
-import io.raftd.client.view.Quorum;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Inbox;
 import io.raftd.node.port.Input;
@@ -17,6 +16,7 @@ import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.protocol.wire.Response;
+import io.raftd.quorum.Margin;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReadLease;
 import io.raftd.raft.model.ReplicaId;
@@ -52,14 +52,14 @@ public final class MembershipRequests {
 
     /**
      * Makes this node connect to a peer at a new address, without changing the cluster's
-     * configuration. The request is refused if this node knows of a leader. In that case, the
+     * configuration. The request is refused if this node knows of another leader. In that case, the
      * operator can update the address through a normal membership change instead.
      */
     public static ClientResponse moved(MemberInfo wire, NodeStatus now, PeerAddresses addresses) {
         ReplicaId replica = new ReplicaId(NodeId.parse(wire.getNode()), Uuids.uuid(wire.getDisk()));
         String address = address(wire.getAddress());
         ReplicaId leader = now.leader();
-        String refusal = leader == null
+        String refusal = leader == null || leader.equals(replica)
                 ? addresses.moved(replica, address)
                 : leader.node() + " leads; next: raftctl member update " + replica.node() + " "
                         + address;
@@ -77,7 +77,8 @@ public final class MembershipRequests {
                 yield new MembershipChange.AddLearner(
                         new Member(replica, address(info.getAddress())),
                         wire.getAddLearner().getInPlace(),
-                        wire.getAddLearner().getFeatureLevel());
+                        wire.getAddLearner().getFeatureLevel(),
+                        wire.getAddLearner().getTakesAddress());
             }
             case PROMOTE -> new MembershipChange.Promote(name(wire.getPromote()));
             case DEMOTE -> new MembershipChange.Demote(name(wire.getDemote()));
@@ -145,11 +146,11 @@ public final class MembershipRequests {
         return ClientResponse.of(Response.newBuilder().setMembersChanged(changed));
     }
 
-    private static MembersChanged.Quorum quorum(Quorum quorum) {
+    private static MembersChanged.Quorum quorum(Margin quorum) {
         return MembersChanged.Quorum.newBuilder()
                 .setVoters(quorum.voters())
                 .setNeeded(quorum.needed())
-                .setReachable(quorum.reachable())
+                .setReachable(quorum.working())
                 .setCanLose(quorum.canLose())
                 .build();
     }

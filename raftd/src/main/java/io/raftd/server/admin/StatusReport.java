@@ -103,6 +103,7 @@ public final class StatusReport {
                 .setStateLimit(now.machine().size().maxBytes())
                 .setStateTwice(now.machine().size().twiceBytes())
                 .setStateFull(now.machine().size().full())
+                .setStateLimitedBy(now.machine().size().limitedBy())
                 .setStateDigest(now.machine().digest())
                 .setDigestIndex(now.machine().digestIndex());
         if (now.cluster() != null) {
@@ -143,6 +144,10 @@ public final class StatusReport {
         }
         if (now.alarms().diverged()) {
             status.addAlarms(AlarmCode.DIVERGED.word());
+        }
+        if (now.alarms().diskStalledMs() > 0) {
+            status.addAlarms(AlarmCode.DISK_STALLED.word())
+                    .setDiskStalledMs(now.alarms().diskStalledMs());
         }
         String hint = hint(now);
         if (hint != null) {
@@ -215,6 +220,14 @@ public final class StatusReport {
             return;
         }
         status.setJoint(c.isJoint());
+        if (c.old() != null) {
+            c.old()
+                    .voters()
+                    .forEach(m -> status.addOldVoters(Uuids.bytes(m.replica().disk())));
+            c.current()
+                    .voters()
+                    .forEach(m -> status.addNewVoters(Uuids.bytes(m.replica().disk())));
+        }
         if (c.lease() != null) {
             status.setLease(ClientResponse.lease(c.lease()));
         }
@@ -259,6 +272,12 @@ public final class StatusReport {
                 .setDisk(Uuids.bytes(p.replica().disk()))
                 .setMatchIndex(p.matchIndex())
                 .setRecentlyActive(p.recentlyActive());
+        peer.getPaceBuilder()
+                .setStalledMs(p.pace().stalled() / 1_000_000)
+                .setLimitMs(p.pace().limit() / 1_000_000);
+        if (p.pace().lag() != null) {
+            peer.getPaceBuilder().setLagMs(p.pace().lag() / 1_000_000);
+        }
         if (p.lastContactMs() != null) {
             peer.setLastContactMs(p.lastContactMs());
         }
@@ -289,8 +308,13 @@ public final class StatusReport {
                 .setWallTimeMs(gauges.wallTimeMs())
                 .setUptimeMs(gauges.uptimeMs())
                 .setVersion(version)
-                .addAllProblems(gauges.problems())
                 .addAllJoiners(gauges.joiners());
+        gauges.problems()
+                .forEach((peer, cause) -> status.addProblems(peer.replica().node() + ": " + cause)
+                        .addBrokenLinksBuilder()
+                        .setDisk(Uuids.bytes(peer.replica().disk()))
+                        .setAddress(peer.address())
+                        .setCause(cause));
         housekeeping.backups().describe(status);
         Long fsyncP99Us = gauges.fsyncP99Us();
         if (fsyncP99Us != null) {

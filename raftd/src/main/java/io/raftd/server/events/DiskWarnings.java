@@ -1,6 +1,7 @@
 package io.raftd.server.events;
 
 import io.raftd.names.EventType;
+import io.raftd.text.Phrases;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -9,15 +10,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports the disk problems that do not stop a node: a full disk and failed snapshots. The start
- * and the end of each problem are written to the diagnostic log and to the event journal (the
- * node's stored history of events). {@code raftctl doctor} reads them from the journal.
+ * Reports the disk problems that do not stop a node: a full or stalled disk, and failed snapshots.
+ * The start and the end of each problem are written to the diagnostic log and to the event journal
+ * (the node's stored history of events). {@code raftctl doctor} reads them from the journal.
  */
 public final class DiskWarnings {
     private static final Logger log = LoggerFactory.getLogger(DiskWarnings.class);
 
     private final BiConsumer<EventType, Map<String, @Nullable Object>> journal;
     private boolean wasFull;
+    private boolean wasStalled;
     private boolean snapshotFailed;
 
     /** Creates the reporter. {@code journal} records an event, given its type and its fields. */
@@ -43,6 +45,19 @@ public final class DiskWarnings {
             journal.accept(EventType.STORAGE_RECOVERED, Map.of("kind", "no_space"));
         }
         wasFull = full;
+    }
+
+    /** Reports whether the disk has stalled, if that has changed since the last call. */
+    public void observeStall(long stalledMs) {
+        if (stalledMs > 0 && !wasStalled) {
+            String problem = "the disk has not finished a write in " + Phrases.duration(stalledMs);
+            log.warn("{}; next: check the disk", problem);
+            recordFault("stalled", problem);
+        } else if (stalledMs == 0 && wasStalled) {
+            log.info("the disk answers again");
+            journal.accept(EventType.STORAGE_RECOVERED, Map.of("kind", "stalled"));
+        }
+        wasStalled = stalledMs > 0;
     }
 
     /** Records a storage fault in the event journal. Any thread may call this method. */

@@ -2,15 +2,16 @@ package io.raftctl.member;
 
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.SuggestedCommands;
+import io.raftctl.cluster.MemberLookup;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
+import io.raftd.client.view.BrokenLink;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MemberMoved;
 import io.raftd.protocol.wire.Request;
-import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.io.Closeable;
@@ -22,9 +23,10 @@ import java.util.List;
  * leader, because the members still try to reach each other at the old addresses.
  *
  * <p>This class sends the new addresses to every reachable member. The members can then elect a
- * leader, which can commit the addresses to the configuration.
+ * leader, which can commit the addresses to the configuration. It also helps a member that was down
+ * while its leader moved, and answers it at the old address.
  */
-final class LeaderlessAddressUpdate implements Closeable {
+final class AddressAnnouncement implements Closeable {
     /** A member and the address at which it listens now. The configured address may differ. */
     private record Place(NodeView member, Endpoint address) {
         boolean isMoved() {
@@ -33,6 +35,7 @@ final class LeaderlessAddressUpdate implements Closeable {
     }
 
     private final Globals globals;
+    private final ClusterView view;
     private final List<Place> places = new ArrayList<>();
     private final ClusterClient client;
 
@@ -42,14 +45,17 @@ final class LeaderlessAddressUpdate implements Closeable {
      * @param found the member being updated
      * @param address the new address of that member
      */
-    LeaderlessAddressUpdate(Globals globals, ClusterView view, NodeView found, Endpoint address) {
+    AddressAnnouncement(Globals globals, ClusterView view, NodeView found, Endpoint address) {
         this.globals = globals;
+        this.view = view;
         for (NodeView member : view.members()) {
-            Status status = member.status();
+            String own = member.status() == null
+                    ? MemberLookup.newAddress(view, member)
+                    : member.status().getAddress();
             if (member.equals(found)) {
                 places.add(new Place(member, address));
-            } else if (status != null) {
-                places.add(new Place(member, Endpoint.parse(status.getAddress())));
+            } else if (own != null) {
+                places.add(new Place(member, Endpoint.parse(own)));
             }
         }
         client = globals.clients().at(places.stream().map(Place::address).toList());
@@ -61,12 +67,18 @@ final class LeaderlessAddressUpdate implements Closeable {
     }
 
     void announceAddresses() {
-        List<Place> moved = places.stream().filter(Place::isMoved).toList();
-        globals.say("No leader: sending the new addresses to "
-                + Phrases.and(places.stream().map(p -> p.member.name()).toList()));
+        if (view.leader() == null) {
+            globals.say("No leader: sending the new addresses to "
+                    + Phrases.and(places.stream().map(p -> p.member.name()).toList()));
+        }
+        List<BrokenLink> links = view.brokenLinks();
         for (Place to : places) {
-            for (Place other : moved) {
-                if (!other.equals(to)) {
+            for (Place other : places) {
+                boolean misdirected = links.stream()
+                        .anyMatch(link -> link.misdirected()
+                                && link.from().equals(to.member)
+                                && link.to().equals(other.member));
+                if (other.isMoved() ? view.leader() == null && !other.equals(to) : misdirected) {
                     announce(to, other);
                 }
             }

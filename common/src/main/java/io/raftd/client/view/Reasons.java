@@ -1,0 +1,219 @@
+package io.raftd.client.view;
+
+import io.raftd.client.view.NodeView.Membership;
+import io.raftd.client.view.NodeView.Progress;
+import io.raftd.client.view.Reason.Code;
+import io.raftd.names.AlarmCode;
+import io.raftd.names.MemberState;
+import io.raftd.protocol.wire.Status;
+import io.raftd.quorum.Fitness;
+import io.raftd.quorum.Margin;
+import io.raftd.quorum.Voters;
+import io.raftd.text.Phrases;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the reasons why a cluster, or a single node, is not healthy. */
+final class Reasons {
+    private final ClusterView view;
+    private final List<Status> own;
+    private final Replication replication;
+    private final List<Reason> reasons = new ArrayList<>();
+
+    /** {@code view} has no reasons yet, and {@code own} are the statuses from its cluster. */
+    Reasons(ClusterView view, List<Status> own, long maxLag) {
+        this.view = view;
+        this.own = own;
+        replication = new Replication(view, maxLag);
+    }
+
+    List<Reason> ofCluster(@Nullable Quorum quorum) {
+        if (quorum == null) {
+            add(Code.NOT_FORMED, null, "no reachable node belongs to a cluster yet");
+        } else if (view.leader() != null) {
+            checkWrites();
+        } else if (quorum.isThere()) {
+            add(Code.NO_LEADER, null, "enough voters are up, but they have not elected a leader");
+        } else {
+            add(
+                    Code.NO_QUORUM,
+                    null,
+                    "no quorum" + (view.joint() ? " during a change of voters" : "") + ": "
+                            + quorum.outage());
+        }
+        for (NodeView node : view.nodes()) {
+            Status status = node.status();
+            if (node.membership() != Membership.NONE) {
+                check(node);
+            } else if (status != null && !status.getCluster().isEmpty() && !own.contains(status)) {
+                add(
+                        Code.OTHER_CLUSTER,
+                        node.id(),
+                        node.name() + " at " + node.address() + " "
+                                + ClusterViewBuilder.otherCluster(status));
+            }
+        }
+        checkLinks();
+        own.forEach(this::checkAlarms);
+        reasons.addAll(StateSize.reasons(own));
+        checkDigests();
+        reasons.addAll(BackupAge.reasons(own));
+        reasons.addAll(HistoryReach.reasons(own));
+        return reasons;
+    }
+
+    /** A write needs space on the leader, and a quorum that stores it. */
+    private void checkWrites() {
+        Voters<NodeView> voters = view.voters();
+        List<String> full = new ArrayList<>();
+        Voters<NodeView> withSpace = voters;
+        for (NodeView node : view.members()) {
+            if (view.fitness(node) == Fitness.DISK_FULL) {
+                withSpace = node.isUp() ? withSpace.with(node) : withSpace;
+                if (view.alarms()
+                        .contains(new ClusterView.Alarm(AlarmCode.NO_SPACE.word(), node.name()))) {
+                    full.add(node.name());
+                } else if (node.isUp()) {
+                    // It still has the space that its log has set aside.
+                    voters = voters.with(node);
+                }
+            }
+        }
+        if (full.contains(view.leader()) || !voters.canCommit() && withSpace.canCommit()) {
+            add(
+                    Code.WRITES_REFUSED,
+                    null,
+                    "writes are refused: no disk space left on " + Phrases.and(full));
+        } else if (!voters.canCommit()) {
+            Margin margin = voters.margin();
+            add(
+                    Code.WRITES_STALLED,
+                    null,
+                    "writes stall: "
+                            + (margin.working() < margin.needed()
+                                    ? margin.working() + " of "
+                                            + Phrases.count(margin.voters(), "voter")
+                                            + " can store them, " + margin.needed() + " needed"
+                                    : "the voters that work cannot elect a leader"));
+        }
+    }
+
+    /** Names each broken pair once. A node that is cut off from the leader stands for its links. */
+    private void checkLinks() {
+        Set<Set<NodeView>> named = new HashSet<>();
+        for (BrokenLink link : view.brokenLinks()) {
+            if (link.from().isUp()
+                    && link.to().isUp()
+                    && named.add(Set.of(link.from(), link.to()))) {
+                reasons.add(link.reason());
+            }
+        }
+    }
+
+    List<Reason> ofNode(Status status) {
+        long maxLag = replication.maxLag() == ClusterView.LAG_BY_TIME
+                ? ClusterView.DEFAULT_MAX_LAG
+                : replication.maxLag();
+        String node = status.getNode();
+        long behind = status.getCommitIndex() - status.getAppliedIndex();
+        if (view.clusterId() == null) {
+            add(Code.NOT_FORMED, node, node + " does not belong to a cluster yet");
+        } else if (status.getLeader().isEmpty()) {
+            add(Code.NO_LEADER, node, node + " has no leader");
+        } else if (behind > maxLag) {
+            add(
+                    Code.LAGGING,
+                    node,
+                    node + " still has to apply " + Phrases.count(behind, "entry", "entries"));
+        }
+        if (MemberState.REBUILDING.is(status.getState())) {
+            add(Code.REBUILDING, node, rebuilding(node));
+        }
+        reasons.addAll(StateSize.reasons(own));
+        checkLowDisk(status);
+        own.forEach(this::checkAlarms);
+        reasons.addAll(BackupAge.reasons(own));
+        reasons.addAll(HistoryReach.reasons(own));
+        return reasons;
+    }
+
+    private void checkAlarms(Status node) {
+        NodeAlarm.raised(node).forEach(alarm -> reasons.add(alarm.reason()));
+    }
+
+    private void checkLowDisk(Status node) {
+        DiskHeadroom space = DiskHeadroom.of(node);
+        if (space.isLow()) {
+            reasons.add(space.reason(node.getNode()));
+        }
+    }
+
+    private void check(NodeView node) {
+        Progress progress = node.progress();
+        Status status = node.status();
+        boolean joined = status != null && !status.getCluster().isEmpty();
+        if (node.witness() != null) {
+            add(
+                    Code.UNREACHABLE,
+                    node.id(),
+                    node.name() + " is up according to " + node.witness()
+                            + ", but this machine cannot reach it: " + node.error());
+        } else if (!node.isReachable()) {
+            add(Code.UNREACHABLE, node.id(), node.name() + " is unreachable: " + node.error());
+        } else if (progress != null && !progress.reachable()) {
+            String hint = status != null && joined ? status.getHint() : "";
+            add(
+                    Code.CUT_OFF,
+                    node.id(),
+                    node.name() + " is cut off from the leader"
+                            + (hint.isEmpty() ? "" : ": " + hint));
+        } else if (replication.fitness(node) == Fitness.STALLED) {
+            add(
+                    Code.STALLED,
+                    node.id(),
+                    node.name() + " answers the leader, but has stored no entry for "
+                            + Phrases.duration(view.pace(node).getStalledMs()));
+        } else if (node.isVoter() && replication.fitness(node) == Fitness.LAGGING) {
+            add(Code.LAGGING, node.id(), node.name() + replication.lag(node));
+        }
+        if (status != null && !joined) {
+            checkAlarms(status);
+        }
+        if (node.isRebuilding()) {
+            add(Code.REBUILDING, node.id(), rebuilding(node.name()));
+        }
+        if (node.status() != null) {
+            checkLowDisk(node.status());
+        }
+    }
+
+    private static String rebuilding(String node) {
+        return node + " is rebuilding its log and cannot vote until it has caught up";
+    }
+
+    /** Checks that replicas at the same index have the same state digest. */
+    private void checkDigests() {
+        Map<Long, Status> first = new HashMap<>();
+        for (Status status : own) {
+            Status other = status.getDigestIndex() == 0
+                    ? null
+                    : first.putIfAbsent(status.getDigestIndex(), status);
+            if (other != null && other.getStateDigest() != status.getStateDigest()) {
+                add(
+                        Code.DIVERGED,
+                        status.getNode(),
+                        other.getNode() + " and " + status.getNode()
+                                + " have different data at index " + status.getDigestIndex());
+            }
+        }
+    }
+
+    private void add(Code code, @Nullable String node, String message) {
+        reasons.add(new Reason(code, node, message));
+    }
+}

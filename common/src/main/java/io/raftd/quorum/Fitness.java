@@ -1,0 +1,21 @@
+package io.raftd.quorum;
+
+/** Whether a member can be counted on, or else the first reason why not. */
+public enum Fitness {
+    FIT("works"),
+    DIVERGED("has diverged"),
+    DISK_STALLED("has a stalled disk"),
+    DISK_FULL("has a full disk"),
+    SILENT("does not answer the leader"),
+    REBUILDING("is rebuilding its log"),
+    /** It answers the leader, but stores nothing of what it lacks. */
+    STALLED("does not store new entries"),
+    LAGGING("has not caught up");
+
+    /** Follows the member's name in a sentence. */
+    public final String phrase;
+
+    Fitness(String phrase) {
+        this.phrase = phrase;
+    }
+}

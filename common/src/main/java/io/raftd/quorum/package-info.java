@@ -1,0 +1,8 @@
+/**
+ * The one rule for whether a cluster can commit, and what it can lose. The leader applies it to
+ * what its peers tell it, and raftctl to the nodes' reports. Consensus does not depend on it.
+ */
+@NullMarked
+package io.raftd.quorum;
+
+import org.jspecify.annotations.NullMarked;

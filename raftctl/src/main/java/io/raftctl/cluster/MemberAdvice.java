@@ -1,0 +1,276 @@
+package io.raftctl.cluster;
+
+import io.raftd.client.Contact.Obstacle;
+import io.raftd.client.view.BrokenLink;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.Health;
+import io.raftd.client.view.NodeView;
+import io.raftd.quorum.Fitness;
+import io.raftd.text.Deed;
+import io.raftd.text.Phrases;
+import io.raftd.text.Step;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the steps for members that are missing, have moved or have lost their disks. It advises a
+ * change of members only if the leader would accept it now. Otherwise it gives no step, because
+ * another problem must be solved first.
+ */
+public record MemberAdvice(ClusterView view) {
+    /** A node that has answered the leader within this time is still running. */
+    private static final long RUNNING_MS = 500;
+
+    private boolean canChange() {
+        return view.hasCommittedMembers()
+                && view.health() != Health.UNAVAILABLE
+                && view.voters().canCommit();
+    }
+
+    /**
+     * Returns the step that tells the cluster where a member is. It needs a quorum, but no leader.
+     */
+    public List<Step> moved(NodeView member, String address) {
+        boolean misdirected = !member.isReachable()
+                || view.leader() == null && view.brokenLinks().isEmpty()
+                || view.brokenLinks().stream()
+                        .anyMatch(link -> link.misdirected() && link.to().equals(member));
+        boolean helps = canChange()
+                || misdirected
+                        && (view.leader() == null
+                                ? MemberLookup.missingVotes(view) == 0
+                                : address.equals(member.address()));
+        return helps
+                ? List.of(Step.run(
+                        "member", "update", MemberLookup.uniqueName(view, member), address))
+                : List.of();
+    }
+
+    /** Returns the steps for a member that others try at an address that it has left, or null. */
+    @Nullable
+    List<Step> ifMoved(NodeView member) {
+        String address = MemberLookup.newAddress(view, member);
+        if (address != null) {
+            return moved(member, address);
+        }
+        return view.brokenLinks().stream()
+                .filter(link -> link.misdirected() && link.from().equals(member))
+                .map(this::link)
+                .filter(steps -> !steps.isEmpty())
+                .findFirst()
+                .orElse(null);
+    }
+
+    public List<Step> link(BrokenLink link) {
+        return link.misdirected()
+                ? moved(link.to(), Objects.requireNonNull(link.to().status()).getAddress())
+                : List.of(Step.deed(
+                        Deed.MEND_LINK,
+                        "check the network and the firewalls between them",
+                        link.from().name(),
+                        link.to().name()));
+    }
+
+    List<Step> noLeader() {
+        int votes = MemberLookup.missingVotes(view);
+        if (votes == 0) {
+            return view.members().stream()
+                    .flatMap(member -> Stream.ofNullable(ifMoved(member)))
+                    .filter(steps -> !steps.isEmpty())
+                    .findFirst()
+                    .orElse(List.of(
+                            Step.note("If this lasts, check the network between the voters."),
+                            Step.run(
+                                    "events",
+                                    "--since",
+                                    "5m",
+                                    "--type",
+                                    "election_timeout,prevote,vote")));
+        }
+        Predicate<NodeView> canVote = node -> MemberLookup.canVote(view, node);
+        List<NodeView> stopped = view.voters().weaker(canVote).stream()
+                .filter(node -> !node.isReachable()
+                        && !canVote.test(node)
+                        && !MemberLookup.hasLostDisk(view, node))
+                .sorted(Comparator.comparing(NodeView::name))
+                .toList();
+        boolean certain = MemberLookup.reportsNoLeader(view);
+        if (stopped.size() < votes) {
+            return certain
+                    ? List.of(
+                            Step.note("Too few voters still have their logs to elect a leader."),
+                            Step.deed(Deed.RECOVER, "if the logs are lost for good:")
+                                    .command("recover", "survey", "--help"))
+                    : List.of(Step.run("status"));
+        }
+        List<String> ids = stopped.stream().map(NodeView::name).toList();
+        String nodes = ids.size() == votes
+                ? Phrases.and(ids)
+                : votes == 1
+                        ? Phrases.or(ids) + " (one is enough)"
+                        : "any " + votes + " of " + Phrases.and(ids);
+        Step start = start(stopped, nodes).thenRun("wait", "leader");
+        int fatal = ids.size() - votes + 1;
+        String disks = ids.size() > fatal
+                ? fatal + " of the disks " + (fatal == 1 ? "is" : "are")
+                : fatal == 1
+                        ? "the disk of " + ids.get(0) + " is"
+                        : "the disks of " + Phrases.and(ids)
+                                + (fatal == 2 ? " are both" : " are all");
+        return certain
+                ? List.of(
+                        start,
+                        Step.deed(Deed.RECOVER, "only if " + disks + " lost for good:")
+                                .command("recover", "--help")
+                                .otherwise())
+                : List.of(start);
+    }
+
+    /** A node that neither answers nor refuses may hang, and then a start would do nothing. */
+    private static Step start(List<NodeView> nodes, String where) {
+        List<String> ids = nodes.stream().map(NodeView::name).toList();
+        boolean silent =
+                nodes.stream().anyMatch(node -> node.contact().obstacle() == Obstacle.SILENCE);
+        return Step.deed(Deed.START, (silent ? "restart" : "start") + " raftd on " + where, ids);
+    }
+
+    /** {@code mayBeLost} is false if the node has been silent too briefly to give up on it. */
+    public List<Step> unreachable(NodeView node, boolean mayBeLost) {
+        String id = node.name();
+        if (node.contact().obstacle() == Obstacle.DENIAL) {
+            return List.of(Step.of("compare its certificate with yours:")
+                    .command("tls", "show", node.address()));
+        }
+        if (node.witness() != null) {
+            return List.of(Step.of("check your network path to it, or upgrade " + node.witness()
+                    + " so that it relays"));
+        }
+        List<Step> other = MemberLookup.hasLostDisk(view, node) ? null : ifMoved(node);
+        other = other == null ? bySuccessor(node) : other;
+        if (other != null || MemberLookup.missingVotes(view) > 0) {
+            return other == null ? List.of() : other;
+        }
+        if (answersLeader(node)) {
+            return List.of(
+                    Step.note("It still answers the leader."),
+                    Step.of("check your network path to it").thenRun("wait", "caught-up=" + id));
+        }
+        Step start = start(List.of(node), "that host").thenRun("wait", "caught-up=" + id);
+        if (!mayBeLost || !canChange()) {
+            return List.of(start);
+        }
+        if (node.isLearner()) {
+            return List.of(start, remove("if its disk is lost:", node).otherwise());
+        }
+        return List.of(
+                start,
+                Step.deed(
+                                Deed.START_EMPTY,
+                                "if its disk is lost: start it empty, with --join "
+                                        + Objects.requireNonNull(view.leaderNode())
+                                                .address(),
+                                id)
+                        .otherwise(),
+                Step.note("and then:").command("member", "replace", id, id));
+    }
+
+    /**
+     * Returns the steps with which another node takes a missing member's place, or null if none
+     * can.
+     */
+    private @Nullable List<Step> bySuccessor(NodeView member) {
+        if (!canChange()) {
+            return MemberLookup.hasLostDisk(view, member) ? List.of() : null;
+        }
+        for (Newcomer newcomer : Newcomer.all(view)) {
+            if (newcomer.id().equals(member.id())
+                    || newcomer.collidesWith(member) && view.member(newcomer.id()) == null) {
+                return join(newcomer);
+            }
+        }
+        if (member.isLearner()) {
+            return MemberLookup.hasLostDisk(view, member) ? List.of(remove("", member)) : null;
+        }
+        NodeView learner = spareLearner(member);
+        if (learner == null || answersLeader(member)) {
+            return MemberLookup.hasLostDisk(view, member) ? List.of() : null;
+        }
+        return List.of(Step.of("let " + learner.name() + " take its place:")
+                .command("member", "replace", member.name(), learner.name()));
+    }
+
+    /** Returns a fit learner that could replace the voter, or null. One with its id comes first. */
+    @Nullable
+    NodeView spareLearner(NodeView voter) {
+        boolean hasNamesake = view.allCalled(voter.name()).size() > 1;
+        return view.members().stream()
+                .filter(node ->
+                        node.isLearner() && node.isReachable() && view.fitness(node) == Fitness.FIT)
+                .filter(node -> hasNamesake
+                        ? node.name().equals(voter.name())
+                        : view.allCalled(node.name()).size() == 1)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the steps that bring a newcomer in, in place of the member that it collides with. */
+    public List<Step> join(Newcomer newcomer) {
+        String id = newcomer.id();
+        if (view.removed().stream().anyMatch(gone -> gone.diskId().equals(newcomer.diskId()))) {
+            return List.of(Step.deed(
+                    Deed.START_EMPTY,
+                    "restart " + id + " on an empty directory, because this one was removed",
+                    id));
+        }
+        String tooSmall = newcomer.sizeProblem(view);
+        if (tooSmall != null) {
+            return List.of(Step.note(tooSmall + "."), newcomer.addMemory());
+        }
+        List<NodeView> others = view.members().stream()
+                .filter(newcomer::collidesWith)
+                .sorted(Comparator.comparing(member -> !id.equals(member.id())))
+                .toList();
+        if (!canChange()
+                || others.stream()
+                        .anyMatch(member -> member.isReachable()
+                                && (member.isLearner()
+                                        || member.address().equals(newcomer.address())))) {
+            return List.of();
+        }
+        if (others.isEmpty()) {
+            return List.of(Step.run("member", "add", id, newcomer.address()));
+        }
+        NodeView old = others.get(0);
+        if (old.isLearner()) {
+            return List.of(
+                    remove("", old),
+                    Step.note("to add it again:").command("member", "add", id, newcomer.address()));
+        }
+        boolean sameId = id.equals(old.id());
+        return List.of(Step.of(sameId ? "mount its old disk, or:" : "")
+                .command(
+                        "member",
+                        "replace",
+                        old.name(),
+                        id,
+                        sameId && newcomer.address().equals(old.address())
+                                ? List.of()
+                                : newcomer.address()));
+    }
+
+    private Step remove(String text, NodeView learner) {
+        return Step.of(text).command("member", "remove", MemberLookup.uniqueName(view, learner));
+    }
+
+    private static boolean answersLeader(NodeView node) {
+        NodeView.Progress progress = node.progress();
+        return progress != null
+                && progress.reachable()
+                && progress.lastContactMs() != null
+                && progress.lastContactMs() < RUNNING_MS;
+    }
+}

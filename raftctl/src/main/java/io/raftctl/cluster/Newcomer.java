@@ -1,0 +1,100 @@
+package io.raftctl.cluster;
+
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.client.view.StateSize;
+import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.Joiner;
+import io.raftd.protocol.wire.Status;
+import io.raftd.text.Deed;
+import io.raftd.text.Phrases;
+import io.raftd.text.Step;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node with an empty data directory, which waits to be added to a cluster.
+ *
+ * @param stateLimit the largest state that it can hold, in bytes, or 0 if that is unknown
+ */
+public record Newcomer(String id, String diskId, String address, long stateLimit) {
+    static Newcomer of(Joiner joiner) {
+        return new Newcomer(
+                joiner.getNode(),
+                Uuids.uuid(joiner.getDisk()).toString(),
+                joiner.getAddress(),
+                joiner.getMaxStateBytes());
+    }
+
+    /** Returns those that have answered, and those that only members know of. */
+    public static List<Newcomer> all(ClusterView view) {
+        Map<String, Newcomer> byDisk = new LinkedHashMap<>();
+        for (NodeView node : view.nodes()) {
+            Status status = node.status();
+            if (node.membership() == NodeView.Membership.NONE
+                    && status != null
+                    && status.getCluster().isEmpty()) {
+                byDisk.put(
+                        String.valueOf(node.diskId()),
+                        new Newcomer(
+                                node.name(),
+                                String.valueOf(node.diskId()),
+                                node.address(),
+                                status.getStateLimit()));
+            }
+        }
+        view.joiners().stream()
+                .map(Newcomer::of)
+                .forEach(each -> byDisk.putIfAbsent(each.diskId, each));
+        return List.copyOf(byDisk.values());
+    }
+
+    /** Returns the newcomer that answers under the name of a member that does not, or null. */
+    public static @Nullable Newcomer inPlaceOf(NodeView member, ClusterView view) {
+        return member.isReachable()
+                ? null
+                : all(view).stream()
+                        .filter(each -> each.id.equals(member.id()))
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    /** Returns whether it has this member's id, or else its address. */
+    public boolean collidesWith(NodeView member) {
+        return id.equals(member.id()) || address.equals(member.address());
+    }
+
+    /** Returns the learners that must go before it can join, because they are no longer there. */
+    public List<NodeView> supersededLearners(ClusterView view) {
+        return view.members().stream()
+                .filter(member -> member.isLearner()
+                        && !member.isReachable()
+                        && !diskId.equals(member.diskId())
+                        && collidesWith(member)
+                        && (member.progress() == null
+                                || !member.progress().reachable()
+                                || address.equals(member.address())))
+                .toList();
+    }
+
+    /** Says why the data would not fit, or returns null. A limit as low as a member's will do. */
+    public @Nullable String sizeProblem(ClusterView view) {
+        StateSize size = StateSize.of(view);
+        return size == null
+                        || stateLimit == 0
+                        || stateLimit >= size.limit()
+                        || size.bytes() < stateLimit - stateLimit / 100
+                ? null
+                : id + " is too small for the data: it can hold " + Phrases.size(stateLimit)
+                        + ", and the state uses " + Phrases.size(size.bytes());
+    }
+
+    public Step addMemory() {
+        return Step.deed(
+                Deed.ADD_MEMORY,
+                "restart " + id + " with a larger -Xmx in RAFTD_JAVA_OPTS, or a larger --max-state",
+                id);
+    }
+}

@@ -1,0 +1,43 @@
+package io.raftctl.cluster;
+
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.Health;
+import io.raftd.client.view.NodeView;
+import io.raftd.client.view.Quorum;
+import io.raftd.quorum.Voters;
+import io.raftd.text.Phrases;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether the cluster would still commit without a member. */
+public record StopCheck(ClusterView view, NodeView member) {
+    /** Returns the voters that would be left. */
+    public Quorum left() {
+        return view.without(member, ClusterProbe.MAX_LAG);
+    }
+
+    /** Says why the member must not stop, or returns null if it may. */
+    public @Nullable String obstacle() {
+        if (view.leader() == null) {
+            return "there is no leader";
+        }
+        if (left().isThere()) {
+            return view.health() == Health.UNAVAILABLE && !member.equals(view.leaderNode())
+                    ? "writes fail already"
+                    : null;
+        }
+        if (view.joint()) {
+            return "the voters are being changed";
+        }
+        Voters<NodeView> rest = view.voters().without(member);
+        return rest.surplus(rest.fit()::contains) >= 0 && !rest.apart().isEmpty()
+                ? "the other voters could not elect a leader, because they do not reach each other"
+                : count("would stay");
+    }
+
+    /** Returns for example "2 of 3 voters stay up, 2 are needed". */
+    public String count(String verb) {
+        Quorum left = left();
+        return left.reachable() + " of " + Phrases.count(left.voters(), "voter") + " " + verb
+                + " up, " + Phrases.count(left.needed(), "is", "are") + " needed";
+    }
+}

@@ -1,0 +1,43 @@
+package io.raftctl.member;
+
+import io.raftctl.cluster.MemberLookup;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.protocol.wire.PeerStatus;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Where a learner stands on its way into the cluster, according to one view. */
+enum JoinStep {
+    CATCHING_UP,
+    /** It has the configuration and keeps up, so the leader would let it vote. */
+    READY,
+    /** Another data directory answers under its name, so it will never catch up. */
+    SUPERSEDED;
+
+    /**
+     * An older leader counts entries. This is well below the lag at which it refuses a promotion.
+     */
+    private static final long CAUGHT_UP_LAG = 500;
+
+    /** {@code learner} is null if the view does not list it. */
+    static JoinStep of(ClusterView view, @Nullable NodeView learner) {
+        if (learner != null && MemberLookup.hasLostDisk(view, learner)) {
+            return SUPERSEDED;
+        }
+        NodeView.Progress progress = learner == null ? null : learner.progress();
+        if (learner == null || progress == null || !progress.reachable()) {
+            return CATCHING_UP;
+        }
+        PeerStatus.Pace pace = view.pace(learner);
+        boolean keepsUp = pace.getLimitMs() == 0
+                ? progress.lagEntries() <= CAUGHT_UP_LAG
+                : pace.hasLagMs()
+                        && Math.max(pace.getLagMs(), pace.getStalledMs()) <= pace.getLimitMs();
+        return keepsUp
+                        && progress.matchIndex()
+                                >= Objects.requireNonNullElse(view.configIndex(), 1L)
+                ? READY
+                : CATCHING_UP;
+    }
+}

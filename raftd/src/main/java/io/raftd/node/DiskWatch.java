@@ -1,0 +1,52 @@
+package io.raftd.node;
+
+/**
+ * Notices that the disk has stalled: its current job, or its last fsync, has taken too long. An
+ * idle disk shows nothing, so it is probed with an fsync every few seconds. Times are in ns.
+ */
+final class DiskWatch {
+    private static final long PROBE_INTERVAL = 3_000_000_000L;
+
+    private final long patience;
+    private long now;
+    private boolean busy;
+    private long startedAt;
+    private long syncedAt;
+    private long lastSync;
+
+    DiskWatch(long patience, long now) {
+        this.patience = patience;
+        this.now = now;
+        syncedAt = now;
+    }
+
+    void advance(long time) {
+        now = time;
+    }
+
+    void started() {
+        busy = true;
+        startedAt = now;
+    }
+
+    void finished() {
+        busy = false;
+    }
+
+    /** Notes that the job which has just finished included an fsync. */
+    void synced() {
+        lastSync = now - startedAt;
+        syncedAt = now;
+    }
+
+    /** After a stall, a probe follows at once, so that the alarm ends with its cause. */
+    boolean wantsProbe() {
+        return !busy && (lastSync > patience || now - syncedAt >= PROBE_INTERVAL);
+    }
+
+    /** Returns how long the disk has been taking, or 0 unless that is too long. */
+    long stalledMs() {
+        long longest = Math.max(lastSync, busy ? now - startedAt : 0);
+        return longest > patience ? longest / 1_000_000 : 0;
+    }
+}

@@ -1,0 +1,76 @@
+package io.raftd.node;
+
+import io.raftd.node.port.PeerHealth;
+import io.raftd.quorum.Fitness;
+import io.raftd.raft.PeerView;
+import io.raftd.raft.Raft;
+import io.raftd.raft.model.ReplicaId;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Keeps what the members report of their health, and adds what the leader sees of them. */
+final class MemberHealth {
+    private final Raft raft;
+    private final DiskWatch disk;
+    private final Map<ReplicaId, PeerHealth> reports = new HashMap<>();
+
+    MemberHealth(Raft raft, DiskWatch disk) {
+        this.raft = raft;
+        this.disk = disk;
+    }
+
+    void reported(ReplicaId replica, PeerHealth health) {
+        if (reports.put(replica, health) == null) {
+            reports.keySet().removeIf(each -> raft.configuration().member(each) == null);
+        }
+    }
+
+    /** The result has a meaning only while this node leads. */
+    LeaderView view() {
+        Map<ReplicaId, Fitness> members = new HashMap<>();
+        members.put(raft.self(), ofDisk(raft.self(), disk.stalledMs() > 0));
+        raft.peers().forEach(peer -> members.put(peer.replica(), fitness(peer)));
+        return new LeaderView(
+                raft.self(),
+                raft.configuration(),
+                members,
+                (from, to) -> !report(from).unreached().contains(to.disk()));
+    }
+
+    /**
+     * Returns whether it is too early in the term, or in a peer's membership, to judge every peer.
+     */
+    boolean isUncertain() {
+        return raft.peers().stream()
+                .anyMatch(peer -> peer.active() && peer.pace().lag() == null);
+    }
+
+    /** A new leader treats all peers as active before they have answered. */
+    private Fitness fitness(PeerView peer) {
+        if (!peer.active() || !peer.answered()) {
+            return Fitness.SILENT;
+        }
+        Fitness ofDisk = ofDisk(peer.replica(), report(peer.replica()).diskStalled());
+        if (ofDisk != Fitness.FIT) {
+            return ofDisk;
+        }
+        if (peer.rebuilding()) {
+            return Fitness.REBUILDING;
+        }
+        if (peer.pace().isStalled()) {
+            return Fitness.STALLED;
+        }
+        return peer.pace().keepsUp() ? Fitness.FIT : Fitness.LAGGING;
+    }
+
+    private Fitness ofDisk(ReplicaId replica, boolean stalled) {
+        if (stalled) {
+            return Fitness.DISK_STALLED;
+        }
+        return raft.diskSpace().isFull(replica) ? Fitness.DISK_FULL : Fitness.FIT;
+    }
+
+    private PeerHealth report(ReplicaId replica) {
+        return reports.getOrDefault(replica, PeerHealth.SOUND);
+    }
+}

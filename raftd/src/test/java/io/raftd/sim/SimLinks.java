@@ -1,0 +1,225 @@
+package io.raftd.sim;
+
+import io.raftd.node.NodeStatus;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.PeerHealth;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connections that one simulated process opens to its peers, in runs with an operator. As in
+ * the real transport, a connection leads to an address, is refused by the wrong replica, and closes
+ * after two seconds of silence.
+ */
+final class SimLinks {
+    private static final long TICK = SimPlan.SECOND / 4;
+    private static final int MAX_SILENT_TICKS = 8;
+
+    private final Simulator world;
+    private final SimNode machine;
+    private final Incarnation owner;
+    private final Map<ReplicaId, Link> links = new TreeMap<>();
+
+    private static final class Link {
+        final ReplicaId peer;
+        String address;
+
+        /** The peer's address in the configuration, or null if it is no member. */
+        @Nullable
+        String configured;
+
+        @Nullable
+        String announced;
+
+        @Nullable
+        Incarnation open;
+
+        @Nullable
+        String problem;
+
+        @Nullable
+        PeerHealth reported;
+
+        int silentTicks;
+
+        Link(ReplicaId peer, String address) {
+            this.peer = peer;
+            this.address = address;
+        }
+
+        void redirect(String next) {
+            if (!next.equals(address)) {
+                address = next;
+                open = null;
+                problem = null;
+            }
+        }
+    }
+
+    SimLinks(Simulator world, SimNode machine, Incarnation owner) {
+        this.world = world;
+        this.machine = machine;
+        this.owner = owner;
+        world.events().after(TICK, this::tick);
+    }
+
+    void connect(List<Member> members) {
+        Set<ReplicaId> former = new HashSet<>(links.keySet());
+        for (Member member : members) {
+            former.remove(member.replica());
+            Link link = links.computeIfAbsent(
+                    member.replica(), peer -> new Link(peer, member.address()));
+            if (!member.address().equals(link.configured)) {
+                link.open = link.configured == null ? null : link.open;
+                link.configured = member.address();
+                link.redirect(member.address());
+                dialSoon(link);
+            }
+        }
+        former.forEach(peer -> links.get(peer).configured = null);
+    }
+
+    boolean isOpen(ReplicaId peer) {
+        Link link = links.get(peer);
+        return link != null && link.open != null && link.open.isAlive();
+    }
+
+    /** See {@link io.raftd.transport.PeerLinks#moved}. */
+    @Nullable
+    String moved(ReplicaId peer, String address) {
+        Link link = links.get(peer);
+        if (link == null || link.configured == null) {
+            return peer + " is not a peer of this node";
+        }
+        if (isOpen(peer) && !link.address.equals(address)) {
+            return peer.node() + " answers at " + link.address;
+        }
+        link.redirect(address);
+        dialSoon(link);
+        return null;
+    }
+
+    /** See {@link io.raftd.transport.PeerLinks#problems}. */
+    Map<Member, String> problems() {
+        Map<Member, String> problems = new LinkedHashMap<>();
+        links.forEach((peer, link) -> {
+            if (link.configured != null && !isOpen(peer)) {
+                problems.put(
+                        new Member(peer, link.address),
+                        Objects.requireNonNullElse(link.problem, "no answer yet"));
+            }
+        });
+        return problems;
+    }
+
+    /** To save turns, a report is repeated only if it has a fault, and only to the leader. */
+    private void reportHealth() {
+        if (owner.status() == null || machine.isPaused()) {
+            return;
+        }
+        PeerHealth health = PeerHealth.of(
+                owner.status().alarms().diskStalledMs() > 0, problems().keySet());
+        links.forEach((peer, link) -> {
+            if (isOpen(peer)
+                    && link.silentTicks == 0
+                    && (!health.equals(link.reported)
+                            || !health.equals(PeerHealth.SOUND)
+                                    && world.leader() == world.node(peer.node()))) {
+                link.reported = health;
+                link.open.offer(new Input.Reported(owner.recovered().self(), health));
+            }
+        });
+    }
+
+    List<Member> elsewhere() {
+        return links.values().stream()
+                .filter(link -> link.configured != null
+                        && link.announced != null
+                        && isCalling(link)
+                        && !link.announced.equals(link.configured))
+                .map(link -> new Member(link.peer, link.announced))
+                .toList();
+    }
+
+    private boolean isCalling(Link link) {
+        SimNode peer = world.node(link.peer.node());
+        return peer.isUp()
+                && !peer.isPaused()
+                && peer.address().equals(link.announced)
+                && peer.process().recovered().self().equals(link.peer)
+                && peer.process().wire().links().isOpen(owner.recovered().self());
+    }
+
+    private void tick() {
+        if (owner.isAlive()) {
+            links.values().forEach(this::check);
+            reportHealth();
+            world.events().after(TICK, this::tick);
+        }
+    }
+
+    private void dialSoon(Link link) {
+        world.events().after(5 * SimPlan.MILLISECOND, () -> {
+            if (!isOpen(link.peer)) {
+                check(link);
+            }
+        });
+    }
+
+    private void check(Link link) {
+        if (!owner.isAlive() || machine.isPaused()) {
+            return;
+        }
+        SimNode there = world.nodeAt(link.address);
+        if (there != null
+                && there.isUp()
+                && (there.isPaused()
+                        || world.network().isCut(machine.endpoint(), there.endpoint()))) {
+            if (++link.silentTicks > MAX_SILENT_TICKS) {
+                fail(link, "connection timed out");
+            }
+            return;
+        }
+        link.silentTicks = 0;
+        NodeStatus status = there == null ? null : there.status();
+        ReplicaId self = owner.recovered().self();
+        if (status == null || !there.process().isAlive()) {
+            fail(link, "Connection refused");
+        } else if (!status.self().equals(link.peer) || status.cluster() == null) {
+            fail(link, "refused, MISMATCH: this is " + status.self());
+        } else if (there.hasRemoved(self)) {
+            fail(link, "refused, REMOVED");
+            machine.notifyRemoved(self, there);
+        } else if (link.open != there.process()) {
+            link.open = there.process();
+            link.problem = null;
+            owner.met(link.peer, there.capabilities());
+            link.open.met(self, machine.capabilities());
+            link.open.wire().links().calledBy(self, machine.address());
+            link.reported = null;
+            reportHealth();
+        }
+    }
+
+    private void fail(Link link, String why) {
+        link.open = null;
+        link.problem = why;
+    }
+
+    private void calledBy(ReplicaId peer, String address) {
+        Link link = links.computeIfAbsent(peer, unknown -> new Link(peer, address));
+        link.announced = address;
+        if (link.configured == null) {
+            link.redirect(address);
+        }
+        dialSoon(link);
+    }
+}
