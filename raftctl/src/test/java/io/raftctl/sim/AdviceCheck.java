@@ -1,0 +1,168 @@
+package io.raftctl.sim;
+
+import static io.raftctl.sim.Workstation.objects;
+import static io.raftctl.sim.Workstation.strings;
+import static io.raftctl.sim.Workstation.text;
+import static io.raftd.sim.SimPlan.SECOND;
+
+import com.google.gson.JsonObject;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.sim.SeededRandom;
+import io.raftd.sim.SimFiles;
+import io.raftd.sim.SimNode;
+import io.raftd.sim.Violation;
+import io.raftd.text.Deed;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * Checks that advice works. It takes the steps that raftctl gives as JSON, and those that a node
+ * prints when it refuses to start. Of several findings, it picks any.
+ */
+record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom random) {
+    private static final int MAX_FINDINGS = 20;
+
+    /** Follows the doctor. Returns true at a healthy cluster, and false if it leads to recovery. */
+    boolean mend() {
+        truth.troubles().awaitSteady();
+        for (int round = 0; ; round++) {
+            Workstation.Result doctor = raftctl.run("doctor");
+            Violation.unless(round < MAX_FINDINGS, "Advice does not end: %s", doctor);
+            List<JsonObject> findings = doctor.objects("findings").stream()
+                    .filter(finding -> !text(finding, "severity").equals("NOTE")
+                            && objects(finding, "steps").stream().anyMatch(AdviceCheck::acts))
+                    .toList();
+            boolean goesOn = true;
+            if (doctor.exit() == ErrorCode.UNREACHABLE.exit()
+                    || doctor.objects("findings").stream()
+                            .anyMatch(finding -> text(finding, "code").equals("NOT_FORMED"))) {
+                // No member can say who the members are.
+                goesOn = perform(
+                        Deed.START,
+                        truth.world().nodes().stream()
+                                .filter(node -> node.hasJoined() && !truth.answers(node))
+                                .toList());
+            } else if (!findings.isEmpty()) {
+                goesOn = follow(objects(random.pick(findings), "steps"));
+            } else if (text(doctor.json(), "health").equals("healthy")) {
+                Violation.unless(
+                        writer.commitsWithin(truth.commitBound()),
+                        "The verdict is too good: nothing commits: %s",
+                        doctor);
+                return true;
+            }
+            if (!goesOn) {
+                Violation.unless(
+                        truth.isQuorumGone(), "Advice leads to recovery without need: %s", doctor);
+                return false;
+            }
+            pause(random.below(2 * SECOND));
+        }
+    }
+
+    /** Returns whether the step does more than to show something. */
+    private static boolean acts(JsonObject step) {
+        List<String> words = strings(step, "arguments");
+        return text(step, "kind").equals("next")
+                && (!text(step, "deed").isEmpty()
+                        || Stream.of("member", "leader", "snapshot", "wait")
+                                        .anyMatch(words::contains)
+                                && !words.contains("list"));
+    }
+
+    /** Takes the steps, and returns false if they lead to recovery. */
+    boolean follow(List<JsonObject> steps) {
+        boolean stuck = false;
+        for (JsonObject step : steps) {
+            if (text(step, "kind").equals(stuck ? "otherwise" : "next")) {
+                String deed = text(step, "deed").toUpperCase(Locale.ROOT);
+                if (deed.equals(Deed.RECOVER.name())) {
+                    return false;
+                }
+                stuck = !deed.isEmpty()
+                        && !perform(
+                                Deed.valueOf(deed),
+                                strings(step, "nodes").stream()
+                                        .map(truth.world()::node)
+                                        .toList());
+                if (!stuck && !strings(step, "arguments").isEmpty()) {
+                    stuck = !run(strings(step, "arguments")) && deed.isEmpty();
+                }
+            }
+        }
+        return true;
+    }
+
+    /** A command may run into a fault that nothing has shown yet, but it must not be refused. */
+    private boolean run(List<String> words) {
+        Workstation.Result result = raftctl.run(
+                words.contains("wait") && !words.contains("--timeout")
+                        ? Stream.concat(words.stream(), Stream.of("--timeout", "15s"))
+                                .toList()
+                        : words);
+        Violation.unless(
+                Stream.of(
+                                ErrorCode.USAGE,
+                                ErrorCode.REFUSED,
+                                ErrorCode.NOT_FOUND,
+                                ErrorCode.MISMATCH)
+                        .noneMatch(code -> code.exit() == result.exit()),
+                "Advice is refused: %s",
+                result);
+        return result.exit() == 0;
+    }
+
+    /** Returns whether the deed could be done to at least one of the nodes. */
+    private boolean perform(Deed deed, List<SimNode> nodes) {
+        boolean done = false;
+        for (SimNode node : nodes) {
+            truth.world().timeline().add(node.id(), "deed: " + deed);
+            switch (deed) {
+                case START -> start(node);
+
+                case START_EMPTY -> truth.troubles().startEmpty(node);
+                case STOP -> node.kill();
+                case FREE_DISK -> node.files().setFree(SimFiles.AMPLE_SPACE);
+                case MEND_DISK -> {
+                    node.hangDisk(false);
+                    node.resetDisk();
+                }
+                case MEND_LINK -> truth.troubles().mendLinks(nodes);
+                case ADD_MEMORY -> {
+                    node.kill();
+                    node.heap(null);
+                    start(node);
+                }
+                case SET_CLOCK -> node.wallOffset(0);
+                case RECOVER -> throw new IllegalArgumentException("a recovery ends the run");
+            }
+            done |= node.isUp() || deed != Deed.START;
+        }
+        pause(SECOND / 10);
+        return done;
+    }
+
+    /** Starts a node, with the memory, the space and the log that its own errors ask for. */
+    private void start(SimNode node) {
+        if (node.isPaused()) {
+            node.kill();
+        }
+        if (node.isUp() || truth.troubles().isDestroyed(node)) {
+            return;
+        }
+        if (node.lastStatus() != null
+                && node.isTooSmallFor(node.lastStatus().machine().size().bytes())) {
+            node.heap(null);
+        }
+        node.files().setFree(SimFiles.AMPLE_SPACE);
+        if (node.isDamaged() && raftctl.run("wait", "leader", "--timeout", "3s").exit() == 0) {
+            node.dropLog(node.lastStatus().self(), random);
+        }
+        node.startIfDown();
+    }
+
+    private void pause(long time) {
+        truth.world().events().run(truth.world().events().now() + time);
+    }
+}

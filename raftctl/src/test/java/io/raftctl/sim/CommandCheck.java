@@ -1,0 +1,122 @@
+package io.raftctl.sim;
+
+import static io.raftd.sim.SimPlan.MILLISECOND;
+import static io.raftd.sim.SimPlan.SECOND;
+
+import io.raftd.protocol.ErrorCode;
+import io.raftd.raft.model.Event;
+import io.raftd.sim.SeededRandom;
+import io.raftd.sim.SimNode;
+import io.raftd.sim.Simulator;
+import io.raftd.sim.Violation;
+import java.util.List;
+
+/**
+ * Gives commands, and checks two promises: what raftctl approves is safe, and exit code 0 is true.
+ * So that refusing is no way out, it also checks that a safe command succeeds.
+ */
+final class CommandCheck {
+    private final Simulator world;
+    private final Truth truth;
+    private final Writer writer;
+    private final SeededRandom random;
+    private final Workstation raftctl;
+    private long startedAt;
+    private int changes;
+
+    CommandCheck(Truth truth, Writer writer) {
+        this.truth = truth;
+        this.writer = writer;
+        world = truth.world();
+        random = world.random().fork("commands");
+        raftctl = new Workstation(world, this::restart);
+        world.observe((node, event) -> changes +=
+                event instanceof Event.ConfigurationChanged && node == world.leader() ? 1 : 0);
+    }
+
+    Workstation raftctl() {
+        return raftctl;
+    }
+
+    /** Gives the order, and gives it again if it was cut short. Returns the last result. */
+    Workstation.Result give(Order order) {
+        if (random.withProbability(0.25)) {
+            raftctl.killAfter(random.exponential(random.pick(List.of(3, 30, 500)) * MILLISECOND));
+        }
+        Workstation.Result result = attempt(order);
+        if (result.exit() == Workstation.Result.KILLED
+                || result.exit() == ErrorCode.PARTLY_DONE.exit()
+                || result.exit() == ErrorCode.UNKNOWN_OUTCOME.exit()) {
+            // No process starts in less time than this.
+            world.events().run(world.events().now() + 100 * MILLISECOND);
+            truth.troubles().awaitSteady();
+            result = attempt(order);
+        }
+        return result;
+    }
+
+    private Workstation.Result attempt(Order order) {
+        boolean safe = order.isSafe().getAsBoolean();
+        int changesBefore = changes;
+        boolean hadRoom = world.leader() != null && !isFull();
+        startedAt = world.events().now();
+        Workstation.Result result = raftctl.run(order.words());
+        Violation.unless(
+                world.events().now() - startedAt < Workstation.PATIENCE
+                        || truth.isSlow() && !safe
+                        || !truth.troubles().wereSteadyAt(startedAt),
+                "A command hangs: %s",
+                result);
+        if (!truth.troubles().wereSteadyAt(startedAt)
+                || result.exit() == Workstation.Result.KILLED) {
+            return result;
+        }
+        Violation.unless(result.exit() == 0 || !safe, "A safe command fails: %s", result);
+        Violation.unless(
+                result.exit() != 0 || order.holds().getAsBoolean(), "Exit 0 is false: %s", result);
+        if (result.exit() == 0 && order.words().contains("can-stop")) {
+            order.subject().kill();
+            checkCommits(result);
+            truth.troubles().strike(Troubles.Kind.CRASH, order.subject());
+        } else if (changes > changesBefore
+                || result.exit() == 0
+                        && order.words().contains("transfer")
+                        && result.json().get("changed").getAsBoolean()) {
+            checkCommits(result);
+            Violation.unless(
+                    !hadRoom || !isFull() || !truth.troubles().wereSteadyAt(startedAt),
+                    "Approved is not safe: a member is too small after %s",
+                    result);
+        }
+        return result;
+    }
+
+    private Process restart(String id) {
+        SimNode node = world.node(id);
+        node.kill();
+        checkCommits("the restart of " + id);
+        if (!truth.troubles().isDestroyed(node)) {
+            node.startIfDown();
+        }
+        return new FinishedProcess();
+    }
+
+    private void checkCommits(Object approved) {
+        // A leader that has just left may still be asked to commit.
+        world.events().run(world.events().now() + SECOND / 2);
+        Violation.unless(
+                writer.commitsWithin(truth.commitBound())
+                        || !truth.troubles().wereSteadyAt(startedAt),
+                "Approved is not safe: nothing commits after %s",
+                approved);
+    }
+
+    /** Returns whether the data is too large for a member. */
+    private boolean isFull() {
+        long bytes = world.leader() == null
+                ? 0
+                : world.leader().status().machine().size().bytes();
+        return world.nodes().stream()
+                .anyMatch(node -> truth.member(node) != null && node.budget().maxBytes() < bytes);
+    }
+}

@@ -1,0 +1,66 @@
+package io.raftctl.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftd.sim.Violation;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import org.assertj.core.util.Throwables;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Runs seeds of the simulated operator. {@code -Doperator.seeds=N} and {@code -Doperator.from=N}
+ * choose others. The timeline of each seed that fails goes to {@code target/operator}.
+ */
+class OperatorTest {
+    private static final Path REPORTS = Path.of("target", "operator");
+    private static final int REPORTED_LINES = 100_000;
+
+    @Test
+    void promisesHold() {
+        assertThat(run(Long.getLong("operator.from", 1), Integer.getInteger("operator.seeds", 20)))
+                .isNotNull();
+    }
+
+    @Test
+    @Tag("gate")
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void promisesHoldForManySeeds() {
+        assertThat(run(1, 5000)).contains(Troubles.Kind.values());
+    }
+
+    private static Set<Troubles.Kind> run(long first, int seeds) {
+        Set<Troubles.Kind> seen = ConcurrentHashMap.newKeySet();
+        Map<Long, String> broken = new ConcurrentSkipListMap<>();
+        LongStream.range(first, first + seeds).parallel().forEach(seed -> {
+            try {
+                seen.addAll(new OperatedRun(seed, REPORTED_LINES).run());
+            } catch (Violation violation) {
+                broken.put(seed, violation.headline());
+                report(seed, violation);
+            }
+        });
+        assertThat(broken).as("the seeds that break a promise; see %s", REPORTS).isEmpty();
+        return seen;
+    }
+
+    private static void report(long seed, Violation violation) {
+        try {
+            Files.writeString(
+                    Files.createDirectories(REPORTS).resolve(seed + ".txt"),
+                    Throwables.getStackTrace(violation));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,226 @@
+package io.raftctl.sim;
+
+import static io.raftd.sim.SimPlan.MILLISECOND;
+import static io.raftd.sim.SimPlan.SECOND;
+
+import io.raftd.names.MemberState;
+import io.raftd.node.StateBudget;
+import io.raftd.sim.DiskFaults;
+import io.raftd.sim.SeededRandom;
+import io.raftd.sim.SimNode;
+import io.raftd.sim.Simulator;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Breaks the machines and links of a simulated cluster. Each trouble lasts until it is mended. */
+final class Troubles {
+    /** The time that raftctl has to notice a fault. */
+    static final long GRACE = 10 * SECOND;
+
+    enum Kind {
+        CRASH,
+        DESTRUCTION,
+        PAUSE,
+        ONE_WAY_LINK,
+        CUT_LINK,
+        ISOLATION,
+        SLOW_LINKS,
+        HUNG_DISK,
+        SLOW_DISK,
+        FULL_DISK,
+        WIPE,
+        DAMAGE,
+        NEW_ADDRESS,
+        SWAPPED_ADDRESSES,
+        REUSED_ADDRESS,
+        SMALL_HEAP,
+        CLOCK_JUMP
+    }
+
+    /** One direction between two machines that is cut, or else slow. */
+    record BadLink(SimNode from, SimNode to, boolean cut, Runnable mend) {
+        boolean touches(SimNode node) {
+            return from == node || to == node;
+        }
+    }
+
+    private final Simulator world;
+    private final SeededRandom random;
+    private final List<BadLink> links = new ArrayList<>();
+    private final Set<SimNode> destroyed = new HashSet<>();
+    private final Set<Kind> seen = EnumSet.noneOf(Kind.class);
+    private long changedAt = -GRACE;
+    private int nextPort = 8001;
+
+    Troubles(Simulator world) {
+        this.world = world;
+        random = world.random().fork("troubles");
+    }
+
+    List<BadLink> links() {
+        return links;
+    }
+
+    Set<Kind> seen() {
+        return seen;
+    }
+
+    /** Returns whether nothing has failed since ten seconds before this time. */
+    boolean wereSteadyAt(long time) {
+        return changedAt + GRACE <= time;
+    }
+
+    void awaitSteady() {
+        world.events().run(changedAt + GRACE);
+    }
+
+    /** Returns whether the node's data directory will never serve again. */
+    boolean isDestroyed(SimNode node) {
+        return destroyed.contains(node);
+    }
+
+    void strike(Kind kind, SimNode node) {
+        SimNode other = random.pick(world.nodes().stream()
+                .filter(each -> each != node)
+                .sorted(Comparator.comparing(each -> !each.isUp()))
+                .limit(Math.max(1, world.size() - 3))
+                .toList());
+        world.timeline().add(node.id(), "trouble: " + kind + " (with " + other.id() + ")");
+        seen.add(kind);
+        changedAt = world.events().now();
+        switch (kind) {
+            case CRASH -> {
+                if (random.withProbability(0.5)) {
+                    node.kill();
+                } else {
+                    node.losePower();
+                }
+            }
+            case DESTRUCTION -> destroy(node);
+            case PAUSE -> node.pause();
+            case ONE_WAY_LINK -> cut(node, other);
+            case CUT_LINK -> {
+                cut(node, other);
+                cut(other, node);
+            }
+            case ISOLATION -> isolate(node);
+            case SLOW_LINKS -> slowLinksTo(node);
+            case HUNG_DISK -> node.hangDisk(true);
+            case SLOW_DISK ->
+                node.slowDisk(random.pick(List.of(50, 300, 1000, 5000)) * MILLISECOND, () -> {});
+            case FULL_DISK -> node.files().setFree(0);
+            case WIPE -> startEmpty(node);
+            case DAMAGE -> damage(node);
+            case NEW_ADDRESS -> moveAway(random.withProbability(0.2) ? running() : List.of(node));
+            case SWAPPED_ADDRESSES ->
+                rotate(random.withProbability(0.4) ? running() : List.of(node, other));
+            case REUSED_ADDRESS -> reuseAddressOf(node);
+            case SMALL_HEAP -> {
+                long limit = random.between(20_000, 60_000);
+                node.heap(new StateBudget(limit, false, limit));
+                restartAt(node, node.address());
+            }
+            case CLOCK_JUMP -> node.wallOffset(random.between(-3_600_000, 3_600_000));
+        }
+    }
+
+    private List<SimNode> running() {
+        return world.nodes().stream().filter(SimNode::isUp).toList();
+    }
+
+    private void destroy(SimNode node) {
+        node.losePower();
+        destroyed.add(node);
+    }
+
+    private void cut(SimNode from, SimNode to) {
+        links.add(new BadLink(
+                from,
+                to,
+                true,
+                world.network()
+                        .addObstacle(
+                                (a, b, message) -> a == from.endpoint() && b == to.endpoint(),
+                                () -> {})));
+    }
+
+    private void isolate(SimNode node) {
+        int directions = 1 + random.below(3);
+        for (SimNode other : world.nodes()) {
+            if (other != node && (directions & 1) != 0) {
+                cut(node, other);
+            }
+            if (other != node && (directions & 2) != 0) {
+                cut(other, node);
+            }
+        }
+    }
+
+    private void slowLinksTo(SimNode node) {
+        int rate = (int) random.between(6000, 20_000);
+        for (SimNode from : world.nodes()) {
+            if (from != node) {
+                links.add(new BadLink(
+                        from,
+                        node,
+                        false,
+                        world.network().narrow(from.endpoint(), node.endpoint(), rate, () -> {})));
+            }
+        }
+    }
+
+    private void damage(SimNode node) {
+        if (node.status() != null
+                && node.status().state() == MemberState.MEMBER
+                && !node.files().isFull()) {
+            DiskFaults.rot(node, random);
+        }
+    }
+
+    private void moveAway(List<SimNode> nodes) {
+        nodes.forEach(node -> restartAt(node, "127.0.0.1:" + nextPort++));
+    }
+
+    private void rotate(List<SimNode> nodes) {
+        List<String> addresses = nodes.stream().map(SimNode::address).toList();
+        for (int i = 0; i < nodes.size(); i++) {
+            restartAt(nodes.get(i), addresses.get((i + 1) % nodes.size()));
+        }
+    }
+
+    private void reuseAddressOf(SimNode node) {
+        SimNode spare = world.nodes().get(world.size() - 1);
+        destroy(node);
+        if (spare.starts() == 0 && spare != node) {
+            rotate(List.of(node, spare));
+            startEmpty(spare);
+        }
+    }
+
+    private void restartAt(SimNode node, String address) {
+        boolean ran = node.isUp();
+        node.move(address);
+        if (ran) {
+            node.startIfDown();
+        }
+    }
+
+    void startEmpty(SimNode node) {
+        destroyed.remove(node);
+        node.loseDisk();
+    }
+
+    /** Mends the links between these machines, or all links of a single one. */
+    void mendLinks(List<SimNode> nodes) {
+        for (BadLink link : List.copyOf(links)) {
+            if (nodes.stream().filter(link::touches).count() >= Math.min(2, nodes.size())) {
+                link.mend.run();
+                links.remove(link);
+            }
+        }
+    }
+}

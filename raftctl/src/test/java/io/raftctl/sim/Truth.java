@@ -1,0 +1,143 @@
+package io.raftctl.sim;
+
+import static io.raftd.sim.SimPlan.SECOND;
+
+import io.raftd.names.MemberState;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.sim.ElectionInvariants;
+import io.raftd.sim.SimNode;
+import io.raftd.sim.Simulator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What is really the case in a simulated cluster. None of it comes from raftctl's code. */
+record Truth(Simulator world, Troubles troubles) {
+    /** Returns the newest committed configuration. */
+    Configuration committed() {
+        return world.invariants().committedConfiguration();
+    }
+
+    /** Returns the committed configuration, and any that a node has stored or still uses. */
+    Stream<Configuration> configurations() {
+        return Stream.concat(
+                        Stream.of(committed()),
+                        world.nodes().stream()
+                                .map(SimNode::lastStatus)
+                                .filter(status -> status != null
+                                        && status.membership().index() > 0
+                                        && !committed().removed().contains(status.self()))
+                                .map(status -> status.membership().configuration()))
+                .distinct();
+    }
+
+    /** Returns whether no change of members is unfinished, or unknown to a member. */
+    boolean isSettled() {
+        return configurations().count() == 1 && !committed().isJoint();
+    }
+
+    SimNode machine(Member member) {
+        return world.node(member.replica().node());
+    }
+
+    /** Returns the member that has this machine's current disk, or null. */
+    @Nullable
+    Member member(SimNode node) {
+        return node.lastStatus() == null
+                ? null
+                : committed().member(node.lastStatus().self());
+    }
+
+    boolean isVoter(SimNode node) {
+        Member member = member(node);
+        return member != null && committed().isVoter(member.replica());
+    }
+
+    boolean hasName(SimNode node) {
+        return committed().members().stream().anyMatch(member -> machine(member) == node);
+    }
+
+    List<Member> voters() {
+        return committed().members().stream()
+                .filter(member -> committed().isVoter(member.replica()))
+                .toList();
+    }
+
+    boolean answers(SimNode node) {
+        return node.server() != null && node.status() != null && !node.isPaused();
+    }
+
+    boolean answers(ReplicaId replica) {
+        SimNode node = world.node(replica.node());
+        return answers(node) && node.status().self().equals(replica);
+    }
+
+    /** Returns whether the member certainly stores nothing, whatever its links do. */
+    boolean hasFailed(Member member) {
+        SimNode node = machine(member);
+        return !answers(member.replica())
+                || node.isDiskHung()
+                || node.status().alarms().full();
+    }
+
+    /** Returns whether the machine runs, and has a good disk and enough memory. */
+    boolean isSound(SimNode node) {
+        return answers(node)
+                && !node.isDiskHung()
+                && !isSlow(node)
+                && !node.files().isFull()
+                && !node.hasSmallHeap()
+                && !node.isWithoutLog();
+    }
+
+    boolean isSound(Member member) {
+        SimNode node = machine(member);
+        return answers(member.replica())
+                && isSound(node)
+                && node.address().equals(member.address());
+    }
+
+    /** Returns whether anything is wrong with a member of this name, or with its links. */
+    boolean isTroubled(SimNode node) {
+        return !isSound(node)
+                || troubles.links().stream().anyMatch(link -> link.touches(node))
+                || configurations()
+                        .flatMap(c -> c.members().stream())
+                        .anyMatch(member -> machine(member) == node && !isSound(member));
+    }
+
+    boolean isSound() {
+        return troubles.links().isEmpty() && committed().members().stream().allMatch(this::isSound);
+    }
+
+    private static boolean isSlow(SimNode node) {
+        return node.diskLatency() > SimNode.DISK_LATENCY;
+    }
+
+    boolean isSlow() {
+        return world.nodes().stream().anyMatch(Truth::isSlow)
+                || troubles.links().stream().anyMatch(link -> !link.cut());
+    }
+
+    /** Returns whether too few voters still have their logs, in a configuration that counts. */
+    boolean isQuorumGone() {
+        return configurations().anyMatch(c -> !ElectionInvariants.isMajority(c, this::hasLog));
+    }
+
+    private boolean hasLog(ReplicaId replica) {
+        SimNode node = world.node(replica.node());
+        return node.lastStatus() != null
+                && node.lastStatus().self().equals(replica)
+                && node.lastStatus().state() != MemberState.REMOVED
+                && !troubles.isDestroyed(node)
+                && !node.isDamaged()
+                && !node.isWithoutLog();
+    }
+
+    /** Returns how long a cluster that can commit may take to elect a leader and do so, in ns. */
+    long commitBound() {
+        return (isSlow() ? 90 : 15) * SECOND;
+    }
+}

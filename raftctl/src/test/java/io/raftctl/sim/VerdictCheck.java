@@ -1,0 +1,136 @@
+package io.raftctl.sim;
+
+import static io.raftctl.sim.Workstation.text;
+
+import com.google.gson.JsonObject;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.raft.model.Member;
+import io.raftd.sim.ElectionInvariants;
+import io.raftd.sim.SeededRandom;
+import io.raftd.sim.SimNode;
+import io.raftd.sim.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Checks that the verdict is true: its word, the faults that it names, and "can lose N". */
+record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom random) {
+    void check() {
+        truth.troubles().awaitSteady();
+        Workstation.Result health = raftctl.run("health");
+        if (health.exit() == ErrorCode.UNREACHABLE.exit()
+                || health.json().getAsJsonObject("quorum").get("voters").isJsonNull()) {
+            Violation.unless(
+                    truth.voters().stream().noneMatch(voter -> truth.answers(voter.replica())),
+                    "The verdict overlooks the cluster: %s",
+                    health);
+            return;
+        }
+        Violation.unless(
+                health.exit() == 0 || !truth.isSound(),
+                "The verdict faults a sound cluster: %s",
+                health);
+        health.objects("reasons").forEach(reason -> checkBlame(reason, health));
+        checkNamed(health);
+        if (random.withProbability(0.4)) {
+            checkTolerance(health);
+        }
+    }
+
+    private void checkBlame(JsonObject reason, Workstation.Result health) {
+        String node = text(reason, "node");
+        String code = text(reason, "code");
+        Violation.unless(
+                node.isEmpty()
+                        || code.equals("not_serving")
+                        || truth.isTroubled(truth.world().node(node)),
+                "The verdict blames a sound node, %s: %s",
+                node,
+                health);
+        boolean quorumAnswers = truth.world().nodes().stream()
+                .filter(truth::answers)
+                .map(SimNode::status)
+                .filter(status -> status.membership().index() > 0)
+                .anyMatch(status -> ElectionInvariants.isMajority(
+                        status.membership().configuration(), truth::answers));
+        Violation.unless(
+                !code.equals("no_leader") || quorumAnswers,
+                "The verdict counts a quorum that is not up: %s",
+                health);
+    }
+
+    private void checkNamed(Workstation.Result health) {
+        List<JsonObject> reasons = health.objects("reasons");
+        for (Member member : truth.committed().members()) {
+            String id = member.replica().node();
+            Violation.unless(
+                    !isKnown(member)
+                            || !truth.hasFailed(member)
+                            || reasons.stream()
+                                    .anyMatch(reason -> text(reason, "node").equals(id)),
+                    "The verdict does not name the node %s: %s",
+                    id,
+                    health);
+        }
+        for (Troubles.BadLink link : truth.troubles().links()) {
+            if (link.cut() && isInPlace(link.from()) && isInPlace(link.to())) {
+                Violation.unless(
+                        reasons.stream().anyMatch(reason -> names(reason, link)),
+                        "The verdict does not name the link from %s to %s: %s",
+                        link.from().id(),
+                        link.to().id(),
+                        health);
+            }
+        }
+    }
+
+    /** A node that is cut off from the leader stands for its links. */
+    private static boolean names(JsonObject reason, Troubles.BadLink link) {
+        long ends = Stream.of(link.from().id(), link.to().id())
+                .filter(text(reason, "message")::contains)
+                .count();
+        return ends >= (text(reason, "code").equals("cut_off") ? 1 : 2);
+    }
+
+    private boolean isKnown(Member member) {
+        return truth.configurations().allMatch(c -> member.equals(c.member(member.replica())));
+    }
+
+    private boolean isInPlace(SimNode node) {
+        Member member = truth.member(node);
+        return member != null
+                && isKnown(member)
+                && truth.answers(node)
+                && node.status().membership().index() > 0
+                && member.address().equals(node.address());
+    }
+
+    private void checkTolerance(Workstation.Result health) {
+        int spare = health.json().getAsJsonObject("quorum").get("canLose").getAsInt();
+        List<Member> voters = new ArrayList<>(truth.voters());
+        Violation.unless(
+                spare == (voters.size() - 1) / 2 || !truth.isSound(),
+                "The verdict understates what a sound cluster can lose: %s",
+                health);
+        if (health.exit() == ErrorCode.NO_QUORUM.exit()) {
+            Violation.unless(spare == 0, "The verdict spares voters in an outage: %s", health);
+            return;
+        }
+        voters.removeIf(truth::hasFailed);
+        for (int i = 0; i < spare && !voters.isEmpty(); i++) {
+            Member leader = truth.world().leader() == null
+                    ? null
+                    : truth.member(truth.world().leader());
+            Member victim = voters.contains(leader) && random.withProbability(0.5)
+                    ? leader
+                    : random.pick(voters);
+            voters.remove(victim);
+            truth.troubles().strike(Troubles.Kind.CRASH, truth.machine(victim));
+        }
+        Violation.unless(
+                writer.commitsWithin(truth.commitBound()),
+                "The verdict is too good: nothing commits after the loss of %d: %s",
+                spare,
+                health);
+    }
+}

@@ -1,0 +1,178 @@
+package io.raftctl.sim;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.raftctl.Raftctl;
+import io.raftctl.cli.CommandRunner;
+import io.raftctl.cli.Console;
+import io.raftctl.cli.Machine;
+import io.raftd.client.ClientOptions;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.ClusterMemory;
+import io.raftd.client.SimulatedNetwork;
+import io.raftd.sim.SimNode;
+import io.raftd.sim.SimPlan;
+import io.raftd.sim.Simulator;
+import io.raftd.sim.Violation;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.io.Serial;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The machine on which the simulated operator runs the real raftctl, in virtual time. */
+final class Workstation extends Machine {
+    /** The operator ends a command after this time. A join can go on for ever on a slow link. */
+    static final long PATIENCE = 90 * SimPlan.SECOND;
+
+    private final Simulator world;
+    private final Function<String, Process> restarter;
+    private final CommandRunner runner = new CommandRunner(Raftctl::new, this);
+    private long killAt = Long.MAX_VALUE;
+
+    /** What a command printed as JSON: its result, or else its error. */
+    record Result(List<String> words, int exit, JsonObject json, long startedAt) {
+        static final int KILLED = 137;
+
+        List<JsonObject> objects(String key) {
+            return Workstation.objects(json, key);
+        }
+
+        @Override
+        public String toString() {
+            return "'" + String.join(" ", words) + "' exits with " + exit + ": " + json;
+        }
+    }
+
+    /** Ends a command in the middle, as SIGKILL does. */
+    private static final class Killed extends Error {
+        @Serial
+        private static final long serialVersionUID = 1L;
+    }
+
+    /** {@code restarter} restarts the node with the given id, for {@code raftctl restart}. */
+    Workstation(Simulator world, Function<String, Process> restarter) {
+        this.world = world;
+        this.restarter = restarter;
+    }
+
+    static List<JsonObject> objects(JsonObject json, String key) {
+        return json.has(key)
+                ? json.getAsJsonArray(key).asList().stream()
+                        .map(JsonElement::getAsJsonObject)
+                        .toList()
+                : List.of();
+    }
+
+    static List<String> strings(JsonObject json, String key) {
+        return json.getAsJsonArray(key).asList().stream()
+                .map(JsonElement::getAsString)
+                .toList();
+    }
+
+    /** Returns the text under this key, or "" for null. */
+    static String text(JsonObject json, String key) {
+        return json.get(key).isJsonNull() ? "" : json.get(key).getAsString();
+    }
+
+    /** Kills the next command if it runs for longer than this. */
+    void killAfter(long nanos) {
+        killAt = nanoTime() + nanos;
+    }
+
+    Result run(String... words) {
+        return run(List.of(words));
+    }
+
+    Result run(List<String> words) {
+        world.timeline().add("", "$ raftctl " + String.join(" ", words));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        Console console = new Console(
+                InputStream.nullInputStream(),
+                out,
+                new PrintStream(err, true, UTF_8),
+                Map.of(
+                        "RAFTCTL_NODE_FILES",
+                        "/dev/null",
+                        "RAFTCTL_OUTPUT",
+                        "json",
+                        "RAFTCTL_ENDPOINTS",
+                        world.nodes().stream()
+                                .map(SimNode::address)
+                                .collect(Collectors.joining(","))));
+        long startedAt = nanoTime();
+        killAt = Math.min(killAt, startedAt + PATIENCE);
+        int exit;
+        try {
+            exit = runner.run(
+                    console,
+                    Stream.concat(Stream.of("--yes", "--quiet"), words.stream())
+                            .toArray(String[]::new));
+        } catch (Killed killed) {
+            exit = Result.KILLED;
+        }
+        killAt = Long.MAX_VALUE;
+        String printed = (out.size() > 0 ? out : err).toString(UTF_8);
+        Violation.unless(
+                printed.isEmpty() || printed.startsWith("{"), "%s prints %s", words, printed);
+        Result result = new Result(
+                words,
+                exit,
+                printed.isEmpty()
+                        ? new JsonObject()
+                        : JsonParser.parseString(printed).getAsJsonObject(),
+                startedAt);
+        world.timeline().add("", result.toString());
+        return result;
+    }
+
+    private void pass(long until, BooleanSupplier done) {
+        boolean more = true;
+        while (more && !done.getAsBoolean()) {
+            more = world.events().next(Math.min(until, killAt));
+        }
+        if (nanoTime() >= killAt) {
+            throw new Killed();
+        }
+    }
+
+    @Override
+    public long nanoTime() {
+        return world.events().now();
+    }
+
+    @Override
+    public long currentTimeMillis() {
+        return Simulator.EPOCH_MS + nanoTime() / SimPlan.MILLISECOND;
+    }
+
+    @Override
+    public void park(long nanos) {
+        pass(nanoTime() + nanos, () -> false);
+    }
+
+    @Override
+    public ClusterClient connect(ClientOptions options, @Nullable UUID only, ClusterMemory memory) {
+        return SimulatedNetwork.connect(world, this::pass, options, only, memory);
+    }
+
+    @Override
+    public Process start(ProcessBuilder command) {
+        return restarter.apply(command.command().get(command.command().size() - 1));
+    }
+
+    /** A command is ended only by SIGKILL, which runs no hook. */
+    @Override
+    public void addShutdownHook(Thread hook) {}
+}
