@@ -11,7 +11,6 @@ import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
 import io.raftctl.output.Text;
 import io.raftd.text.Phrases;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -47,7 +46,7 @@ final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        long nowMs = System.currentTimeMillis();
+        long nowMs = globals().machine().currentTimeMillis();
         TimeRangeOptions.Span span = timeRange.span(nowMs);
         boolean json = globals().format().isJson();
         try (Journals journals = source.open(globals())) {

@@ -32,6 +32,7 @@ final class OperatedRun {
     private final CommandCheck commands;
     private final VerdictCheck verdicts;
     private final AdviceCheck advice;
+    private final StoryCheck story;
     private int troublesLeft = MAX_TROUBLES;
 
     /** The command in which the next change of configuration may bring a trouble. */
@@ -49,6 +50,7 @@ final class OperatedRun {
         commands = new CommandCheck(truth, writer);
         verdicts = new VerdictCheck(truth, writer, commands.raftctl(), random.fork("verdicts"));
         advice = new AdviceCheck(truth, writer, commands.raftctl(), random.fork("advice"));
+        story = new StoryCheck(truth, commands.raftctl());
         world.observe(this::strikeInChange);
     }
 
@@ -92,6 +94,7 @@ final class OperatedRun {
                 verdicts.check();
             }
             advice.mend();
+            story.check();
         });
         return troubles.seen();
     }

@@ -1,0 +1,189 @@
+package io.raftctl.sim;
+
+import static io.raftd.sim.SimPlan.MILLISECOND;
+
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.sim.ElectionInvariants;
+import io.raftd.sim.SimNode;
+import io.raftd.sim.Simulator;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Watches a simulated cluster, and records when it really could not commit. Times are in ms. */
+final class Downtime {
+    private static final long STEP_MS = 100;
+
+    /** How long a node must outlive the start of an outage to notice it. */
+    private static final long NOTICE_MS = 3500;
+
+    private final Truth truth;
+    private final Simulator world;
+    private final List<Period> periods = new ArrayList<>();
+    private final Map<SimNode, ReplicaId> disks = new HashMap<>();
+    private final Map<SimNode, Integer> starts = new HashMap<>();
+    private final Set<SimNode> lostEvents = new HashSet<>();
+    private List<SimNode> working = List.of();
+    private @Nullable Period open;
+    private long term;
+    private long slowFrom = Long.MAX_VALUE;
+    private long slowUntil;
+
+    /** A time without commits, from the last term that could commit to the next. */
+    static final class Period {
+        long from;
+        long to;
+        long firstTerm;
+        long lastTerm = Long.MAX_VALUE;
+        final Set<SimNode> voters = new HashSet<>();
+        final Set<SimNode> troubled = new HashSet<>();
+        final Set<SimNode> troubledAtFirst = new HashSet<>();
+        final Set<SimNode> down = new HashSet<>();
+        final Set<Set<SimNode>> apart = new HashSet<>();
+        /** The voters that worked until it began, and ran long enough to notice. */
+        final Set<SimNode> witnesses = new HashSet<>();
+        /** The nodes that went on leading. Only they can tell that nothing committed. */
+        final Set<SimNode> leaders = new HashSet<>();
+
+        long length() {
+            return to - from;
+        }
+
+        boolean isOver() {
+            return lastTerm != Long.MAX_VALUE;
+        }
+
+        @Override
+        public String toString() {
+            return length() + " ms from " + from + " ms on, in term " + firstTerm;
+        }
+    }
+
+    Downtime(Truth truth) {
+        this.truth = truth;
+        world = truth.world();
+        world.events().after(0, this::sample);
+    }
+
+    List<Period> periods() {
+        return periods;
+    }
+
+    /** Returns whether all that the node has ever recorded can be read now. */
+    boolean hasJournal(SimNode node) {
+        return truth.answers(node) && !hasBadDisk(node) && !lostEvents.contains(node);
+    }
+
+    /** With slow disks or links, no sharp line divides an outage from a slow commit. */
+    boolean wasSlow(long from, long to) {
+        return from <= slowUntil + NOTICE_MS && to >= slowFrom;
+    }
+
+    boolean areLinked(SimNode one, SimNode other) {
+        return truth.troubles().links().stream()
+                .noneMatch(link ->
+                        one != other && link.cut() && link.touches(one) && link.touches(other));
+    }
+
+    private static boolean hasBadDisk(SimNode node) {
+        return node.isDiskHung() || node.diskLatency() > SimNode.DISK_LATENCY;
+    }
+
+    private void sample() {
+        world.events().after(STEP_MS * MILLISECOND, this::sample);
+        long now = world.events().now() / MILLISECOND;
+        if (truth.isSlow()) {
+            slowFrom = Math.min(slowFrom, now);
+            slowUntil = now;
+        }
+        List<SimNode> restarted = world.nodes().stream()
+                .filter(node -> node.starts() != starts.getOrDefault(node, 0))
+                .toList();
+        world.nodes().forEach(node -> watchJournal(node, restarted.contains(node)));
+        SimNode leader = world.leader();
+        if (leader != null && canCommit(leader)) {
+            term = leader.status().term();
+            working = world.nodes().stream()
+                    .filter(node -> truth.isVoter(node) && follows(node, leader))
+                    .toList();
+            if (open != null) {
+                open.lastTerm = term;
+                open = null;
+            }
+        } else if (term > 0) {
+            if (open == null) {
+                open = new Period();
+                open.from = now;
+                open.firstTerm = term;
+                open.witnesses.addAll(working);
+                periods.add(open);
+            }
+            open.to = now;
+            extend(open, restarted);
+        }
+    }
+
+    private void watchJournal(SimNode node, boolean restarted) {
+        starts.put(node, node.starts());
+        ReplicaId disk = node.status() == null ? null : node.status().self();
+        if (disk != null && !disk.equals(disks.computeIfAbsent(node, first -> disk))
+                || hasBadDisk(node) && (restarted || !node.isUp())) {
+            lostEvents.add(node);
+        }
+    }
+
+    private void extend(Period period, List<SimNode> restarted) {
+        truth.voters().forEach(voter -> period.voters.add(truth.machine(voter)));
+        List<SimNode> moved = truth.configurations()
+                .flatMap(c -> c.members().stream())
+                .filter(member -> !member.address().equals(truth.machine(member).address()))
+                .map(truth::machine)
+                .toList();
+        for (SimNode node : world.nodes()) {
+            if (!truth.answers(node) || restarted.contains(node)) {
+                period.down.add(node);
+            }
+            if (!period.troubled.contains(node)
+                    && (period.down.contains(node) || truth.isTroubled(node))) {
+                period.troubled.add(node);
+            }
+            for (SimNode other : world.nodes()) {
+                if (other != node && (moved.contains(node) || !areLinked(node, other))) {
+                    period.apart.add(Set.of(node, other));
+                }
+            }
+        }
+        if (period.length() <= NOTICE_MS) {
+            period.witnesses.removeAll(period.down);
+            period.troubledAtFirst.addAll(period.troubled);
+        }
+        if (period.length() > NOTICE_MS / 2
+                && world.leader() != null
+                && truth.answers(world.leader())) {
+            period.leaders.add(world.leader());
+        }
+    }
+
+    private boolean canCommit(SimNode leader) {
+        return truth.answers(leader)
+                && !leader.status().alarms().full()
+                && ElectionInvariants.isMajority(
+                        leader.status().membership().configuration(), replica -> {
+                            SimNode node = world.node(replica.node());
+                            return truth.answers(replica)
+                                    && follows(node, leader)
+                                    && !node.isDiskHung()
+                                    && !node.status().alarms().full();
+                        });
+    }
+
+    private boolean follows(SimNode node, SimNode leader) {
+        return truth.answers(node)
+                && leader.status().self().equals(node.status().leader())
+                && areLinked(node, leader);
+    }
+}
