@@ -44,9 +44,11 @@ import io.raftd.server.LocalRequests;
 import io.raftd.server.RequestDispatcher;
 import io.raftd.server.admin.ArchiveRequests;
 import io.raftd.server.admin.StatusReport;
+import io.raftd.server.events.ClockRecorder;
 import io.raftd.server.events.DiskWarnings;
 import io.raftd.server.events.EventJournal;
 import io.raftd.server.events.EventLog;
+import io.raftd.server.events.QuorumRecorder;
 import io.raftd.server.housekeeping.Housekeeping;
 import io.raftd.server.store.StoreServices;
 import io.raftd.storage.DataDirectory;
@@ -71,6 +73,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -119,6 +122,8 @@ final class Daemon {
     private final SlowDiskDetector slowDisk;
     private final MonitoringPages pages;
     private final DiskWarnings diskWarnings;
+    private final ClockRecorder clockRecorder;
+    private final QuorumRecorder quorumRecorder;
     private final WriteTracer tracer;
     private final UpgradeGrace grace;
     private final MemberLimitsFile memberLimits;
@@ -175,7 +180,12 @@ final class Daemon {
         storage = opened.storage();
         this.config = config;
         journal = journal(start, fatal);
-        diskWarnings = new DiskWarnings((type, values) -> journal.record(type, term, values));
+        BiConsumer<EventType, Map<String, @Nullable Object>> recorder =
+                (type, values) -> journal.record(type, term, values);
+        diskWarnings = new DiskWarnings(recorder);
+        clockRecorder = new ClockRecorder(recorder);
+        quorumRecorder =
+                new QuorumRecorder(recorder, config.timing().electionTimeout().toMillis());
         this.fatal = cause -> fail(cause, fatal);
         disk = new DiskThread("raftd-disk", this.fatal);
         ExecutorService background =
@@ -411,6 +421,8 @@ final class Daemon {
         tracer.tick();
         archive.prune();
         logWarnings();
+        clockRecorder.observe(loop.ticker().nanoTime(), System.currentTimeMillis());
+        quorumRecorder.observe(node, loop.ticker().nanoTime());
     }
 
     /** Binds the port, then connects to the peers and starts the node. */

@@ -39,6 +39,9 @@ public enum EventType implements Named {
     FAULT_INJECTED,
     ACCESS,
     ACCESS_DROPPED,
+    QUORUM_CHANGED,
+    PAUSED,
+    CLOCK_JUMPED,
     UNKNOWN;
 
     /** Returns whether such an event is part of an election, or can cause one. */

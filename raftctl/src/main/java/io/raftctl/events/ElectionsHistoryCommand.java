@@ -6,9 +6,12 @@ import io.raftctl.events.timeline.ElectionHistory;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.LeaderChangeText;
 import io.raftctl.events.timeline.NodeEvent;
+import io.raftctl.events.timeline.Outage;
 import io.raftctl.output.Column;
 import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
+import io.raftctl.output.Output;
+import io.raftctl.output.OutputFormat;
 import io.raftctl.output.Text;
 import io.raftd.text.Phrases;
 import java.util.List;
@@ -33,6 +36,9 @@ final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
                 "The column NO-LEADER-FOR shows how long the cluster had no leader.",
                 "A row with 'none' in the LEADER column means that the cluster lost its"
                         + " quorum. JSON output omits such rows.",
+                "Below the table, each outage of 3 s or more is explained: how long nothing"
+                        + " could commit, and what began, prolonged and ended it. -o jsonl omits"
+                        + " outages.",
                 "-o wide adds who voted, who refused, and why.",
                 "Reads the events of all nodes that answer, and warns about each node that"
                         + " does not answer.");
@@ -51,18 +57,35 @@ final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
         boolean json = globals().format().isJson();
         try (Journals journals = source.open(globals())) {
             List<NodeEvent> events = source.first(globals(), journals.next()).found();
-            List<LeaderChange> all =
-                    json ? ElectionHistory.of(events) : ElectionHistory.withLosses(events);
-            List<LeaderChange> changes =
-                    all.stream().filter(change -> span.has(change.timeMs())).toList();
-            if (changes.isEmpty() && !json) {
+            ElectionHistory history = new ElectionHistory(events);
+            List<LeaderChange> changes = history.changes().stream()
+                    .filter(change -> span.has(change.timeMs()) && (change.hasLeader() || !json))
+                    .toList();
+            List<Outage> outages = history.outages().stream()
+                    .filter(outage -> outage.timeMs() <= span.to()
+                            && (outage.end() == null || outage.end().timeMs() >= span.from()))
+                    .toList();
+            Output output = globals().output();
+            if (globals().format() == OutputFormat.JSON) {
+                output.print(
+                        "",
+                        document -> document.array(
+                                        "changes", changes, ElectionsHistoryCommand::json)
+                                .array("outages", outages, OutageReport::json));
+            } else if (changes.isEmpty() && !json) {
                 globals()
                         .say("No change of leader "
-                                + (all.isEmpty() ? "is recorded" : "in this time range"));
+                                + (history.changes().isEmpty()
+                                        ? "is recorded"
+                                        : "in this time range"));
             } else {
-                Listing<LeaderChange> listing = globals().output().listing(shape(nowMs));
+                Listing<LeaderChange> listing = output.listing(shape(nowMs));
                 listing.add(changes);
                 listing.end();
+            }
+            if (!json) {
+                outages.forEach(outage -> output.write(OutageReport.text(outage, nowMs)));
+                output.flush();
             }
             return 0;
         }

@@ -2,6 +2,8 @@ package io.raftctl.sim;
 
 import static io.raftd.sim.SimPlan.MILLISECOND;
 
+import io.raftd.node.NodeStatus;
+import io.raftd.raft.model.Event;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.sim.ElectionInvariants;
 import io.raftd.sim.SimNode;
@@ -11,7 +13,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Watches a simulated cluster, and records when it really could not commit. Times are in ms. */
@@ -26,10 +30,13 @@ final class Downtime {
     private final List<Period> periods = new ArrayList<>();
     private final Map<SimNode, ReplicaId> disks = new HashMap<>();
     private final Map<SimNode, Integer> starts = new HashMap<>();
+    private final Map<SimNode, Long> startedAt = new HashMap<>();
     private final Set<SimNode> lostEvents = new HashSet<>();
     private List<SimNode> working = List.of();
     private @Nullable Period open;
     private long term;
+    private long electedTerm;
+    private long committed;
     private long slowFrom = Long.MAX_VALUE;
     private long slowUntil;
 
@@ -38,6 +45,9 @@ final class Downtime {
         long from;
         long to;
         long firstTerm;
+        /** The size of the smallest group of voters of which a majority was needed. */
+        int fewestVoters = Integer.MAX_VALUE;
+
         long lastTerm = Long.MAX_VALUE;
         final Set<SimNode> voters = new HashSet<>();
         final Set<SimNode> troubled = new HashSet<>();
@@ -67,6 +77,8 @@ final class Downtime {
         this.truth = truth;
         world = truth.world();
         world.events().after(0, this::sample);
+        world.observe((node, event) ->
+                electedTerm = event instanceof Event.LeaderElected ? event.term() : electedTerm);
     }
 
     List<Period> periods() {
@@ -104,27 +116,51 @@ final class Downtime {
                 .filter(node -> node.starts() != starts.getOrDefault(node, 0))
                 .toList();
         world.nodes().forEach(node -> watchJournal(node, restarted.contains(node)));
+        restarted.forEach(node -> startedAt.put(node, now));
         SimNode leader = world.leader();
-        if (leader != null && canCommit(leader)) {
-            term = leader.status().term();
-            working = world.nodes().stream()
-                    .filter(node -> truth.isVoter(node) && follows(node, leader))
-                    .toList();
-            if (open != null) {
-                open.lastTerm = term;
-                open = null;
-            }
+        // A leader that commits its own removal comes and goes between two samples.
+        boolean left = leader == null
+                && open != null
+                && electedTerm > term
+                && world.invariants().committedIndex() > committed;
+        committed = world.invariants().committedIndex();
+        if (left) {
+            commits(electedTerm, List.of());
+        } else if (leader != null && canCommit(leader)) {
+            commits(
+                    status(leader).term(),
+                    world.nodes().stream()
+                            .filter(node -> truth.isVoter(node) && follows(node, leader))
+                            .toList());
         } else if (term > 0) {
             if (open == null) {
                 open = new Period();
                 open.from = now;
                 open.firstTerm = term;
                 open.witnesses.addAll(working);
+                // The leader may not have missed them yet when it lost the last voter.
+                world.nodes().stream()
+                        .filter(node -> node.starts() > 1
+                                && now - startedAt.getOrDefault(node, 0L) <= NOTICE_MS / 2)
+                        .forEach(open.down::add);
                 periods.add(open);
             }
             open.to = now;
             extend(open, restarted);
         }
+    }
+
+    private void commits(long inTerm, List<SimNode> voters) {
+        term = inTerm;
+        working = voters;
+        if (open != null) {
+            open.lastTerm = term;
+            open = null;
+        }
+    }
+
+    private static NodeStatus status(SimNode running) {
+        return Objects.requireNonNull(running.status());
     }
 
     private void watchJournal(SimNode node, boolean restarted) {
@@ -138,6 +174,10 @@ final class Downtime {
 
     private void extend(Period period, List<SimNode> restarted) {
         truth.voters().forEach(voter -> period.voters.add(truth.machine(voter)));
+        period.fewestVoters = truth.configurations()
+                .flatMap(c -> Stream.concat(Stream.of(c.current()), Stream.ofNullable(c.old())))
+                .map(group -> group.voters().size())
+                .reduce(period.fewestVoters, Math::min);
         List<SimNode> moved = truth.configurations()
                 .flatMap(c -> c.members().stream())
                 .filter(member -> !member.address().equals(truth.machine(member).address()))
@@ -170,20 +210,21 @@ final class Downtime {
 
     private boolean canCommit(SimNode leader) {
         return truth.answers(leader)
-                && !leader.status().alarms().full()
+                && !status(leader).alarms().full()
                 && ElectionInvariants.isMajority(
-                        leader.status().membership().configuration(), replica -> {
+                        Objects.requireNonNull(status(leader).membership().configuration()),
+                        replica -> {
                             SimNode node = world.node(replica.node());
                             return truth.answers(replica)
                                     && follows(node, leader)
                                     && !node.isDiskHung()
-                                    && !node.status().alarms().full();
+                                    && !status(node).alarms().full();
                         });
     }
 
     private boolean follows(SimNode node, SimNode leader) {
         return truth.answers(node)
-                && leader.status().self().equals(node.status().leader())
+                && status(leader).self().equals(status(node).leader())
                 && areLinked(node, leader);
     }
 }

@@ -141,7 +141,7 @@ final class StoryCheck {
                     .collect(Collectors.toSet());
             Violation.unless(
                     !real.leaders.isEmpty()
-                            || 2 * named.size() >= real.voters.size()
+                            || 2 * named.size() >= real.fewestVoters
                             || real.length() < 10_000,
                     "The story names too few nodes to explain an outage: %s for %s",
                     told,

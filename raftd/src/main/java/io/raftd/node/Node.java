@@ -14,6 +14,7 @@ import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.StateMachine;
+import io.raftd.quorum.Fitness;
 import io.raftd.raft.PeerView;
 import io.raftd.raft.Priorities;
 import io.raftd.raft.Raft;
@@ -557,6 +558,11 @@ public final class Node {
         return cluster == null
                 ? NodeCondition.WITHOUT_CLUSTER
                 : NodeCondition.of(cluster, commitLag, now);
+    }
+
+    /** Returns on which members this node can count. It has a meaning only while the node leads. */
+    public Map<ReplicaId, Fitness> fitness() {
+        return cluster == null ? Map.of() : cluster.health.view().members();
     }
 
     /** Returns the current term, or 0 without a cluster. This is cheaper than {@link #status}. */

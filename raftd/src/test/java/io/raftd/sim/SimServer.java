@@ -19,8 +19,10 @@ import io.raftd.server.call.ClientOutput;
 import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.call.RequestOrigin;
+import io.raftd.server.events.ClockRecorder;
 import io.raftd.server.events.DiskWarnings;
 import io.raftd.server.events.EventJournal;
+import io.raftd.server.events.QuorumRecorder;
 import io.raftd.server.housekeeping.Housekeeping;
 import io.raftd.transport.HandshakeInfo;
 import io.raftd.work.MemoryPool;
@@ -88,6 +90,23 @@ public final class SimServer {
                 MAX_REQUEST,
                 () -> {});
         journal.started(node.status(), VERSION, List.of());
+        check(
+                new ClockRecorder(this::record),
+                new QuorumRecorder(
+                        this::record, world.settings().electionTimeout() / SimPlan.MILLISECOND));
+    }
+
+    /** Runs twice a second, as in the daemon. */
+    private void check(ClockRecorder clock, QuorumRecorder quorum) {
+        world.events()
+                .after(
+                        SimPlan.SECOND / 2,
+                        () -> whenAwake(() -> {
+                            long now = machine.clock().at(world.events().now());
+                            clock.observe(now, machine.wallTimeMs());
+                            quorum.observe(node, now);
+                            check(clock, quorum);
+                        }));
     }
 
     void record(Event event) {

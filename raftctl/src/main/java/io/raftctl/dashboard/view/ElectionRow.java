@@ -3,10 +3,12 @@ package io.raftctl.dashboard.view;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.events.timeline.ElectionHistory;
 import io.raftctl.events.timeline.ElectionStep;
 import io.raftctl.events.timeline.EventText;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.LeaderChangeText;
+import io.raftctl.events.timeline.Outage;
 import io.raftctl.output.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +63,12 @@ record ElectionRow(LeaderChange change, DashboardState state) implements ViewIte
                 .put("why", change.why())
                 .put("no leader for", LeaderChangeText.leaderless(change))
                 .put("detail", change.sentence());
+        for (Outage outage : new ElectionHistory(state.events()).outages()) {
+            if (outage.touches(change.term())) {
+                all.put("outage", Text.time(outage.timeMs()));
+                outage.story().forEach(all::put);
+            }
+        }
         String name = "steps";
         for (Spans step : steps()) {
             all.put(name, step.text());

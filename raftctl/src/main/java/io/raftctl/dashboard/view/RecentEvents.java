@@ -9,7 +9,6 @@ import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.LeaderChangeText;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.names.EventType;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -34,6 +33,7 @@ final class RecentEvents {
             EventType.TRANSFER_STARTED,
             EventType.STEPPED_DOWN,
             EventType.QUORUM_REGAINED,
+            EventType.QUORUM_CHANGED,
             EventType.CONFIG_CHANGED,
             EventType.SNAPSHOT_SENT);
 
@@ -91,7 +91,7 @@ final class RecentEvents {
     /** Of the slow writes of one term, only those with the latest cause get a row. */
     private static List<Row> others(DashboardState state) {
         List<NodeEvent> events = state.events().stream()
-                .filter(event -> !STEPS.contains(event.kind()))
+                .filter(event -> !STEPS.contains(event.kind()) || event.number("blockedMs") != null)
                 // The nodes audit the dashboard's own reads of their logs.
                 .filter(event -> !event.says("action", "log read"))
                 .toList();

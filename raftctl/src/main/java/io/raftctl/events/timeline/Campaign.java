@@ -1,6 +1,7 @@
 package io.raftctl.events.timeline;
 
 import io.raftd.names.EventType;
+import io.raftd.quorum.Voters;
 import io.raftd.text.Phrases;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -123,7 +124,7 @@ public record Campaign(
      * @param running whether a voter's process is known to run
      */
     public String missing(Predicate<String> running) {
-        int needed = answers.size() / 2 + 1;
+        int needed = Voters.majority(answers.size());
         long granted = answers.stream().filter(Ballot::granted).count();
         if (granted >= needed) {
             return "It has the " + Phrases.count(needed, "vote") + " that it needs.";

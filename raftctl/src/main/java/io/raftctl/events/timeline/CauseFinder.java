@@ -18,6 +18,7 @@ final class CauseFinder {
     private static final String STOPPED_ANSWERING = " stopped answering";
 
     private final NavigableMap<Long, TermEvents> terms;
+    private final JournalCoverage coverage;
     private final @Nullable TermEvents before;
     private final @Nullable String former;
     private final TermEvents term;
@@ -60,10 +61,12 @@ final class CauseFinder {
      */
     CauseFinder(
             NavigableMap<Long, TermEvents> terms,
+            JournalCoverage coverage,
             @Nullable TermEvents before,
             TermEvents term,
             String winner) {
         this.terms = terms;
+        this.coverage = coverage;
         this.before = before;
         this.former = before == null ? null : before.leader();
         this.term = term;
@@ -331,7 +334,6 @@ final class CauseFinder {
 
     /** Applies if no earlier term had a leader. */
     private @Nullable ElectionCause firstElection() {
-        JournalCoverage coverage = new JournalCoverage(terms);
         for (long number = 1; number < term.number; number++) {
             if (!coverage.nobodyLed(number)) {
                 return null;
@@ -360,11 +362,7 @@ final class CauseFinder {
         if (silentMs == null) {
             return null;
         }
-        boolean sinceStart = terms.headMap(term.number).values().stream()
-                .anyMatch(t -> t.last(e -> e.is(EventType.STARTED)
-                                && e.node().equals(reported.node)
-                                && e.seq() < reported.seq)
-                        != null);
+        boolean sinceStart = coverage.startedBefore(reported.node, reported.seq);
         return new ElectionCause(
                 Cause.RESTART,
                 reported.node + (sinceStart ? " started and" : "") + " found no leader",

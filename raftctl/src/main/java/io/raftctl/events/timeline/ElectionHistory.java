@@ -14,97 +14,132 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Reconstructs a cluster's leader changes from the events in its nodes' journals. */
+/** Reconstructs a cluster's leader changes and outages from the events in its nodes' journals. */
 public final class ElectionHistory {
-    private final TreeMap<Long, TermEvents> terms = new TreeMap<>();
+    /** An outage that begins within this time after another continues it. */
+    private static final long RESPITE_MS = 1000;
 
-    private ElectionHistory(Collection<NodeEvent> events) {
+    private final TreeMap<Long, TermEvents> terms = new TreeMap<>();
+    private final JournalCoverage coverage;
+    private final List<LeaderChange> changes = new ArrayList<>();
+    private final List<Outage> outages = new ArrayList<>();
+
+    public ElectionHistory(Collection<NodeEvent> events) {
         for (NodeEvent e : EventOrder.ordered(events)) {
             terms.computeIfAbsent(e.term(), TermEvents::new).add(e);
+        }
+        coverage = new JournalCoverage(terms);
+        LeaderChange former = null;
+        for (TermEvents term : terms.values()) {
+            String leader = term.leader();
+            if (leader != null) {
+                former = addElection(former, term, leader);
+            }
+        }
+        if (former != null) {
+            add(new Tenure(terms, coverage, former, null));
         }
     }
 
     /** Returns one change for each term with a known leader, in term order. */
     public static List<LeaderChange> of(Collection<NodeEvent> events) {
-        return new ElectionHistory(events).elections();
+        return withLosses(events).stream().filter(LeaderChange::hasLeader).toList();
+    }
+
+    /** Returns the {@link #changes} in these events. */
+    public static List<LeaderChange> withLosses(Collection<NodeEvent> events) {
+        return new ElectionHistory(events).changes();
     }
 
     /**
-     * Like {@link #of}, but also lists each time that a lost quorum left the cluster without a
-     * leader.
+     * Returns the elections, and each time that a lost quorum left the cluster without a leader.
      */
-    public static List<LeaderChange> withLosses(Collection<NodeEvent> events) {
-        ElectionHistory history = new ElectionHistory(events);
-        List<LeaderChange> elections = history.elections();
-        List<LeaderChange> changes = new ArrayList<>();
-        for (int i = 0; i < elections.size(); i++) {
-            changes.add(elections.get(i));
-            LeaderChange loss = loss(
-                    Objects.requireNonNull(history.terms.get(elections.get(i).term())));
-            // Skip a loss of quorum that did not cause the next election. For example, a frozen
-            // leader records the loss only after another node has taken over.
-            if (loss != null
-                    && (i + 1 == elections.size()
-                            || elections.get(i + 1).cause() == Cause.QUORUM_LOST)) {
-                changes.add(loss);
-            }
-        }
-        return changes;
+    public List<LeaderChange> changes() {
+        return List.copyOf(changes);
     }
 
-    private static @Nullable LeaderChange loss(TermEvents term) {
-        NodeEvent end = term.ofLeader(EventType.STEPPED_DOWN);
-        if (end == null || !end.says("reason", "quorum_lost")) {
-            return null;
-        }
-        List<String> silent = term.silentVoters();
-        return new LeaderChange(
-                end.timeMs(),
-                term.number,
-                "",
-                List.of(),
-                List.of(),
-                Cause.QUORUM_LOST,
-                null,
-                end.node() + " " + EventText.sentence(end),
-                end.node(),
-                (silent.isEmpty() ? "" : EventText.wereSilent(silent) + ": ") + "no quorum",
-                null);
+    /** Returns the outages of three seconds or more, oldest first. */
+    public List<Outage> outages() {
+        return outages.stream().filter(Outage::isNotable).toList();
     }
 
-    private List<LeaderChange> elections() {
-        List<LeaderChange> changes = new ArrayList<>();
-        TermEvents before = null;
-        for (TermEvents term : terms.values()) {
-            NodeEvent leadership = term.leadership();
-            String leader = term.leader();
-            if (leadership != null && leader != null) {
-                changes.add(change(before, term, leader, leadership));
-                before = term;
-            }
+    /** Explains an election by its own events first, and then by how the former leader was lost. */
+    private LeaderChange addElection(
+            @Nullable LeaderChange former, TermEvents term, String leader) {
+        TermEvents before = former == null ? null : terms.get(former.term());
+        ElectionCause cause = new CauseFinder(terms, coverage, before, term, leader).find();
+        Long leaderlessMs = new LeaderlessTime(before, term, electedMs(term)).millis(cause.cause());
+        LeaderChange change = change(before, term, leader, cause, leaderlessMs);
+        if (former != null) {
+            Tenure tenure = new Tenure(terms, coverage, former, change);
+            add(tenure);
+            change = change(
+                    before, term, leader, tenure.cause(cause), tenure.leaderlessMs(leaderlessMs));
         }
-        return changes;
+        changes.add(change);
+        return change;
+    }
+
+    private void add(Tenure tenure) {
+        LeaderChange loss = tenure.quorumLoss();
+        if (loss != null) {
+            changes.add(loss);
+        }
+        tenure.outages().forEach(this::add);
+    }
+
+    private void add(Outage outage) {
+        int last = outages.size() - 1;
+        Outage.End end = last < 0 ? null : outages.get(last).end();
+        // An outage of unknown length may have begun long after the time that it shows.
+        Long ms = outage.durationMs();
+        if (end == null
+                || ms == null
+                || Math.abs(outage.timeMs() - end.timeMs()) > RESPITE_MS
+                || !outage.isNotable()) {
+            outages.add(outage);
+        } else {
+            Long earlierMs = end.durationMs();
+            outages.set(
+                    last,
+                    outages.get(last)
+                            .followedBy(
+                                    outage,
+                                    earlierMs == null
+                                            ? null
+                                            : (Long) (earlierMs
+                                                    + outage.timeMs()
+                                                    - end.timeMs()
+                                                    + ms)));
+        }
+    }
+
+    private static long electedMs(TermEvents term) {
+        NodeEvent leadership = Objects.requireNonNull(term.leadership());
+        return leadership.numberOr("electedMs", leadership.timeMs());
     }
 
     private LeaderChange change(
-            @Nullable TermEvents before, TermEvents term, String leader, NodeEvent leadership) {
+            @Nullable TermEvents before,
+            TermEvents term,
+            String leader,
+            ElectionCause reason,
+            @Nullable Long leaderlessMs) {
+        NodeEvent leadership = Objects.requireNonNull(term.leadership());
         boolean won = leadership.equals(term.result());
         List<String> votes = won ? leadership.texts("votes") : votes(term, leader);
-        Long electedMs = leadership.number("electedMs");
         List<Refusal> refusals = refusals(term, leader);
         Long electionMs = leadership.number("electionMs");
-        ElectionCause reason = new CauseFinder(terms, before, term, leader).find();
         ElectionSentence sentence = new ElectionSentence(term, leader)
                 .won(electionMs)
                 .votes(votes, won)
                 .reason(reason)
                 .refusals(refusals);
         if (before != null || reason.cause() == Cause.FIRST_ELECTION) {
-            sentence.between(before == null ? 1 : before.number + 1, terms);
+            sentence.between(before == null ? 1 : before.number + 1, terms, coverage);
         }
-        long timeMs = electedMs == null ? leadership.timeMs() : electedMs;
         return new LeaderChange(
-                timeMs,
+                electedMs(term),
                 term.number,
                 leader,
                 votes,
@@ -114,7 +149,7 @@ public final class ElectionHistory {
                 sentence.toString(),
                 before == null ? null : before.leader(),
                 reason.brief(),
-                new LeaderlessTime(before, term, timeMs).millis(reason.cause()));
+                leaderlessMs);
     }
 
     /**

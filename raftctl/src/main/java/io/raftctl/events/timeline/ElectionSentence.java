@@ -98,8 +98,8 @@ final class ElectionSentence {
      * Appends the terms that have no known leader, and the candidates of each such term. These
      * terms start at {@code first} and end just before the new leader's term.
      */
-    ElectionSentence between(long first, NavigableMap<Long, TermEvents> known) {
-        JournalCoverage coverage = new JournalCoverage(known);
+    ElectionSentence between(
+            long first, NavigableMap<Long, TermEvents> known, JournalCoverage coverage) {
         if (term.number - first > MAX_LISTED_TERMS) {
             text.append("; terms ").append(first).append(" to ").append(term.number - 1);
             text.append(" had no known leader");

@@ -1,7 +1,6 @@
 package io.raftctl.events.timeline;
 
 import io.raftd.names.EventType;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +18,14 @@ public record ElectionStep(long timeMs, String node, String text) {
     public static List<ElectionStep> of(LeaderChange change, List<NodeEvent> events) {
         List<NodeEvent> related = EventOrder.ordered(
                 events.stream().filter(e -> belongs(e, change)).toList());
+        if (related.isEmpty() && !change.hasLeader()) {
+            // The leader did not live to step down.
+            related = EventOrder.ordered(events.stream()
+                    .filter(e -> e.term() == change.term()
+                            && e.is(EventType.ELECTION_TIMEOUT)
+                            && e.timeMs() >= change.timeMs())
+                    .toList());
+        }
         boolean witnessed = related.stream().anyMatch(e -> e.is(EventType.LEADER_ELECTED));
         Map<String, ElectionStep> steps = new LinkedHashMap<>();
         for (NodeEvent e : related) {

@@ -35,6 +35,11 @@ public final class EventText {
                     case STEPPED_DOWN -> stepDownReason(e);
                     case QUORUM_LOST -> silent(e.texts("silent"), "is", "are");
                     case QUORUM_REGAINED -> duration("after ", e, "lostMs");
+                    case QUORUM_CHANGED -> quorum(e);
+                    case PAUSED -> duration("for ", e, "pausedMs");
+                    case CLOCK_JUMPED ->
+                        (e.numberOr("byMs", 0) < 0 ? "back by " : "forward by ")
+                                + Phrases.duration(Math.abs(e.numberOr("byMs", 0)));
                     case TRANSFER_STARTED ->
                         "to " + field(e, "target")
                                 + (e.flag("diskStalled") ? " (disk stalled)" : "")
@@ -76,7 +81,12 @@ public final class EventText {
                                 ? ": two leaders in term " + e.term()
                                 : " at index " + field(e, "index"));
             case STORAGE_FAULT -> field(e, e.text("message") == null ? "kind" : "message");
-            case STORAGE_RECOVERED -> "the disk has space again";
+            case STORAGE_RECOVERED ->
+                e.says("kind", "stalled")
+                        ? "the disk answers again"
+                        : e.says("kind", "snapshot")
+                                ? "snapshots succeed again"
+                                : "the disk has space again";
             case RESTORED ->
                 (e.says("scope", "all") ? "all keys" : "a prefix")
                         + optional(" as of index ", e, "backupIndex");
@@ -106,6 +116,8 @@ public final class EventText {
                 e.text("leader") == null ? "has no leader" : "knows that " + of(e);
             case ELECTION_LEARNED -> "learned that " + of(e);
             case QUORUM_LOST -> "lost its quorum: " + of(e);
+            case QUORUM_CHANGED -> of(e);
+            case PAUSED -> "was paused " + of(e);
             case QUORUM_REGAINED -> "has a leader again " + of(e);
             case TRANSFER_STARTED -> "started to hand leadership " + of(e);
             case TRANSFER_FAILED -> "still leads: " + of(e);
@@ -121,7 +133,8 @@ public final class EventText {
             case ENTRIES_LOST -> "lost entries: its " + of(e);
             case DIVERGED -> "diverged " + of(e);
             case STORAGE_FAULT -> "reported a disk problem: " + of(e);
-            case STORAGE_RECOVERED -> "has disk space again";
+            case STORAGE_RECOVERED ->
+                e.says("kind", "no_space") ? "has disk space again" : "reported that " + of(e);
             case RESTORED -> "restored " + of(e);
             case FAULT_INJECTED -> e.says("faults", "none") ? of(e) : "fault injected: " + of(e);
             default -> e.type().replace('_', ' ') + (of(e).isEmpty() ? "" : ": " + of(e));
@@ -174,6 +187,15 @@ public final class EventText {
             case "rebuilding" -> "it was rebuilding its log";
             default -> reason;
         };
+    }
+
+    private static String quorum(NodeEvent e) {
+        return (e.flag("commits")
+                        ? "can commit" + duration(" again after ", e, "blockedMs")
+                        : "cannot commit")
+                + Stalls.faults(e).stream()
+                        .map(factor -> "; " + factor.fault())
+                        .collect(Collectors.joining());
     }
 
     private static String access(NodeEvent e) {

@@ -1,20 +1,80 @@
 package io.raftctl.events.timeline;
 
 import io.raftd.names.EventType;
-
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
-import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Decides whether the available event journals are complete enough to prove that a term had no
- * leader.
- */
+/** Knows which journals speak of a term, and who the voters were. */
 final class JournalCoverage {
     private final NavigableMap<Long, TermEvents> terms;
+    private final Map<String, Long> firstTerms = new HashMap<>();
+    private final Map<String, Long> lastTerms = new HashMap<>();
+    private final Map<String, Long> firstStarts = new HashMap<>();
+    private final NavigableMap<Long, NodeEvent> configurations = new TreeMap<>();
+
+    /** The stretches of each node's journal, by the last term whose leader they know. */
+    private final List<NavigableMap<Long, Witness>> stretches = new ArrayList<>();
 
     JournalCoverage(NavigableMap<Long, TermEvents> terms) {
         this.terms = terms;
+        Map<String, List<NodeEvent>> journals = new HashMap<>();
+        for (TermEvents term : terms.values()) {
+            for (NodeEvent e : term.all(any -> true)) {
+                journals.computeIfAbsent(e.node(), node -> new ArrayList<>()).add(e);
+                read(e);
+            }
+        }
+        for (List<NodeEvent> journal : journals.values()) {
+            journal.sort(Comparator.comparingLong(NodeEvent::seq));
+            NavigableMap<Long, Witness> byTerm = new TreeMap<>();
+            for (Witness witness : Witness.of(journal)) {
+                byTerm.put(Long.MAX_VALUE, witness);
+                if (!witness.followed().isEmpty()) {
+                    byTerm.putIfAbsent(witness.followed().lastKey(), witness);
+                }
+            }
+            stretches.add(byTerm);
+        }
+    }
+
+    private void read(NodeEvent e) {
+        firstTerms.putIfAbsent(e.node(), e.term());
+        lastTerms.put(e.node(), e.term());
+        if (e.is(EventType.STARTED)) {
+            firstStarts.merge(e.node(), e.seq(), Math::min);
+        } else if (e.is(EventType.CONFIG_CHANGED)) {
+            // A node that catches up passes through old configurations.
+            configurations.merge(
+                    e.term(),
+                    e,
+                    (one, other) ->
+                            one.numberOr("index", 0) > other.numberOr("index", 0) ? one : other);
+        }
+    }
+
+    /** Returns the nodes that have a journal. */
+    Set<String> nodes() {
+        return firstTerms.keySet();
+    }
+
+    /** Returns the stretch of each journal that leads up to the election of this term. */
+    List<Witness> witnesses(long term) {
+        return stretches.stream()
+                .map(byTerm -> Objects.requireNonNull(byTerm.ceilingEntry(term)).getValue())
+                .toList();
+    }
+
+    /** Returns whether the node's journal records a start before this position. */
+    boolean startedBefore(String node, long seq) {
+        return firstStarts.getOrDefault(node, Long.MAX_VALUE) < seq;
     }
 
     /**
@@ -27,27 +87,23 @@ final class JournalCoverage {
         if (term != null && term.leadership() != null) {
             return false;
         }
-        NavigableSet<String> voters = voters(number);
+        Set<String> voters = voters(number);
         return !voters.isEmpty()
                 && voters.stream()
-                        .allMatch(voter -> hasEventFrom(terms.headMap(number, true), voter)
-                                && hasEventFrom(terms.tailMap(number, false), voter));
+                        .allMatch(voter -> firstTerms.getOrDefault(voter, Long.MAX_VALUE) <= number
+                                && lastTerms.getOrDefault(voter, 0L) > number);
     }
 
-    private static boolean hasEventFrom(NavigableMap<Long, TermEvents> range, String node) {
-        return range.values().stream().anyMatch(t -> t.first(e -> e.node().equals(node)) != null);
-    }
-
-    /** Returns the voters of the latest configuration known at the end of the term. */
-    private NavigableSet<String> voters(long number) {
-        for (TermEvents t : terms.headMap(number, true).descendingMap().values()) {
-            NodeEvent changed = t.last(e -> e.is(EventType.CONFIG_CHANGED));
-            if (changed != null) {
-                NavigableSet<String> voters = new TreeSet<>(changed.texts("voters"));
-                voters.addAll(changed.texts("leaving"));
-                return voters;
-            }
+    /**
+     * Returns the voters of the latest configuration known at the end of the term, in a new set.
+     */
+    Set<String> voters(long number) {
+        Map.Entry<Long, NodeEvent> changed = configurations.floorEntry(number);
+        Set<String> voters = new TreeSet<>();
+        if (changed != null) {
+            voters.addAll(changed.getValue().texts("voters"));
+            voters.addAll(changed.getValue().texts("leaving"));
         }
-        return new TreeSet<>();
+        return voters;
     }
 }

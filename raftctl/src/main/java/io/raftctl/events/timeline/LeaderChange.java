@@ -52,7 +52,7 @@ public record LeaderChange(
         LEADER_GONE,
         /** The leader was silent for an election timeout. */
         LEADER_SILENT,
-        /** The leader lost contact with a quorum and stepped down. */
+        /** The leader lost contact with a quorum, or too few voters were left to replace it. */
         QUORUM_LOST,
         /** The leader transferred its leadership. */
         TRANSFER,

@@ -40,7 +40,10 @@ public record NodeEvent(
     public boolean explainsElections() {
         return kind().concernsElections()
                 || is(EventType.ELECTION_LEARNED)
-                || is(EventType.CONFIG_CHANGED);
+                || is(EventType.CONFIG_CHANGED)
+                || is(EventType.QUORUM_CHANGED)
+                || is(EventType.PAUSED)
+                || is(EventType.CLOCK_JUMPED);
     }
 
     /** Returns a text field, or null if the field is absent or has another type. */
@@ -50,6 +53,15 @@ public record NodeEvent(
 
     public @Nullable Long number(String field) {
         return fields.get(field) instanceof Long number ? number : null;
+    }
+
+    long numberOr(String field, long absent) {
+        return fields.get(field) instanceof Long number ? number : absent;
+    }
+
+    /** Returns this event with the time of another clock. */
+    NodeEvent at(long otherMs) {
+        return otherMs == timeMs ? this : new NodeEvent(otherMs, node, seq, type, term, fields);
     }
 
     /** Returns true if the field is present and true. */

@@ -344,8 +344,7 @@ class ElectionHistoryTest {
     void explainsQuorumLoss() {
         LeaderChange change = last(withoutQuorum(false).all());
         assertThat(change.cause()).isEqualTo(Cause.QUORUM_LOST);
-        assertThat(change.sentence())
-                .contains("after n1 lost its quorum" + " (n2 and n3 were silent)");
+        assertThat(change.sentence()).contains("after n1 was cut off");
     }
 
     @Test

@@ -53,9 +53,9 @@ class LeaderChangeTextTest {
     }
 
     @Test
-    void isolatedLeaderIsDescribedAsReplacedAfterLosingQuorum() {
+    void isolatedLeaderDoesNotBlameTheMajority() {
         loseQuorum().campaigns("n2", 2, false).wins("n2", 2, 2, "n2", "n3");
-        assertThat(rows()).endsWith("n2, n1 lost its quorum, 2 ms");
+        assertThat(rows()).hasSize(2).endsWith("n2, n1 was cut off, 2 ms");
     }
 
     @Test

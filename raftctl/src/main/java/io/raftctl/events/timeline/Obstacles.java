@@ -1,0 +1,207 @@
+package io.raftctl.events.timeline;
+
+import io.raftctl.events.timeline.OutageFactor.Kind;
+import io.raftctl.events.timeline.Witness.Trouble;
+import io.raftd.names.EventType;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds what kept the voters from having a leader. If one did not answer another, its own journal
+ * decides why: it was down, paused or stalled, or else it ran, and the link between the two was at
+ * fault.
+ */
+final class Obstacles {
+    /**
+     * An answer may be this late, and a node that has just started may take this long to connect.
+     */
+    private static final long SETTLING_MS = 900;
+
+    /**
+     * The troubles that explain a silence. After a vote, a node sends nothing until its fsync ends.
+     */
+    private static final Set<Kind> ABSENT =
+            Set.of(Kind.DOWN, Kind.STOPPED, Kind.PAUSED, Kind.SILENT, Kind.DISK_STALLED);
+
+    private final LeaderLoss loss;
+    private final Testimony testimony;
+    private final long fromMs;
+    private final long toMs;
+    private final Set<OutageFactor> found = new LinkedHashSet<>();
+    private final Set<OutageFactor> over = new LinkedHashSet<>();
+    private final Map<String, Set<String>> apart = new TreeMap<>();
+
+    Obstacles(LeaderLoss loss, Testimony testimony, long toMs) {
+        this.loss = loss;
+        this.testimony = testimony;
+        this.fromMs = loss.timeMs();
+        this.toMs = toMs;
+        Kind fate = loss.fate();
+        if (fate != null) {
+            found.add(new OutageFactor(loss.former.leader(), fate));
+        }
+        loss.voters.forEach(this::readTroubles);
+        for (String voter : loss.silent()) {
+            unanswered(loss.former.leader(), voter, loss.lastCommitMs(), fromMs);
+        }
+        readCampaigns();
+        Set<String> explained = found.stream()
+                .filter(factor -> factor.kind() != Kind.SILENT)
+                .map(OutageFactor::node)
+                .collect(Collectors.toSet());
+        found.removeIf(factor -> factor.kind() == Kind.SILENT && explained.contains(factor.node()));
+        blameLinks();
+    }
+
+    /**
+     * A running voter without a leader soon records something, so a longer gap before a start
+     * counts.
+     */
+    private void readTroubles(String voter) {
+        for (Trouble trouble : testimony.troubles(voter, fromMs, toMs)) {
+            OutageFactor factor = new OutageFactor(
+                    voter, trouble.kind() == Kind.SILENT ? Kind.DOWN : trouble.kind());
+            if (trouble.kind() != Kind.SILENT
+                    && (loss.isExact() || trouble.toMs() <= toMs)
+                    && Math.min(toMs, trouble.toMs()) - Math.max(fromMs, trouble.fromMs())
+                            >= Outage.SHORTEST_MS) {
+                found.add(factor);
+            }
+            if (trouble.toMs() <= toMs + (trouble.kind() == Kind.DOWN ? 0 : SETTLING_MS)
+                    && (found.contains(factor) || trouble.toMs() >= toMs - Outage.SHORTEST_MS)) {
+                over.add(factor);
+            }
+        }
+    }
+
+    /**
+     * Between two recorded attempts, a journal has an answer from every voter that kept answering.
+     */
+    private void readCampaigns() {
+        NodeEvent attempt = null;
+        Set<String> missing = new TreeSet<>();
+        for (NodeEvent e : testimony.events()) {
+            String voter = e.text("voter");
+            if (e.timeMs() < fromMs
+                    || e.timeMs() > toMs
+                    || e.is(EventType.STARTED)
+                    || e.is(EventType.ROLE_CHANGED) && e.says("from", "precandidate")) {
+                attempt = null;
+            } else if (e.is(EventType.PREVOTE_REQUESTED) && loss.voters.contains(e.node())) {
+                if (attempt != null && attempt.node().equals(e.node())) {
+                    for (String each : missing) {
+                        unanswered(
+                                e.node(), each, attempt.timeMs(), attempt.timeMs() + SETTLING_MS);
+                    }
+                }
+                attempt = e;
+                missing.addAll(loss.voters);
+                missing.remove(e.node());
+            } else if (e.is(EventType.PREVOTE) && voter != null) {
+                missing.remove(voter);
+                if (e.says("reason", "disk_stalled")) {
+                    found.add(new OutageFactor(voter, Kind.DISK_STALLED));
+                } else if (e.says("reason", "rebuilding")) {
+                    found.add(new OutageFactor(voter, Kind.REBUILDING));
+                }
+            }
+        }
+    }
+
+    private void unanswered(String asker, String voter, long askedMs, long dueMs) {
+        Kind absence = absence(voter, askedMs, dueMs);
+        if (absence != null) {
+            found.add(new OutageFactor(voter, absence));
+        } else if (absence(asker, askedMs, dueMs) == null) {
+            apart.computeIfAbsent(asker, node -> new TreeSet<>()).add(voter);
+            apart.computeIfAbsent(voter, node -> new TreeSet<>()).add(asker);
+        }
+    }
+
+    /** Returns null if the node's journal shows that it ran. */
+    private @Nullable Kind absence(String node, long askedMs, long dueMs) {
+        return testimony.troubles(node, askedMs - SETTLING_MS, dueMs).stream()
+                .map(Trouble::kind)
+                .filter(ABSENT::contains)
+                .findFirst()
+                .orElse(testimony.covers(node, askedMs) ? null : Kind.SILENT);
+    }
+
+    /** Names as few nodes as it can, by taking the one with the most broken links in turn. */
+    private void blameLinks() {
+        while (!apart.isEmpty()) {
+            Map.Entry<String, Set<String>> worst = Collections.max(
+                    apart.entrySet(),
+                    Comparator.<Map.Entry<String, Set<String>>>comparingInt(
+                                    links -> links.getValue().size())
+                            .thenComparing(links -> links.getKey().equals(loss.former.leader())));
+            String node = worst.getKey();
+            found.add(new OutageFactor(node, Kind.CUT_OFF, List.copyOf(worst.getValue())));
+            apart.remove(node);
+            apart.values().forEach(peers -> peers.remove(node));
+            apart.values().removeIf(Set::isEmpty);
+        }
+    }
+
+    List<OutageFactor> all() {
+        return List.copyOf(found);
+    }
+
+    /** Returns the fault of the leader, or those of the last voters that it lost. */
+    List<OutageFactor> first() {
+        String leader = loss.former.leader();
+        if (loss.fate() != null) {
+            return found.stream()
+                    .filter(factor -> factor.node().equals(leader))
+                    .limit(1)
+                    .toList();
+        }
+        List<String> earlier = loss.silentBefore();
+        return loss.silent().stream()
+                .filter(voter -> !earlier.contains(voter))
+                .flatMap(voter -> {
+                    Kind absence = absence(voter, loss.lastCommitMs(), fromMs);
+                    return absence != null
+                            ? Stream.of(new OutageFactor(voter, absence))
+                            : found.stream()
+                                    .filter(factor -> separates(factor, leader, voter)
+                                            || separates(factor, voter, leader));
+                })
+                .distinct()
+                .toList();
+    }
+
+    private static boolean separates(OutageFactor factor, String one, String other) {
+        return factor.node().equals(one) && factor.peers().contains(other);
+    }
+
+    /** Returns the faults that had ended for the voters who elected the next leader. */
+    List<OutageFactor> overcome(LeaderChange next) {
+        List<OutageFactor> ended = new ArrayList<>(over);
+        for (OutageFactor factor : found) {
+            List<String> reached = factor.peers().stream()
+                    .filter(peer -> factor.node().equals(next.leader())
+                            ? next.votes().contains(peer)
+                            : peer.equals(next.leader()))
+                    .toList();
+            if (!reached.isEmpty()
+                    || factor.kind() == Kind.SILENT
+                            && over.stream()
+                                    .noneMatch(other -> other.node().equals(factor.node()))) {
+                ended.add(new OutageFactor(factor.node(), factor.kind(), reached));
+            }
+        }
+        ended.removeIf(factor -> !next.votes().contains(factor.node()));
+        return ended;
+    }
+}

@@ -1,0 +1,52 @@
+package io.raftctl.events.timeline;
+
+import io.raftd.text.Phrases;
+import java.util.List;
+
+/**
+ * Something that began, prolonged or ended an outage.
+ *
+ * @param peers the nodes from which {@code node} was cut off, and otherwise empty
+ */
+public record OutageFactor(String node, Kind kind, List<String> peers) {
+    /** What was the matter with a node, in the words for the fault and for its end. */
+    public enum Kind {
+        DOWN(" was down", " was started"),
+        STOPPED(" was stopped", " was started"),
+        PAUSED(" was paused", " ran again"),
+        CUT_OFF(" was cut off from ", " reached "),
+        /** The node did not answer, and the journals do not show why. */
+        SILENT(" did not answer", " answered again"),
+        DISK_STALLED("'s disk was stalled", "'s disk answered again"),
+        DISK_FULL("'s disk was full", "'s disk had space again"),
+        REBUILDING(" had lost its log", " had rebuilt its log"),
+        BEHIND(" was slow to store entries", " caught up"),
+        ELECTION(" did not win its election", " was elected");
+
+        private final String fault;
+        private final String recovery;
+
+        Kind(String fault, String recovery) {
+            this.fault = fault;
+            this.recovery = recovery;
+        }
+    }
+
+    OutageFactor(String node, Kind kind) {
+        this(node, kind, List.of());
+    }
+
+    /** Returns text such as "n2 was down". */
+    public String fault() {
+        return words(kind.fault);
+    }
+
+    /** Returns text such as "n2 was started". */
+    public String recovery() {
+        return words(kind.recovery);
+    }
+
+    private String words(String verb) {
+        return node + verb + (peers.isEmpty() ? "" : Phrases.and(peers));
+    }
+}

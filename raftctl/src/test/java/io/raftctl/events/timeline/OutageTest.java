@@ -1,0 +1,203 @@
+package io.raftctl.events.timeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the stories of outages. Without {@code quorum_changed}, a journal is like one of 1.0.0. */
+class OutageTest {
+    private final JournalFixture journals = new JournalFixture().firstTerm().pause(600_000);
+
+    private static List<String> stories(List<NodeEvent> events) {
+        return new ElectionHistory(events)
+                .outages().stream()
+                        .map(outage -> String.join(" | ", outage.story().values()))
+                        .toList();
+    }
+
+    private JournalFixture leaderExits() {
+        return journals.event(
+                "n3", "election_timeout", 1, "leader", "n1", "silentMs", 50, "gone", true);
+    }
+
+    private JournalFixture stepsDown() {
+        return journals.event("n1", "quorum_lost", 1, "silent", List.of("n2", "n3"))
+                .event("n1", "stepped_down", 1, "reason", "quorum_lost");
+    }
+
+    private JournalFixture reports(
+            boolean commits, @Nullable Integer blockedMs, String fault, String... nodes) {
+        return journals.event(
+                "n1",
+                "quorum_changed",
+                1,
+                "commits",
+                commits,
+                "blockedMs",
+                blockedMs,
+                fault,
+                List.of(nodes),
+                "electionTimeoutMs",
+                1000);
+    }
+
+    private void elect(String winner, String voter) {
+        journals.campaigns(winner, 2, false)
+                .vote(voter, winner, 2, null)
+                .wins(winner, 2, 3, winner, voter);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 90_000, -90_000})
+    void restartEndsALostQuorumWhateverTheClocksShow(long skewMs) {
+        journals.skew("n3", skewMs);
+        leaderExits().pause(30_000).event("n1", "started", 1);
+        elect("n1", "n3");
+
+        assertThat(stories(journals.all()))
+                .containsExactly("30 s | n1 was down | n1 was started; n1 was elected");
+        assertThat(ElectionHistory.withLosses(journals.all()))
+                .extracting(LeaderChange::why)
+                .containsExactly("first election", "n1 failed: no quorum", "n1 came back");
+        assertThat(ElectionHistory.of(journals.all()).get(1).cause())
+                .isEqualTo(LeaderChange.Cause.QUORUM_LOST);
+    }
+
+    @Test
+    void voterThatWasAlreadyDownProlongsTheOutage() {
+        reports(true, null, "silent", "n2").pause(9000);
+        stepsDown().pause(19_000).event("n3", "started", 1);
+        elect("n1", "n3");
+        journals.pause(9000).event("n2", "started", 1);
+
+        assertThat(stories(journals.all()))
+                .containsExactly(
+                        "20 s | n3 was down | n2 was down | n3 was started; n1 was elected");
+    }
+
+    @Test
+    void votersThatRanAreNotBlamedForTheirSilence() {
+        stepsDown().silence("n2", 1, "n1", 1000).silence("n3", 1, "n1", 1000).pause(19_000);
+        elect("n1", "n3");
+
+        assertThat(stories(journals.all()))
+                .containsExactly(
+                        "20 s | n1 was cut off from n2 and n3 | n1 reached n3; n1 was elected");
+        assertThat(stories(journals.of("n1")))
+                .containsExactly("19 s | n2 did not answer; n3 did not answer"
+                        + " | n3 answered again; n1 was elected");
+    }
+
+    @Test
+    void slowClockOfAnIsolatedLeaderMakesNoOutage() {
+        journals.skew("n1", -90_000);
+        stepsDown().silence("n2", 1, "n1", 1000);
+        elect("n2", "n3");
+
+        assertThat(stories(journals.all())).isEmpty();
+    }
+
+    @Test
+    void isolatedFollowerMakesNoOutage() {
+        journals.silence("n3", 1, "n1", 60_000);
+
+        assertThat(stories(journals.all())).isEmpty();
+    }
+
+    @Test
+    void leaderThatStaysReportsHungDisks() {
+        reports(true, null, "diskStalled", "n2");
+        reports(false, 2000, "diskStalled", "n2", "n3").pause(40_000);
+        String faults = " | n3's disk was stalled | n2's disk was stalled | ";
+        assertThat(stories(journals.all()))
+                .containsExactly("unknown" + faults + "no end is recorded");
+
+        reports(true, 42_000, "diskStalled", "n3");
+        assertThat(stories(journals.all()))
+                .containsExactly("42 s" + faults + "n2's disk answered again");
+    }
+
+    @Test
+    void olderLeaderShowsItsOwnFullDisk() {
+        journals.event("n1", "storage_fault", 1, "kind", "no_space")
+                .pause(40_000)
+                .event("n1", "storage_recovered", 1, "kind", "no_space");
+
+        assertThat(stories(journals.all()))
+                .containsExactly("40 s | n1's disk was full | n1's disk had space again");
+    }
+
+    @Test
+    void pauseOfALeaderThatNobodyReplacedIsAnOutage() {
+        journals.event("n1", "paused", 1, "pausedMs", 12_000);
+
+        assertThat(stories(journals.all())).containsExactly("12 s | n1 was paused | n1 ran again");
+    }
+
+    @Test
+    void pausedLeaderDoesNotBlameItsVotersWhenItWakes() {
+        stepsDown().event("n1", "paused", 1, "pausedMs", 12_000);
+        elect("n1", "n3");
+
+        assertThat(stories(journals.all()))
+                .containsExactly("12 s | n1 was paused | n1 ran again; n1 was elected");
+    }
+
+    @Test
+    void lengthIsUnknownIfAnOlderLeaderMayHavePaused() {
+        journals.silence("n3", 1, "n1", 1000).pause(12_000);
+        stepsDown();
+        elect("n3", "n1");
+
+        assertThat(stories(journals.all()))
+                .containsExactly("unknown | n1 did not answer | n1 answered again; n3 was elected");
+    }
+
+    @Test
+    void wipedLeaderThatRejoinsDoesNotHideItsOutage() {
+        journals.silence("n3", 1, "n1", 1000).pause(12_000).event("n2", "started", 1);
+        elect("n3", "n2");
+        List<NodeEvent> events = new ArrayList<>(journals.of("n2", "n3"));
+        events.addAll(new JournalFixture()
+                .pause(613_000)
+                .learns("n1", "n1", 1, 613_000)
+                .all());
+
+        assertThat(stories(events))
+                .containsExactly("unknown | n1 did not answer | n2 was down"
+                        + " | n2 was started; n3 was elected");
+    }
+
+    @Test
+    void lengthIsUnknownIfAllCrashedTogether() {
+        journals.event("n1", "started", 1).event("n2", "started", 1);
+        elect("n1", "n2");
+
+        assertThat(stories(journals.all()))
+                .singleElement()
+                .asString()
+                .startsWith("unknown | n1 was down | n2 was down |");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {90_000, -90_000})
+    void lengthIsUnknownIfTheOnlyClockJumped(long byMs) {
+        stepsDown()
+                .pause(10_000)
+                .skew("n1", byMs)
+                .event("n1", "clock_jumped", 1, "byMs", byMs)
+                .pause(10_000);
+        elect("n1", "n3");
+
+        assertThat(stories(journals.of("n1")))
+                .singleElement()
+                .asString()
+                .startsWith("unknown | unknown |");
+        assertThat(ElectionHistory.of(journals.of("n1")).get(1).leaderlessMs()).isNull();
+    }
+}
