@@ -117,7 +117,7 @@ public record Voters<N>(
         if (leader == null || !fit.contains(leader)) {
             return spareInElection();
         }
-        return Math.min(support(leader, fit), Math.max(0, 1 + without(leader).spareInElection()));
+        return Math.min(surplus(fit::contains), Math.max(0, 1 + without(leader).spareInElection()));
     }
 
     /**

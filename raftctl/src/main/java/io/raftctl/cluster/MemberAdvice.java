@@ -39,11 +39,9 @@ public record MemberAdvice(ClusterView view) {
                 || view.leader() == null && view.brokenLinks().isEmpty()
                 || view.brokenLinks().stream()
                         .anyMatch(link -> link.misdirected() && link.to().equals(member));
-        boolean helps = canChange()
-                || misdirected
-                        && (view.leader() == null
-                                ? MemberLookup.missingVotes(view) == 0
-                                : address.equals(member.address()));
+        boolean helps = view.leader() == null
+                ? misdirected && MemberLookup.missingVotes(view) == 0
+                : canChange() && !address.equals(member.address());
         return helps
                 ? List.of(Step.run(
                         "member", "update", MemberLookup.uniqueName(view, member), address))
@@ -195,6 +193,10 @@ public record MemberAdvice(ClusterView view) {
         if (member.isLearner()) {
             return MemberLookup.hasLostDisk(view, member) ? List.of(remove("", member)) : null;
         }
+        if (view.allCalled(member.name()).stream()
+                .anyMatch(node -> view.fitness(node) == Fitness.LAGGING)) {
+            return behind(member.name());
+        }
         NodeView learner = spareLearner(member);
         if (learner == null || answersLeader(member)) {
             return MemberLookup.hasLostDisk(view, member) ? List.of() : null;
@@ -260,6 +262,20 @@ public record MemberAdvice(ClusterView view) {
                         sameId && newcomer.address().equals(old.address())
                                 ? List.of()
                                 : newcomer.address()));
+    }
+
+    List<Step> behind(String node) {
+        return List.of(
+                Step.run("wait", "caught-up=" + node),
+                linkToLeader("if it does not catch up: check its link to the leader", node)
+                        .otherwise());
+    }
+
+    Step linkToLeader(String text, String node) {
+        return Step.deed(
+                Deed.MEND_LINK,
+                text,
+                Stream.concat(Stream.of(node), Stream.ofNullable(view.leader())).toList());
     }
 
     private Step remove(String text, NodeView learner) {

@@ -59,13 +59,7 @@ record ProblemAdvice(
                 node == null
                         ? List.of()
                         : Objects.requireNonNullElse(members().ifMoved(node), cutOff(node));
-            case LAGGING, REBUILDING ->
-                List.of(
-                        Step.run("wait", "caught-up=" + reason.node()),
-                        linkToLeader(
-                                        "if it does not catch up: check its link to the leader",
-                                        String.valueOf(reason.node()))
-                                .otherwise());
+            case LAGGING, REBUILDING -> members().behind(String.valueOf(reason.node()));
             case STALLED -> node == null ? List.of() : stalled(node);
             case NO_CONNECTION ->
                 view.brokenLinks().stream()
@@ -130,22 +124,17 @@ record ProblemAdvice(
         String id = node.name();
         Step check = SecondLook.hasUnstoredEntries(node)
                 ? Step.deed(Deed.MEND_DISK, "check the disk of " + id, id)
-                : linkToLeader("check its link to the leader", id);
+                : members().linkToLeader("check its link to the leader", id);
         return List.of(check.thenRun("wait", "caught-up=" + id));
-    }
-
-    private Step linkToLeader(String text, String node) {
-        return Step.deed(
-                Deed.MEND_LINK,
-                text,
-                Stream.concat(Stream.of(node), Stream.ofNullable(view.leader())).toList());
     }
 
     private List<Step> cutOff(NodeView node) {
         return List.of(
-                linkToLeader(
-                        "check the network between " + node.name() + " and " + view.leader(),
-                        node.name()),
+                members()
+                        .linkToLeader(
+                                "check the network between " + node.name() + " and "
+                                        + view.leader(),
+                                node.name()),
                 Step.run("-e", node.address(), "health", "--local"),
                 Step.note("before you stop another voter:").command("member", "can-stop", "ID"));
     }

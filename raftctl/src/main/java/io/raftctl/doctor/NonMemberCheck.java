@@ -88,13 +88,15 @@ final class NonMemberCheck implements DoctorCheck {
                 : Finding.of(plain.code(), name, plain.message(), next).advising(steps);
     }
 
+    /** Until its removal is committed, the cluster may still need a node and its data. */
     private static boolean isRemoved(ClusterFacts facts, Answer nonMember) {
         return MemberState.REMOVED.is(nonMember.status().getState())
-                || facts.now()
-                        .removed()
-                        .contains(new Removed(
-                                nonMember.name(),
-                                String.valueOf(nonMember.node().diskId())));
+                || facts.now().hasCommittedMembers()
+                        && facts.now()
+                                .removed()
+                                .contains(new Removed(
+                                        nonMember.name(),
+                                        String.valueOf(nonMember.node().diskId())));
     }
 
     private static Finding waiting(Answer nonMember) {

@@ -23,8 +23,7 @@ import java.util.List;
  * leader, because the members still try to reach each other at the old addresses.
  *
  * <p>This class sends the new addresses to every reachable member. The members can then elect a
- * leader, which can commit the addresses to the configuration. It also helps a member that was down
- * while its leader moved, and answers it at the old address.
+ * leader, which can commit the addresses to the configuration.
  */
 final class AddressAnnouncement implements Closeable {
     /** A member and the address at which it listens now. The configured address may differ. */
@@ -67,18 +66,17 @@ final class AddressAnnouncement implements Closeable {
     }
 
     void announceAddresses() {
-        if (view.leader() == null) {
-            globals.say("No leader: sending the new addresses to "
-                    + Phrases.and(places.stream().map(p -> p.member.name()).toList()));
-        }
+        globals.say("No leader: sending the new addresses to "
+                + Phrases.and(places.stream().map(p -> p.member.name()).toList()));
         List<BrokenLink> links = view.brokenLinks();
         for (Place to : places) {
             for (Place other : places) {
+                // A member that was down has missed the addresses that were committed meanwhile.
                 boolean misdirected = links.stream()
                         .anyMatch(link -> link.misdirected()
                                 && link.from().equals(to.member)
                                 && link.to().equals(other.member));
-                if (other.isMoved() ? view.leader() == null && !other.equals(to) : misdirected) {
+                if (other.isMoved() ? !other.equals(to) : misdirected) {
                     announce(to, other);
                 }
             }

@@ -90,12 +90,14 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                                 ErrorCode.REFUSED,
                                 old.name() + " is a learner; only a voter can be replaced")
                         .withNext(
-                                Step.run("member", "remove", old.name()),
-                                Step.run(
-                                        "member",
-                                        "add",
-                                        id,
-                                        address == null ? "HOST:PORT" : address));
+                                Step.note("if it is to go:")
+                                        .command("member", "remove", old.name()),
+                                Step.note("to add a voter:")
+                                        .command(
+                                                "member",
+                                                "add",
+                                                id,
+                                                address == null ? "HOST:PORT" : address));
             }
             Successor successor = successor(changes, old, id, address);
             if (successor.name().equals(MemberArguments.exactly(old))) {

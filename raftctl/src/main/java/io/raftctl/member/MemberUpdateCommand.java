@@ -64,12 +64,11 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
             ChangeDescription moved = new ChangeDescription(
                     id + " is at " + address + " now", List.of(id + " moves to " + address));
             boolean unheard = answers
-                    ? changes.view().leader() == null
-                    : changes.view().brokenLinks().stream()
+                    || changes.view().brokenLinks().stream()
                             .anyMatch(link -> link.misdirected()
                                     && link.to().equals(node)
                                     && link.to().address().equals(address.toString()));
-            if (node != null && unheard && !changes.isDryRun()) {
+            if (node != null && unheard && changes.view().leader() == null && !changes.isDryRun()) {
                 return announceAndUpdate(changes, node, address, change, moved);
             }
             return changes.execute(change, moved);

@@ -30,7 +30,9 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
             Workstation.Result doctor = raftctl.run("doctor");
             Violation.unless(round < MAX_FINDINGS, "Advice does not end: %s", doctor);
             List<JsonObject> findings = doctor.objects("findings").stream()
-                    .filter(finding -> !text(finding, "severity").equals("NOTE")
+                    .filter(finding -> (!text(finding, "severity").equals("NOTE")
+                                    || text(finding, "code").equals("WAITING")
+                                            && random.withProbability(0.3))
                             && objects(finding, "steps").stream().anyMatch(AdviceCheck::acts))
                     .toList();
             boolean goesOn = true;

@@ -93,7 +93,11 @@ final class OperatedRun {
             if (random.withProbability(0.5)) {
                 verdicts.check();
             }
-            advice.mend();
+            if (advice.mend() && random.withProbability(0.3)) {
+                troublesLeft = 0;
+                pause(2 * SECOND);
+                command();
+            }
             story.check();
         });
         return troubles.seen();
@@ -157,6 +161,9 @@ final class OperatedRun {
                 : null;
         Workstation.Result result = commands.give(order);
         endangered = null;
+        if (order.words().contains(Orders.TYPO)) {
+            pause(Troubles.GRACE);
+        }
         if (result.json().has("error")
                 && troubles.wereSteadyAt(result.startedAt())
                 && !order.words().contains("restart")) {

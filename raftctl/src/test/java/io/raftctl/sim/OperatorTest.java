@@ -23,20 +23,21 @@ import org.junit.jupiter.api.Timeout;
  * choose others. The timeline of each seed that fails goes to {@code target/operator}.
  */
 class OperatorTest {
+    static final int GATE_SEEDS = 5000;
+
     private static final Path REPORTS = Path.of("target", "operator");
     private static final int REPORTED_LINES = 100_000;
 
     @Test
     void promisesHold() {
-        assertThat(run(Long.getLong("operator.from", 1), Integer.getInteger("operator.seeds", 20)))
-                .isNotNull();
+        run(Long.getLong("operator.from", 1), Integer.getInteger("operator.seeds", 20));
     }
 
     @Test
     @Tag("gate")
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void promisesHoldForManySeeds() {
-        assertThat(run(1, 5000)).contains(Troubles.Kind.values());
+        assertThat(run(1, GATE_SEEDS)).contains(Troubles.Kind.values());
     }
 
     private static Set<Troubles.Kind> run(long first, int seeds) {

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Draws the operator's commands, whether they are wise or not. */
 record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) {
+    /** An address at which nothing listens. */
+    static final String TYPO = "127.0.0.1:9";
+
     Order next() {
         SimNode node = world.leader() != null && random.withProbability(0.3)
                 ? world.leader()
@@ -35,21 +38,27 @@ record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) 
             case 5, 6 -> add(newcomer(), random.withProbability(0.25));
             case 7, 8 -> replace(node, newcomer());
             case 9 -> reconfigure();
-            case 10 ->
-                new Order(
-                        "restart --force --timeout 20s -- restart {id}",
-                        () -> true,
-                        () -> truth.isSound() && truth.voters().size() > 2,
-                        node);
+            case 10 -> restart(node);
             default -> small(node);
         };
+    }
+
+    private Order restart(SimNode subject) {
+        List<Integer> starts = world.nodes().stream().map(SimNode::starts).toList();
+        return new Order(
+                "restart --force --timeout 20s -- restart {id}",
+                () -> truth.committed().members().stream()
+                        .map(truth::machine)
+                        .allMatch(node -> node.starts() > starts.get(node.endpoint())),
+                () -> truth.isSound() && truth.voters().size() > 2,
+                subject);
     }
 
     private Order small(SimNode node) {
         BooleanSupplier sound = () -> truth.isSound() && truth.hasName(node);
         BooleanSupplier soundVoter = () -> truth.isSound() && truth.isVoter(node);
         long committed = world.invariants().committedIndex();
-        return switch (random.below(5)) {
+        return switch (random.below(6)) {
             case 0 -> new Order("member promote " + node.id(), () -> votes(node), sound, node);
             case 1 ->
                 new Order(
@@ -69,6 +78,13 @@ record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) 
                         "leader transfer " + node.id(),
                         () -> world.leader() == node,
                         soundVoter,
+                        node);
+            case 4 ->
+                new Order(
+                        "member update " + node.id() + " " + TYPO,
+                        () -> truth.committed().members().stream()
+                                .anyMatch(member -> member.address().equals(TYPO)),
+                        () -> false,
                         node);
             default ->
                 new Order(

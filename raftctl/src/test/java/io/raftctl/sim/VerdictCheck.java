@@ -1,6 +1,7 @@
 package io.raftctl.sim;
 
 import static io.raftctl.sim.Workstation.text;
+import static io.raftd.sim.SimPlan.SECOND;
 
 import com.google.gson.JsonObject;
 import io.raftd.protocol.ErrorCode;
@@ -114,9 +115,15 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
                 health);
         if (health.exit() == ErrorCode.NO_QUORUM.exit()) {
             Violation.unless(spare == 0, "The verdict spares voters in an outage: %s", health);
+            Violation.unless(
+                    truth.isSlow() || !writer.commitsWithin(SECOND),
+                    "The verdict is too bad: a write commits: %s",
+                    health);
             return;
         }
         voters.removeIf(truth::hasFailed);
+        // A log that uses up the space which it had set aside is a further failure.
+        long full = fullLogs();
         for (int i = 0; i < spare && !voters.isEmpty(); i++) {
             Member leader = truth.world().leader() == null
                     ? null
@@ -128,9 +135,15 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
             truth.troubles().strike(Troubles.Kind.CRASH, truth.machine(victim));
         }
         Violation.unless(
-                writer.commitsWithin(truth.commitBound()),
+                writer.commitsWithin(truth.commitBound()) || spare == 0 && fullLogs() > full,
                 "The verdict is too good: nothing commits after the loss of %d: %s",
                 spare,
                 health);
+    }
+
+    private long fullLogs() {
+        return truth.world().nodes().stream()
+                .filter(node -> node.status() != null && node.status().alarms().full())
+                .count();
     }
 }

@@ -22,6 +22,9 @@ import java.util.UUID;
 final class Writer {
     static final int LARGE_VALUE = 3000;
 
+    /** A heavy load eases after this time, so that no run takes long. */
+    private static final long RUSH = 30 * SimPlan.SECOND;
+
     private final Simulator world;
     private final SeededRandom random;
     private final UUID session;
@@ -39,7 +42,7 @@ final class Writer {
         idle = false;
         world.events().after(random.exponential(pause), () -> {
             put("load", bytes);
-            load(pause, bytes);
+            load(world.events().now() < RUSH ? pause : Math.max(pause, SimPlan.SECOND / 5), bytes);
         });
     }
 

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,8 +67,10 @@ public final class PeerLinks implements Transport, AutoCloseable {
     private final Map<ReplicaId, PeerLink> peers = new HashMap<>();
     private final Map<String, TemporaryLink> bootstrapLinks = new HashMap<>();
 
-    /** The links used to reply to replicas that are not in this node's configuration. */
-    private final Map<ReplicaId, TemporaryLink> nonMembers = new HashMap<>();
+    /**
+     * The links used to reply to replicas that this node's configuration lacks, or lists elsewhere.
+     */
+    private final Map<ReplicaId, TemporaryLink> callBacks = new HashMap<>();
 
     /**
      * The overrides set by {@link #moved}. This node connects to the address in the override
@@ -75,23 +78,19 @@ public final class PeerLinks implements Transport, AutoCloseable {
      */
     private final Map<ReplicaId, Move> moves = new HashMap<>();
 
-    /**
-     * The peers whose handshake announced an address that differs from the configuration. The
-     * announced address is only reported to the operator. This node does not connect to it.
-     */
-    private final Map<ReplicaId, Member> elsewhere = new TreeMap<>();
+    /** The address that each connected replica has announced in its handshake. */
+    private final Map<ReplicaId, Announcement> announced = new TreeMap<>();
 
     /** The links over which a node without a cluster shows that it waits to be added. */
     private final List<PeerLink> joinLinks = new ArrayList<>();
-
-    /** The latest connection that each peer has opened to this node. */
-    private final Map<ReplicaId, Channel> inbound = new HashMap<>();
 
     private final Joiners joiners = new Joiners();
     private final long progressInterval;
     private final Future<?> ticking;
     private AcknowledgementTimer timer = AcknowledgementTimer.NONE;
     private boolean open;
+
+    private record Announcement(String address, Channel channel) {}
 
     /** Overrides the configured address {@code from} with the address {@code to}. */
     private record Move(String from, String to) {}
@@ -210,10 +209,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
         for (Member m : members) {
             PeerLink link = peers.get(m.replica());
             String address = address(m);
-            Member announced = elsewhere.get(m.replica());
-            if (announced != null) {
-                compareAddress(announced, m.address());
-            }
+
             if (link == null || !link.address().equals(address)) {
                 if (link != null) {
                     link.close();
@@ -221,18 +217,17 @@ public final class PeerLinks implements Transport, AutoCloseable {
                 PeerLink made = memberLink(m.replica(), address);
                 peers.put(m.replica(), open ? dialled(made) : made);
             }
-            TemporaryLink nonMember = nonMembers.remove(m.replica());
-            if (nonMember != null) {
-                nonMember.link.close();
+            TemporaryLink callBack = callBacks.remove(m.replica());
+            if (callBack != null) {
+                callBack.link.close();
             }
             kept.add(m.replica());
         }
-        elsewhere.keySet().retainAll(kept);
-        inbound.keySet().retainAll(kept);
+
         peers.entrySet().removeIf(e -> {
             boolean gone = !kept.contains(e.getKey());
             if (gone) {
-                nonMembers.put(e.getKey(), new TemporaryLink(e.getValue()));
+                keep(e.getKey(), e.getValue());
             }
             return gone;
         });
@@ -281,26 +276,39 @@ public final class PeerLinks implements Transport, AutoCloseable {
      * Each result carries the announced address.
      */
     public List<Member> elsewhere() {
-        return elsewhere.values().stream()
-                .filter(peer -> requireNonNull(inbound.get(peer.replica())).isActive())
+        return announced.keySet().stream()
+                .flatMap(replica -> Stream.ofNullable(elsewhere(replica)))
                 .toList();
     }
 
-    private void compareAddress(Member announced, String listed) {
-        boolean apart = Endpoint.areApart(announced.address(), listed);
-        Member before = apart
-                ? elsewhere.put(announced.replica(), announced)
-                : elsewhere.remove(announced.replica());
-        if (apart && !announced.equals(before)) {
-            String node = announced.replica().node();
+    private @Nullable Member elsewhere(ReplicaId replica) {
+        Announcement own = announced.get(replica);
+        return own != null
+                        && peers.containsKey(replica)
+                        && Endpoint.areApart(own.address, configuredAddress(replica))
+                ? new Member(replica, own.address)
+                : null;
+    }
+
+    private String configuredAddress(ReplicaId peer) {
+        Move move = moves.get(peer);
+        return move == null ? requireNonNull(peers.get(peer)).address() : move.from;
+    }
+
+    private void announce(ReplicaId replica, Announcement next) {
+        Member before = elsewhere(replica);
+        announced.put(replica, next);
+        next.channel.closeFuture().addListener(closed -> announced.remove(replica, next));
+        Member after = elsewhere(replica);
+        if (after != null && !after.equals(before)) {
             log.warn(
                     "{} is at {} now, but the cluster has it at {};"
                             + " next: raftctl member update {} {}",
-                    node,
-                    announced.address(),
-                    listed,
-                    node,
-                    announced.address());
+                    replica.node(),
+                    next.address,
+                    configuredAddress(replica),
+                    replica.node(),
+                    next.address);
         }
     }
 
@@ -333,28 +341,62 @@ public final class PeerLinks implements Transport, AutoCloseable {
      */
     void met(ReplicaId replica, String address, PeerCapabilities capabilities, Channel channel) {
         dialer.events().met(replica, capabilities);
+        announce(replica, new Announcement(address, channel));
         PeerLink peer = peers.get(replica);
-        TemporaryLink nonMember = nonMembers.get(replica);
+        TemporaryLink callBack = callBacks.get(replica);
         if (peer != null) {
-            inbound.put(replica, channel);
-            Move move = moves.get(replica);
-            compareAddress(new Member(replica, address), move == null ? peer.address() : move.from);
+
             peer.peerConnected();
-        } else if (nonMember != null) {
-            nonMember.link.peerConnected();
-        } else if (nonMembers.size() < MAX_TEMPORARY) {
-            PeerLink link = new PeerLink(dialer, Purpose.PEER, address, replica);
-            nonMembers.put(replica, new TemporaryLink(dialled(link)));
+        } else if (callBack != null) {
+            callBack.link.peerConnected();
+        } else {
+            callBack(replica, address);
         }
+    }
+
+    private void callBack(ReplicaId replica, String address) {
+        TemporaryLink earlier = callBacks.get(replica);
+        if (earlier == null
+                ? callBacks.size() >= MAX_TEMPORARY
+                : earlier.link.address().equals(address)) {
+            return;
+        }
+        keep(replica, dialled(new PeerLink(dialer, Purpose.PEER, address, replica)));
+    }
+
+    private void keep(ReplicaId replica, PeerLink link) {
+        TemporaryLink replaced = callBacks.put(replica, new TemporaryLink(link));
+        if (replaced != null) {
+            replaced.link.close();
+        }
+    }
+
+    /**
+     * Returns whether the message may go to a member's announced address. A node whose log is
+     * behind may list its leader at an old one, and could otherwise never catch up. Votes and
+     * entries must not, or two copies of one data directory could both count.
+     */
+    public static boolean followsTheSender(Message message) {
+        return message instanceof Message.AppendReply
+                || message instanceof Message.AppendRejected
+                || message instanceof Message.InstallReply
+                || message instanceof Message.LogLost
+                || message instanceof Message.ReadIndexRequest;
     }
 
     @Override
     public void send(Message message) {
         PeerLink link = peers.get(message.to());
-        TemporaryLink nonMember = link == null ? nonMembers.get(message.to()) : null;
-        if (nonMember != null) {
-            nonMember.idle = 0;
-            link = nonMember.link;
+        Member moved = link != null && !link.isReady() && followsTheSender(message)
+                ? elsewhere(message.to())
+                : null;
+        if (moved != null) {
+            callBack(moved.replica(), moved.address());
+        }
+        TemporaryLink callBack = link == null || moved != null ? callBacks.get(message.to()) : null;
+        if (callBack != null) {
+            callBack.idle = 0;
+            link = callBack.link;
         }
         if (link != null) {
             link.send(message instanceof Message.AppendReply reply ? timed(reply) : message);
@@ -386,7 +428,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
     public void flush() {
         peers.values().forEach(PeerLink::flush);
         bootstrapLinks.values().forEach(b -> b.link.flush());
-        nonMembers.values().forEach(s -> s.link.flush());
+        callBacks.values().forEach(s -> s.link.flush());
     }
 
     /** Returns why each disconnected peer is so. Its address is the one that this node tries. */
@@ -418,7 +460,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
         peers.values().forEach(PeerLink::tick);
         reportHealth();
         bootstrapLinks.values().removeIf(bootstrap -> !bootstrap.tick());
-        nonMembers.values().removeIf(nonMember -> !nonMember.tick());
+        callBacks.values().removeIf(callBack -> !callBack.tick());
         for (PeerLink link : List.copyOf(joinLinks)) {
             if (link.wasRefused() || dialer.local().cluster() != null) {
                 link.close();
@@ -435,6 +477,6 @@ public final class PeerLinks implements Transport, AutoCloseable {
         joinLinks.forEach(PeerLink::close);
         peers.values().forEach(PeerLink::close);
         bootstrapLinks.values().forEach(b -> b.link.close());
-        nonMembers.values().forEach(s -> s.link.close());
+        callBacks.values().forEach(s -> s.link.close());
     }
 }

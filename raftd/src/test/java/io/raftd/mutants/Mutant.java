@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
@@ -27,11 +26,11 @@ import javax.tools.ToolProvider;
  *     the requirement (acceptance case) that the bug violates.
  * @param fault a description of the bug
  * @param killers the tests that should fail. Each has the form {@code package.Class} or
- *     {@code package.Class#method}, without the prefix {@code io.raftd}.
+ *     {@code package.Class#method}, without the prefix {@code io.raftd} or {@code io.raftctl}.
  */
-record Mutant(String name, String fault, List<String> killers, List<Diff> diffs) {
+public record Mutant(String name, String fault, List<String> killers, List<Diff> diffs) {
     private static final Path TOP = Path.of("..").toAbsolutePath().normalize();
-    private static final Path DIRECTORY = TOP.resolve("raftd/src/test/resources/mutants");
+    private static final Path DIRECTORY = Path.of("src/test/resources/mutants");
     private static final String KILLERS = "Killed by:";
 
     /**
@@ -48,8 +47,8 @@ record Mutant(String name, String fault, List<String> killers, List<Diff> diffs)
     private static final StandardJavaFileManager FILES =
             COMPILER.getStandardFileManager(null, null, StandardCharsets.UTF_8);
 
-    /** Returns all mutants, sorted by name. */
-    static List<Mutant> all() {
+    /** Returns all mutants of the module under test, sorted by name. */
+    public static List<Mutant> all() {
         try (Stream<Path> files = Files.list(DIRECTORY)) {
             return files.sorted().map(Mutant::read).toList();
         } catch (IOException e) {
@@ -82,7 +81,7 @@ record Mutant(String name, String fault, List<String> killers, List<Diff> diffs)
     }
 
     /** Compiles the mutated sources against the current class path. */
-    void compileTo(Path classes) {
+    public void compileTo(Path classes) {
         synchronized (FILES) {
             compile(classes);
         }

@@ -39,8 +39,9 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * separate JVM sized for one core, with the mutant's classes first on the class path. The run stops
  * at the first failure.
  */
-final class TestProcess {
-    private static final String ROOT = "io.raftd";
+public final class TestProcess {
+    /** The root package of the module in whose directory the tests run. */
+    private static final String ROOT = "io." + Path.of("").toAbsolutePath().getFileName();
 
     private TestProcess() {}
 
@@ -51,7 +52,7 @@ final class TestProcess {
      * @param seconds the time from the start of the process to the failure or the last test
      * @param message the failure's message
      */
-    record Verdict(@Nullable String failed, double seconds, String message) {
+    public record Verdict(@Nullable String failed, double seconds, String message) {
         /** Returns the result of the next run, with the durations of both runs added up. */
         Verdict then(Verdict next) {
             return new Verdict(next.failed, seconds + next.seconds, next.message);
@@ -67,7 +68,7 @@ final class TestProcess {
      * @param properties system properties in the form {@code -Dname=value}
      * @param limit the time after which the process is killed and counts as hung
      */
-    static Verdict run(
+    public static Verdict run(
             Path directory,
             @Nullable Path classes,
             List<String> tests,

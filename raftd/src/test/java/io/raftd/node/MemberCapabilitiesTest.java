@@ -66,4 +66,17 @@ class MemberCapabilitiesTest {
         capabilities.met(N2.replica(), OTHER);
         assertThat(capabilities.lowestLimit(0).bytes()).isEqualTo(10);
     }
+
+    @Test
+    void learnerThatCannotHoldTheStateDoesNotLimitIt() {
+        Member voter = new Member(new ReplicaId("v", new UUID(1, 1)), "v:1");
+        Member learner = new Member(new ReplicaId("l", new UUID(2, 2)), "l:1");
+        MemberCapabilities two = new MemberCapabilities(
+                voter.replica(),
+                new PeerCapabilities(4, 1000),
+                new Configuration(new Configuration.Group(List.of(voter), List.of(learner)), null));
+        two.met(learner.replica(), new PeerCapabilities(4, 100));
+        assertThat(two.lowestLimit(150)).isEqualTo(new MemberCapabilities.Limit(100, "l", true));
+        assertThat(two.lowestLimit(300)).isEqualTo(new MemberCapabilities.Limit(1000, "", false));
+    }
 }

@@ -335,4 +335,19 @@ class DiskScenarioTest {
         }
         return written;
     }
+
+    @Test
+    void idleDiskThatHangsRaisesAnAlarmUntilItAnswers() {
+        Scenario idle = Scenario.of(3);
+        SimNode node = idle.followers().get(0);
+        idle.run(10 * SimPlan.SECOND);
+        node.hangDisk(true);
+        idle.await(
+                "the alarm is raised",
+                6 * SimPlan.SECOND,
+                () -> Scenario.status(node).alarms().diskStalledMs() > 0);
+        node.hangDisk(false);
+        idle.run(Scenario.HEARTBEAT);
+        assertThat(Scenario.status(node).alarms().diskStalledMs()).isZero();
+    }
 }

@@ -4,7 +4,9 @@ import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.PeerHealth;
 import io.raftd.raft.model.Member;
+import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.transport.PeerLinks;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -87,7 +89,16 @@ final class SimLinks {
         former.forEach(peer -> links.get(peer).configured = null);
     }
 
-    boolean isOpen(ReplicaId peer) {
+    boolean carries(Message message) {
+        Link link = links.get(message.to());
+        return isOpen(message.to())
+                || link != null
+                        && PeerLinks.followsTheSender(message)
+                        && isCalling(link)
+                        && !link.address.equals(link.announced);
+    }
+
+    private boolean isOpen(ReplicaId peer) {
         Link link = links.get(peer);
         return link != null && link.open != null && link.open.isAlive();
     }

@@ -112,7 +112,7 @@ final class SimWire implements Transport {
         }
         world.invariants().sent(message);
         SimNode to = world.node(message.to().node());
-        if (links == null ? !isConnected(to) : !links.isOpen(message.to())) {
+        if (links == null ? !isConnected(to) : !links.carries(message)) {
             return;
         }
         int process = to.starts();

@@ -7,10 +7,13 @@ import io.netty.buffer.PooledByteBufAllocator;
 import io.raftd.acceptance.Case;
 import io.raftd.node.port.BootstrapMessage;
 import io.raftd.node.port.Input;
+import io.raftd.node.port.PeerCapabilities;
+import io.raftd.node.port.PeerHealth;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.VoteReason;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -193,6 +197,40 @@ class PeerLinksTest {
         n1.sendUntilReceived(HELLO, n2);
         n1.connect(new Member(SampleMessages.N2, refusingAddress()));
         awaitProblem("refused");
+    }
+
+    @Test
+    void onlyAnswersToALeaderGoToItsAnnouncedAddress() throws IOException {
+        TestNode n2 = node(SampleMessages.N2, SampleMessages.CLUSTER, 0);
+        n1.connect(new Member(SampleMessages.N2, refusingAddress()));
+        n2.connect(n1.member());
+        n1.sendUntilReceived(
+                new Message.AppendReply(SampleMessages.N1, SampleMessages.N2, 1, 1, 0), n2);
+        Message vote =
+                new Message.VoteReply(SampleMessages.N1, SampleMessages.N2, 1, VoteReason.GRANTED);
+        Message later = new Message.AppendReply(SampleMessages.N1, SampleMessages.N2, 1, 2, 0);
+        n1.send(vote);
+        n1.send(later);
+        await().until(() -> n2.received.contains(new Input.Received(later)));
+        assertThat(n2.received).doesNotContain(new Input.Received(vote));
+        assertThat(n1.health).as("an older node gets no reports").isNull();
+    }
+
+    @Test
+    void tellsItsPeersWhomItCannotReach() throws IOException {
+        TestNode n2 = new TestNode(
+                SampleMessages.N2,
+                SampleMessages.CLUSTER,
+                0,
+                1000,
+                null,
+                PeerCapabilities.THIS_RELEASE);
+        open.add(n2);
+        ReplicaId n3 = new ReplicaId("n3", new UUID(3, 3));
+        n1.connect(n2.member(), new Member(n3, refusingAddress()));
+        await().until(() -> new PeerHealth(false, Set.of(n3.disk())).equals(n2.health));
+        n1.connect(n2.member());
+        await().until(() -> PeerHealth.SOUND.equals(n2.health));
     }
 
     @Test

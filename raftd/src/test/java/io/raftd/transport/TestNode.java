@@ -12,6 +12,7 @@ import io.raftd.budget.Pool;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.PeerCapabilities;
+import io.raftd.node.port.PeerHealth;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.raft.model.Configuration;
@@ -54,6 +55,9 @@ final class TestNode implements AutoCloseable {
 
     final List<ReplicaId> gone = new CopyOnWriteArrayList<>();
     final List<Input.Met> met = new CopyOnWriteArrayList<>();
+
+    /** What a peer has last reported. */
+    volatile @Nullable PeerHealth health;
 
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
     final Sockets sockets = Sockets.open(task -> new Thread(task, "test-loop"));
@@ -107,10 +111,20 @@ final class TestNode implements AutoCloseable {
             int port,
             long electionTimeoutMs,
             @Nullable NodeTls tls) {
+        this(self, cluster, port, electionTimeoutMs, tls, CAPABILITIES);
+    }
+
+    TestNode(
+            ReplicaId self,
+            @Nullable UUID cluster,
+            int port,
+            long electionTimeoutMs,
+            @Nullable NodeTls tls,
+            PeerCapabilities own) {
         this.self = self;
         this.cluster.set(cluster);
         announced = "127.0.0.1:" + port;
-        HandshakeInfo local = new HandshakeInfo(this::status, "test", 1 << 20, CAPABILITIES, tls);
+        HandshakeInfo local = new HandshakeInfo(this::status, "test", 1 << 20, own, tls);
         links = onLoop(
                 () -> new PeerLinks(sockets, local, electionTimeoutMs, events(), failures::add));
         onLoop(() -> {
@@ -141,6 +155,10 @@ final class TestNode implements AutoCloseable {
     }
 
     private boolean take(Input input) {
+        if (input instanceof Input.Reported r) {
+            health = r.health();
+            return true;
+        }
         return input instanceof Input.Receiving r ? receiving.add(r.from()) : received.add(input);
     }
 

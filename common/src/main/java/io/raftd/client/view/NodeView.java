@@ -3,7 +3,7 @@ package io.raftd.client.view;
 import io.raftd.client.Contact;
 import io.raftd.names.MemberState;
 import io.raftd.protocol.wire.Status;
-
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,5 +131,11 @@ public record NodeView(
     /** Returns the node's id, or its address if the id is unknown. */
     public String name() {
         return id == null ? address : id;
+    }
+
+    /** Hashes only the identity, because a status is large. */
+    @Override
+    public int hashCode() {
+        return Objects.hash(id, diskId);
     }
 }

@@ -59,8 +59,14 @@ final class Reasons {
             }
         }
         checkLinks();
-        own.forEach(this::checkAlarms);
-        reasons.addAll(StateSize.reasons(own));
+        List<Status> present = own.stream()
+                .filter(status -> !view.removed()
+                        .contains(new ClusterView.Removed(
+                                status.getNode(),
+                                String.valueOf(ClusterViewBuilder.text(status.getDisk())))))
+                .toList();
+        present.forEach(this::checkAlarms);
+        reasons.addAll(StateSize.reasons(present));
         checkDigests();
         reasons.addAll(BackupAge.reasons(own));
         reasons.addAll(HistoryReach.reasons(own));

@@ -52,14 +52,14 @@ public final class MembershipRequests {
 
     /**
      * Makes this node connect to a peer at a new address, without changing the cluster's
-     * configuration. The request is refused if this node knows of another leader. In that case, the
+     * configuration. The request is refused if this node knows of a leader. In that case, the
      * operator can update the address through a normal membership change instead.
      */
     public static ClientResponse moved(MemberInfo wire, NodeStatus now, PeerAddresses addresses) {
         ReplicaId replica = new ReplicaId(NodeId.parse(wire.getNode()), Uuids.uuid(wire.getDisk()));
         String address = address(wire.getAddress());
         ReplicaId leader = now.leader();
-        String refusal = leader == null || leader.equals(replica)
+        String refusal = leader == null
                 ? addresses.moved(replica, address)
                 : leader.node() + " leads; next: raftctl member update " + replica.node() + " "
                         + address;
