@@ -50,7 +50,7 @@ class VotersTest {
         List<Integer> five = List.of(0, 1, 2, 3, 4);
         int tried = 0;
         for (int round = 0; round < 500; round++) {
-            int cut = random.nextInt() & random.nextInt() & random.nextInt() & random.nextInt();
+            int cut = random.ints(4).reduce(-1, (a, b) -> a & b);
             Voters<Integer> voters = new Voters<>(
                     five, five, Set.copyOf(five), (from, to) -> (cut >> 5 * from + to & 1) == 0, 0);
             for (int lost = 1; lost < 32; lost += 2) {

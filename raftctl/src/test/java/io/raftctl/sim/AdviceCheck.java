@@ -4,6 +4,7 @@ import static io.raftctl.sim.Workstation.objects;
 import static io.raftctl.sim.Workstation.strings;
 import static io.raftctl.sim.Workstation.text;
 import static io.raftd.sim.SimPlan.SECOND;
+import static java.util.Objects.requireNonNull;
 
 import com.google.gson.JsonObject;
 import io.raftd.protocol.ErrorCode;
@@ -159,7 +160,7 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
         }
         node.files().setFree(SimFiles.AMPLE_SPACE);
         if (node.isDamaged() && raftctl.run("wait", "leader", "--timeout", "3s").exit() == 0) {
-            node.dropLog(node.lastStatus().self(), random);
+            node.dropLog(requireNonNull(node.lastStatus()).self(), random);
         }
         node.startIfDown();
     }

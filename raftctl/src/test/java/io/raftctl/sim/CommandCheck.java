@@ -2,6 +2,7 @@ package io.raftctl.sim;
 
 import static io.raftd.sim.SimPlan.MILLISECOND;
 import static io.raftd.sim.SimPlan.SECOND;
+import static java.util.Objects.requireNonNull;
 
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.Event;
@@ -115,7 +116,7 @@ final class CommandCheck {
     private boolean isFull() {
         long bytes = world.leader() == null
                 ? 0
-                : world.leader().status().machine().size().bytes();
+                : requireNonNull(world.leader().status()).machine().size().bytes();
         return world.nodes().stream()
                 .anyMatch(node -> truth.member(node) != null && node.budget().maxBytes() < bytes);
     }

@@ -1,6 +1,7 @@
 package io.raftctl.sim;
 
 import static io.raftd.sim.SimPlan.SECOND;
+import static java.util.Objects.requireNonNull;
 
 import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
@@ -69,7 +70,7 @@ record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) 
             case 2 ->
                 new Order(
                         "wait --timeout 3s caught-up=" + node.id(),
-                        () -> node.lastStatus().log().durableIndex() >= committed
+                        () -> requireNonNull(node.lastStatus()).log().durableIndex() >= committed
                                 && !node.isDiskHung(),
                         sound,
                         node);
@@ -91,7 +92,9 @@ record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) 
                         "member update " + node.id() + " " + node.address(),
                         () -> !truth.answers(node)
                                 || truth.member(node) != null
-                                        && truth.member(node).address().equals(node.address()),
+                                        && requireNonNull(truth.member(node))
+                                                .address()
+                                                .equals(node.address()),
                         sound,
                         node);
         };
@@ -158,7 +161,9 @@ record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) 
      */
     private boolean canJoin(SimNode node, @Nullable SimNode old) {
         return truth.isSound(node)
-                && !truth.committed().removed().contains(node.status().self())
+                && !truth.committed()
+                        .removed()
+                        .contains(requireNonNull(node.status()).self())
                 && truth.troubles().links().stream()
                         .allMatch(link -> !link.cut() && link.to() == node && writer.isIdle())
                 && truth.committed().members().stream()

@@ -1,6 +1,7 @@
 package io.raftctl.sim;
 
 import static io.raftd.sim.SimPlan.SECOND;
+import static java.util.Objects.requireNonNull;
 
 import io.raftd.names.MemberState;
 import io.raftd.raft.model.Configuration;
@@ -71,7 +72,7 @@ record Truth(Simulator world, Troubles troubles) {
 
     boolean answers(ReplicaId replica) {
         SimNode node = world.node(replica.node());
-        return answers(node) && node.status().self().equals(replica);
+        return answers(node) && requireNonNull(node.status()).self().equals(replica);
     }
 
     /** Returns whether the member certainly stores nothing, whatever its links do. */
@@ -79,7 +80,7 @@ record Truth(Simulator world, Troubles troubles) {
         SimNode node = machine(member);
         return !answers(member.replica())
                 || node.isDiskHung()
-                || node.status().alarms().full();
+                || requireNonNull(node.status()).alarms().full();
     }
 
     /** Returns whether the machine runs, and has a good disk and enough memory. */

@@ -2,6 +2,7 @@ package io.raftctl.sim;
 
 import static io.raftctl.sim.Workstation.text;
 import static io.raftd.sim.SimPlan.SECOND;
+import static java.util.Objects.requireNonNull;
 
 import com.google.gson.JsonObject;
 import io.raftd.protocol.ErrorCode;
@@ -53,7 +54,7 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
                 .map(SimNode::status)
                 .filter(status -> status.membership().index() > 0)
                 .anyMatch(status -> ElectionInvariants.isMajority(
-                        status.membership().configuration(), truth::answers));
+                        requireNonNull(status.membership().configuration()), truth::answers));
         Violation.unless(
                 !code.equals("no_leader") || quorumAnswers,
                 "The verdict counts a quorum that is not up: %s",
@@ -102,7 +103,7 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
         return member != null
                 && isKnown(member)
                 && truth.answers(node)
-                && node.status().membership().index() > 0
+                && requireNonNull(node.status()).membership().index() > 0
                 && member.address().equals(node.address());
     }
 
@@ -128,7 +129,7 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
             Member leader = truth.world().leader() == null
                     ? null
                     : truth.member(truth.world().leader());
-            Member victim = voters.contains(leader) && random.withProbability(0.5)
+            Member victim = leader != null && voters.contains(leader) && random.withProbability(0.5)
                     ? leader
                     : random.pick(voters);
             voters.remove(victim);

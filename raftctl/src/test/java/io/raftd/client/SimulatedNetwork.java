@@ -1,5 +1,7 @@
 package io.raftd.client;
 
+import static java.util.Objects.requireNonNull;
+
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -116,8 +118,12 @@ public final class SimulatedNetwork implements Network {
             return true;
         }
 
+        private SimServer server() {
+            return requireNonNull(server);
+        }
+
         boolean isReadable() {
-            return server != null && (server.isClosed() || !received.isEmpty());
+            return server != null && (server().isClosed() || !received.isEmpty());
         }
 
         @Override
@@ -126,12 +132,12 @@ public final class SimulatedNetwork implements Network {
             while (!received.isEmpty() && to.hasRemaining()) {
                 ByteBuffer next = received.element();
                 int length = Math.min(next.remaining(), to.remaining());
-                to.put(next.array(), next.position(), length);
+                to.put(next.slice(next.position(), length));
                 if (!next.position(next.position() + length).hasRemaining()) {
                     received.remove();
                 }
             }
-            return to.position() == start && server.isClosed() ? -1 : to.position() - start;
+            return to.position() == start && server().isClosed() ? -1 : to.position() - start;
         }
 
         @Override
@@ -142,7 +148,7 @@ public final class SimulatedNetwork implements Network {
                 Runnable work = frame.kind() == FrameKind.HELLO
                         ? greet(Hello.parseFrom(frame.header()))
                         : serve(frame, Request.parseFrom(frame.header()));
-                world.events().after(DELAY, () -> server.whenAwake(work));
+                world.events().after(DELAY, () -> server().whenAwake(work));
             }
             return length;
         }
@@ -161,22 +167,25 @@ public final class SimulatedNetwork implements Network {
         }
 
         private Runnable serve(Frame frame, Request request) {
-            return () -> server.execute(
-                    frame.id(),
-                    request,
-                    frame.body(),
-                    answer -> send(Frame.encode(
-                            FrameKind.RESPONSE, frame.id(), answer.response(), answer.body())));
+            return () -> server().execute(
+                            frame.id(),
+                            request,
+                            frame.body(),
+                            answer -> send(Frame.encode(
+                                    FrameKind.RESPONSE,
+                                    frame.id(),
+                                    answer.response(),
+                                    answer.body())));
         }
 
         void announceMembers() {
-            if (announced != null && !server.isClosed()) {
+            if (announced != null && !server().isClosed()) {
                 welcome();
             }
         }
 
         private void welcome() {
-            Welcome welcome = server.welcome();
+            Welcome welcome = server().welcome();
             if (!welcome.getMembersList().equals(announced)) {
                 announced = welcome.getMembersList();
                 send(Frame.encode(FrameKind.WELCOME, 0, welcome, Frame.EMPTY));

@@ -1,5 +1,7 @@
 package io.raftd.sim;
 
+import static java.util.Objects.requireNonNull;
+
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.PeerHealth;
@@ -86,7 +88,7 @@ final class SimLinks {
                 dialSoon(link);
             }
         }
-        former.forEach(peer -> links.get(peer).configured = null);
+        former.forEach(peer -> requireNonNull(links.get(peer)).configured = null);
     }
 
     boolean carries(Message message) {
@@ -145,7 +147,8 @@ final class SimLinks {
                             || !health.equals(PeerHealth.SOUND)
                                     && world.leader() == world.node(peer.node()))) {
                 link.reported = health;
-                link.open.offer(new Input.Reported(owner.recovered().self(), health));
+                requireNonNull(link.open)
+                        .offer(new Input.Reported(owner.recovered().self(), health));
             }
         });
     }
@@ -165,8 +168,11 @@ final class SimLinks {
         return peer.isUp()
                 && !peer.isPaused()
                 && peer.address().equals(link.announced)
-                && peer.process().recovered().self().equals(link.peer)
-                && peer.process().wire().links().isOpen(owner.recovered().self());
+                && requireNonNull(peer.process()).recovered().self().equals(link.peer)
+                && requireNonNull(peer.process())
+                        .wire()
+                        .links()
+                        .isOpen(owner.recovered().self());
     }
 
     private void tick() {
@@ -202,7 +208,10 @@ final class SimLinks {
         link.silentTicks = 0;
         NodeStatus status = there == null ? null : there.status();
         ReplicaId self = owner.recovered().self();
-        if (status == null || !there.process().isAlive()) {
+        if (there == null
+                || status == null
+                || there.process() == null
+                || !there.process().isAlive()) {
             fail(link, "Connection refused");
         } else if (!status.self().equals(link.peer) || status.cluster() == null) {
             fail(link, "refused, MISMATCH: this is " + status.self());

@@ -1,5 +1,7 @@
 package io.raftd.sim;
 
+import static java.util.Objects.requireNonNull;
+
 import io.netty.util.concurrent.Ticker;
 import io.raftd.budget.Pool;
 import io.raftd.budget.Pools;
@@ -151,7 +153,7 @@ public final class SimServer {
                         request.getSerializedSize(),
                         0,
                         timeout,
-                        requests.meters().get(RequestType.of(request)),
+                        requireNonNull(requests.meters().get(RequestType.of(request))),
                         Ticker.newMockTicker()),
                 request,
                 body);
