@@ -176,7 +176,9 @@ final class LeaderLoss {
     @Nullable
     Kind fate() {
         if (end == null) {
-            return goneMs != null ? Kind.DOWN : contacts.isEmpty() ? null : Kind.SILENT;
+            return goneMs != null
+                    ? Kind.DOWN
+                    : contacts.isEmpty() || campaignedAtOnce() ? null : Kind.SILENT;
         }
         if (end.is(EventType.STARTED)) {
             return Kind.DOWN;
@@ -188,6 +190,15 @@ final class LeaderLoss {
             return Kind.PAUSED;
         }
         return mayHavePaused() ? Kind.SILENT : null;
+    }
+
+    /** A leader whose journal is missing still ran if it soon asked for pre-votes. */
+    private boolean campaignedAtOnce() {
+        long untilMs = timeMs() + 2 * WAKING_MS;
+        return testimony.events().stream()
+                .anyMatch(e -> e.term() > former.term()
+                        && e.says("candidate", former.leader())
+                        && e.timeMs() <= untilMs);
     }
 
     /** Returns the voters whose silence made a running leader step down. */

@@ -166,6 +166,16 @@ final class Obstacles {
                     .limit(1)
                     .toList();
         }
+        if (loss.silent().isEmpty() && loss.isCertain()) {
+            // The leader gave way, as in a transfer, and these faults left it without a successor.
+            return found.stream()
+                    .filter(factor -> factor.kind() == Kind.CUT_OFF
+                            || testimony
+                                    .troubles(factor.node(), fromMs, fromMs + SETTLING_MS)
+                                    .stream()
+                                    .anyMatch(trouble -> trouble.kind() == factor.kind()))
+                    .toList();
+        }
         List<String> earlier = loss.silentBefore();
         return loss.silent().stream()
                 .filter(voter -> !earlier.contains(voter))

@@ -174,6 +174,28 @@ class OutageTest {
     }
 
     @Test
+    void leaderWithoutJournalIsNotBlamedIfItCampaigned() {
+        journals.silence("n3", 1, "n1", 1000)
+                .event("n3", "prevote", 2, "candidate", "n1", "voter", "n3")
+                .pause(12_000);
+        elect("n3", "n1");
+
+        assertThat(stories(journals.of("n3")))
+                .containsExactly("unknown | unknown | n3 was elected");
+    }
+
+    @Test
+    void faultThatSpoilsATransferBeginsTheOutage() {
+        journals.event("n1", "storage_fault", 1, "kind", "stalled")
+                .event("n1", "stepped_down", 1, "reason", "handed_over")
+                .pause(12_000);
+        elect("n3", "n2");
+
+        assertThat(stories(journals.all()))
+                .containsExactly("12 s | n1's disk was stalled | n3 was elected");
+    }
+
+    @Test
     void lengthIsUnknownIfAllCrashedTogether() {
         journals.event("n1", "started", 1).event("n2", "started", 1);
         elect("n1", "n2");
