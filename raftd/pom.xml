@@ -116,6 +116,8 @@
                 <include>io/raftd/sim/**</include>
                 <include>io/raftd/history/**</include>
                 <include>io/raftd/mutants/**</include>
+                <include>io/raftd/cluster/TestHost.class</include>
+                <include>io/raftd/cluster/Volume.class</include>
                 <include>io/raftd/server/MemoryJournal*</include>
                 <include>io/raftd/transport/Packet*</include>
               </includes>

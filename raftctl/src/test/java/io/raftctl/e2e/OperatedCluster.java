@@ -8,10 +8,12 @@ import io.raftd.fixture.LiveCluster;
 import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.InjectFaults;
 import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.StatusQuery;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** A {@link LiveCluster} that a launcher starts, and against which a test runs raftctl. */
 public final class OperatedCluster extends LiveCluster implements ProcessCluster {
@@ -42,12 +44,30 @@ public final class OperatedCluster extends LiveCluster implements ProcessCluster
     }
 
     void delayFsyncs(int ms, List<String> ids) {
-        Request request = Request.newBuilder()
-                .setInjectFaults(InjectFaults.newBuilder()
-                        .setFaults(Faults.newBuilder().setForceDelayMs(ms)))
-                .build();
+        ids.forEach(id -> changeFaults(id, faults -> faults.setForceDelayMs(ms)));
+    }
+
+    /** Returns the faults that are injected into a running node. */
+    Faults faults(String id) {
+        return ask(id, Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()))
+                .response()
+                .getStatus()
+                .getFaults();
+    }
+
+    void changeFaults(String id, UnaryOperator<Faults.Builder> change) {
+        ask(
+                id,
+                Request.newBuilder()
+                        .setInjectFaults(InjectFaults.newBuilder()
+                                .setFaults(change.apply(faults(id).toBuilder()))));
+    }
+
+    private Outcome ask(String id, Request.Builder request) {
         try (ClusterClient client = client(BOUND)) {
-            ids.forEach(id -> assertThat(client.ask(id, request)).matches(Outcome::ok));
+            Outcome outcome = client.ask(get(id).address(), request.build());
+            assertThat(outcome).matches(Outcome::ok);
+            return outcome;
         }
     }
 }

@@ -25,7 +25,7 @@ public final class TestHost {
     }
 
     /** Requires root, and the tools to create and mount file systems. */
-    static void needsMounts() throws IOException {
+    public static void needsMounts() throws IOException {
         if (!Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0)) {
             missing("only root can mount file systems");
         }

@@ -17,7 +17,7 @@ import java.time.Duration;
  * <p>To simulate a power loss, an ext4 volume copies its image file while mounted, and then reverts
  * to the copy. The copy lacks all data that was only in the page cache.
  */
-final class Volume implements AutoCloseable {
+public final class Volume implements AutoCloseable {
     private static final String BYTES = "32M";
 
     /** A long commit interval keeps ext4 from flushing on its own during a test. */
@@ -48,7 +48,8 @@ final class Volume implements AutoCloseable {
     }
 
     /** Mounts a tmpfs of the given size. */
-    static Volume tmpfs(Path mountPoint, long bytes) throws IOException, InterruptedException {
+    public static Volume tmpfs(Path mountPoint, long bytes)
+            throws IOException, InterruptedException {
         Volume volume = new Volume(mountPoint);
         volume.mount("-t", "tmpfs", "-o", "size=" + bytes, "tmpfs");
         return volume;
@@ -93,7 +94,7 @@ final class Volume implements AutoCloseable {
     }
 
     /** Fills all free space with a file. Concurrent writers may get some of the space first. */
-    void fill() throws IOException {
+    public void fill() throws IOException {
         FileStore store = Files.getFileStore(mountPoint);
         try (OutputStream file = Files.newOutputStream(filler())) {
             for (long room = store.getUsableSpace(); room > 0; room = store.getUsableSpace()) {
@@ -109,6 +110,11 @@ final class Volume implements AutoCloseable {
     /** Frees the space that {@link #fill} took. */
     void drain() throws IOException {
         Files.delete(filler());
+    }
+
+    /** Changes the size of a tmpfs. */
+    public void resize(long bytes) throws IOException, InterruptedException {
+        TestHost.run("mount", "-o", "remount,size=" + bytes, mountPoint.toString());
     }
 
     private Path filler() {
