@@ -128,6 +128,10 @@ public record MemberAdvice(ClusterView view) {
                 : List.of(start);
     }
 
+    private static Step start(NodeView node) {
+        return start(List.of(node), "that host").thenRun("wait", "caught-up=" + node.name());
+    }
+
     /** A node that neither answers nor refuses may hang, and then a start would do nothing. */
     private static Step start(List<NodeView> nodes, String where) {
         List<String> ids = nodes.stream().map(NodeView::name).toList();
@@ -157,7 +161,7 @@ public record MemberAdvice(ClusterView view) {
                     Step.note("It still answers the leader."),
                     Step.of("check your network path to it").thenRun("wait", "caught-up=" + id));
         }
-        Step start = start(List.of(node), "that host").thenRun("wait", "caught-up=" + id);
+        Step start = start(node);
         if (!mayBeLost || !canChange()) {
             return List.of(start);
         }
@@ -201,8 +205,12 @@ public record MemberAdvice(ClusterView view) {
         if (learner == null || answersLeader(member)) {
             return MemberLookup.hasLostDisk(view, member) ? List.of() : null;
         }
-        return List.of(Step.of("let " + learner.name() + " take its place:")
-                .command("member", "replace", member.name(), learner.name()));
+        String text = "let " + learner.name() + " take its place:";
+        List<String> replace = List.of("member", "replace", member.name(), learner.name());
+        // A replaced voter can never return, and this one may only be restarting.
+        return MemberLookup.hasLostDisk(view, member) || learner.name().equals(member.name())
+                ? List.of(Step.of(text).command(replace))
+                : List.of(start(member), Step.of("or " + text).command(replace).otherwise());
     }
 
     /** Returns a fit learner that could replace the voter, or null. One with its id comes first. */

@@ -156,7 +156,7 @@ record ProblemAdvice(
                     Step.note(
                             "Leases without keys take much of it. A program may be leaking them."),
                     Step.run("leases"),
-                    Step.run("leases", "revoke", "--empty"));
+                    Step.note("if no program needs them:").command("leases", "revoke", "--empty"));
         }
         List<String> smallest = view.members().stream()
                 .flatMap(member -> Stream.ofNullable(member.status()))

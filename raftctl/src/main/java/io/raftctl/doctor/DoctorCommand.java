@@ -4,7 +4,6 @@ import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.MaxLagOption;
-
 import java.util.concurrent.Callable;
 
 /** {@code raftctl doctor} diagnoses a cluster and suggests a command for each problem found. */
@@ -37,7 +36,8 @@ public final class DoctorCommand extends Verb implements Callable<Integer> {
     public Integer call() {
         long maxLag = lagOption.entries();
         try (FactCollector collector = new FactCollector(globals(), maxLag)) {
-            Diagnosis diagnosis = Diagnosis.of(collector.examine());
+            Diagnosis diagnosis =
+                    PlaygroundAdvice.adapt(Diagnosis.of(collector.examine()), globals());
             globals()
                     .output()
                     .print(new DiagnosisDocument(diagnosis, SuggestedCommands.of(globals())));

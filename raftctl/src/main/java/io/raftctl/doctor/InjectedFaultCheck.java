@@ -14,6 +14,10 @@ import java.util.function.Predicate;
  * also reports any injected faults that are active.
  */
 final class InjectedFaultCheck implements DoctorCheck {
+    /** Only a note, because the command fails unless the cluster is the user's playground. */
+    static final Step HEAL =
+            Step.note("a restart ends them, or in a playground:").command("playground", "heal");
+
     @Override
     public List<Finding> examine(ClusterFacts facts) {
         List<Finding> findings = new ArrayList<>();
@@ -46,7 +50,8 @@ final class InjectedFaultCheck implements DoctorCheck {
                         FindingCode.FAULTS_INJECTED,
                         node,
                         node + " runs with injected faults",
-                        Step.run("playground", "heal"))
+                        Step.run(HEAL.arguments()))
+                .advising(List.of(HEAL))
                 .with("forceDelayMs", faults.getForceDelayMs())
                 .with("nothingSentTo", peers(faults, Link::getDropSent))
                 .with("nothingReceivedFrom", peers(faults, Link::getDropReceived))

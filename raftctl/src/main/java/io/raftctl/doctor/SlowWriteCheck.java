@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
  * record slow writes as {@code slow_write} events. Each event names the slowest step of the write,
  * such as the fsync, and the node on which that step ran. This check groups the events by step and
  * node, and reports each group that has more than one slow write. Waiting for an earlier fsync has
- * the same cause as the fsync itself, so those two steps form one group.
+ * the same cause as the fsync itself, so those two steps form one group. So do the waits for the
+ * event loop.
  */
 final class SlowWriteCheck implements DoctorCheck {
     private static final long RECENT_MS = Duration.ofMinutes(10).toMillis();
@@ -56,7 +57,11 @@ final class SlowWriteCheck implements DoctorCheck {
 
     private static String causingStep(NodeEvent event) {
         String step = String.valueOf(event.text("step"));
-        return step.equals("disk_queue") ? "fsync" : step;
+        return switch (step) {
+            case "disk_queue" -> "fsync";
+            case "commit", "reply" -> "queue";
+            default -> step;
+        };
     }
 
     /** Returns the events that timed the cause itself. If none did, returns all of them. */

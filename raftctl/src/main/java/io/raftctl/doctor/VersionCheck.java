@@ -33,11 +33,13 @@ final class VersionCheck implements DoctorCheck {
     }
 
     private static Finding reversible() {
+        List<String> raise = List.of("feature-level", "raise");
         return Finding.of(
                         FindingCode.FEATURE_LEVEL,
                         List.of(),
                         "all members support a higher feature level than the cluster uses",
-                        Step.run("feature-level", "raise"))
+                        Step.run(raise))
+                .advising(List.of(Step.note("when you are sure to stay:").command(raise)))
                 .explained("Until you raise it, you can go back to the older release.");
     }
 }

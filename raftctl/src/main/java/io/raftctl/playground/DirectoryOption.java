@@ -5,6 +5,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DirectoryOption {
     private static final Duration UP_TIMEOUT = Duration.ofSeconds(60);
+    private static final String DEFAULT_NAME = "playground";
 
     private final Supplier<Globals> globals;
 
@@ -41,7 +43,15 @@ public final class DirectoryOption {
             throw Failure.usage("no default directory: XDG_STATE_HOME and HOME are not set")
                     .withNext("add --dir DIR");
         }
-        return state.resolve("playground");
+        return state.resolve(DEFAULT_NAME);
+    }
+
+    /** Returns the words that select this playground, which are none for the default one. */
+    public static List<String> selecting(Playground playground, Globals globals) {
+        Path state = globals.console().stateDirectory();
+        return state != null && state.resolve(DEFAULT_NAME).equals(playground.dir())
+                ? List.of()
+                : List.of("--dir", playground.dir().toString());
     }
 
     /** Opens the playground, or fails if the directory has none. */

@@ -91,6 +91,19 @@ public final class Playground {
         return at(dir, PortLayout.read(dir));
     }
 
+    /** Returns the user's playground that runs a node at this address, if there is one. */
+    public static Optional<Playground> serving(String address) {
+        return Host.LOCAL.processesWith("--listen", address, "--data").stream()
+                .flatMap(pid -> Host.LOCAL.commandLine(pid).stream()
+                        .dropWhile(word -> !word.equals("--data"))
+                        .skip(1)
+                        .limit(1))
+                .map(data -> Path.of(data, "..", "..").normalize())
+                .filter(dir -> dir.isAbsolute() && PortLayout.isIn(dir) && Files.isWritable(dir))
+                .findFirst()
+                .map(Playground::in);
+    }
+
     private static Playground at(Path dir, PortLayout layout) {
         try {
             return new Playground(dir.toRealPath(), layout);

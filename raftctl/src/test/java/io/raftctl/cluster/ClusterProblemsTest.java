@@ -51,13 +51,14 @@ class ClusterProblemsTest {
     }
 
     @Test
-    void advisesReplacingADeadVoterWithALearner() {
+    void advisesReplacingADeadVoterWithALearnerOnlyIfItDoesNotStart() {
         FakeNode n4 = cluster.start("n4");
         n1.clearPeers().addLearners(n4.info());
         assertThat(ClusterProblems.of(view(n1, n2, n4.status().setCluster(n1.getCluster()))))
                 .flatExtracting(ClusterProblem::advice)
                 .containsExactly(
-                        "next: let n4 take its place: raftctl member replace n3 n4",
+                        "next: start raftd on that host, then: raftctl wait caught-up=n3",
+                        "or let n4 take its place: raftctl member replace n3 n4",
                         "next: do not stop n1 or n2 until a third voter is up");
     }
 

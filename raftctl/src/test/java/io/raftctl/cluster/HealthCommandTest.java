@@ -95,7 +95,11 @@ class HealthCommandTest {
             return Answer.of(Response.newBuilder().setStatus(status));
         });
         assertThat(cluster.cli().run("doctor").out())
-                .contains("leases revoke --empty", "too little heap", "next: raise it");
+                .contains(
+                        "  if no program needs them: raftctl",
+                        "leases revoke --empty",
+                        "too little heap",
+                        "next: raise it");
     }
 
     @Test

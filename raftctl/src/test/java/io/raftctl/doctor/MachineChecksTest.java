@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.protocol.wire.Faults;
 import io.raftd.protocol.wire.PoolUsage;
+import io.raftd.text.Step;
 import io.raftd.text.Steps;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,9 @@ class MachineChecksTest {
                 .all(status -> status.setFeatureLevel(2)
                         .setMaxFeatureLevel(3)
                         .setAutomaticFeatureLevel(2));
+        assertThat(fixture.finding(FindingCode.FEATURE_LEVEL).steps())
+                .as("only a person may take a step that cannot be undone")
+                .allMatch(step -> step.kind() == Step.Kind.NOTE);
         assertThat(fixture.finding(FindingCode.FEATURE_LEVEL).next())
                 .hasToString("raftctl feature-level raise");
         FactsFixture founded = new FactsFixture()

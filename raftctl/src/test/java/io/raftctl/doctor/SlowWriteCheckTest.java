@@ -44,6 +44,16 @@ class SlowWriteCheckTest {
                         tuple("n3's disk takes 180 ms for an fsync", 2L));
     }
 
+    @Test
+    void allWaitsForTheEventLoopAreOneCause() {
+        slow(3, "n1", "queue", 200, 2);
+        slow(2, "n1", "commit", 200, 3);
+        slow(1, "n1", "reply", 200, 4);
+
+        assertThat(SlowWriteCheck.causes(fixture.findings()))
+                .isEqualTo("event loop of n1 (9 writes)");
+    }
+
     private void slow(long minutesAgo, String node, String step, long ms, long count) {
         fixture.event(
                 "n1",

@@ -160,6 +160,17 @@ class PlaygroundIT {
                 .containsExactlyElementsOf(pids);
         assertThat(playground("pause", "n3").exit()).isZero();
         assertThat(states()).containsExactly("running", "running", "paused");
+        assertThat(playground("kill", "n2").exit()).isZero();
+        String n1 = nodes().findFirst().orElseThrow().get("address").getAsString();
+        await().atMost(BOUND)
+                .untilAsserted(() -> assertThat(new Cli()
+                                .run("doctor", "-e", n1, "--timeout=2s")
+                                .out())
+                        .contains(
+                                "next: raftctl " + String.join(" ", line("start", "n2")),
+                                "raftctl " + String.join(" ", line("resume", "n3")))
+                        .doesNotContain("start raftd"));
+        assertThat(playground("start", "n2").exit()).isZero();
         assertThat(playground("resume", "n3").exit()).isZero();
         assertThat(states()).containsExactly("running", "running", "running");
     }

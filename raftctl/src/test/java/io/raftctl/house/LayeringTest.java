@@ -223,7 +223,7 @@ class LayeringTest {
             Map.entry(BENCH, Set.of(PLAYGROUND)),
             Map.entry(DASHBOARD, Set.of(DASHBOARD_UI, EVENTS, TIMELINE, LOCK, LOG)),
             Map.entry("io.raftctl.debug", Set.of(EVENTS, TIMELINE)),
-            Map.entry(DOCTOR, Set.of(EVENTS, TIMELINE)),
+            Map.entry(DOCTOR, Set.of(EVENTS, TIMELINE, PLAYGROUND)),
             Map.entry(DRILL, Set.of(PLAYGROUND, OFFLINE)),
             Map.entry(EVENTS, Set.of(TIMELINE, OFFLINE)),
             Map.entry(KV_VERBS, Set.of(OFFLINE)),
