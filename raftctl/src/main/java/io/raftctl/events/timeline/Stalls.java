@@ -98,9 +98,29 @@ final class Stalls {
                                             .toList(),
                                     now))));
             open = null;
+        } else if (!ended.isEmpty()
+                && lastReport != null
+                && lastReport.number("blockedMs") != null) {
+            completeLast(without(faults, now));
         }
         faults = now;
         lastReport = report;
+    }
+
+    /** Commits can resume just before the leader learns which fault has ended. */
+    private void completeLast(List<OutageFactor> over) {
+        Outage last = ended.get(ended.size() - 1);
+        Outage.End end = Objects.requireNonNull(last.end());
+        if (end.by().isEmpty()) {
+            ended.set(
+                    ended.size() - 1,
+                    new Outage(
+                            last.timeMs(),
+                            last.term(),
+                            last.began(),
+                            last.prolonged(),
+                            new Outage.End(end.timeMs(), end.term(), end.durationMs(), over)));
+        }
     }
 
     /** A leader may see that a voter stores nothing before it learns that its disk has stalled. */

@@ -123,6 +123,18 @@ class OutageTest {
     }
 
     @Test
+    void alarmMayEndJustAfterCommitsResume() {
+        reports(false, 0, "diskStalled", "n2", "n3").pause(40_000);
+        reports(true, 40_000, "diskStalled", "n2", "n3");
+        reports(true, null, "diskStalled", "n3");
+
+        assertThat(stories(journals.all()))
+                .singleElement()
+                .asString()
+                .endsWith("| n2's disk answered again");
+    }
+
+    @Test
     void olderLeaderShowsItsOwnFullDisk() {
         journals.event("n1", "storage_fault", 1, "kind", "no_space")
                 .pause(40_000)
