@@ -261,6 +261,9 @@ public record MemberAdvice(ClusterView view) {
                     Step.note("to add it again:").command("member", "add", id, newcomer.address()));
         }
         boolean sameId = id.equals(old.id());
+        if (!sameId && MemberLookup.needsUniqueAddresses(view)) {
+            return List.of(remove("", old), Step.run("member", "add", id, newcomer.address()));
+        }
         return List.of(Step.of(sameId ? "mount its old disk, or:" : "")
                 .command(
                         "member",
@@ -286,8 +289,8 @@ public record MemberAdvice(ClusterView view) {
                 Stream.concat(Stream.of(node), Stream.ofNullable(view.leader())).toList());
     }
 
-    private Step remove(String text, NodeView learner) {
-        return Step.of(text).command("member", "remove", MemberLookup.uniqueName(view, learner));
+    private Step remove(String text, NodeView member) {
+        return Step.of(text).command("member", "remove", MemberLookup.uniqueName(view, member));
     }
 
     private static boolean answersLeader(NodeView node) {

@@ -117,4 +117,10 @@ public final class MemberLookup {
             return node.address();
         }
     }
+
+    /** Returns whether the leader is too old to let two members share an address for a while. */
+    public static boolean needsUniqueAddresses(ClusterView view) {
+        return view.leaderNode() != null
+                && view.members().stream().allMatch(member -> view.pace(member).getLimitMs() == 0);
+    }
 }

@@ -11,12 +11,14 @@ import io.raftd.client.view.NodeView;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.MemberMoved;
+import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.protocol.wire.Request;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.io.Closeable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Reconnects the members of a cluster after they have moved to new addresses. Such a cluster has no
@@ -108,11 +110,17 @@ final class AddressAnnouncement implements Closeable {
     }
 
     /**
-     * Prints a {@code member update} command for each member that has moved, except {@code done}.
+     * Prints a {@code member update} command for each member that is still listed at its old
+     * address.
      */
-    void printRemainingUpdates(NodeView done) {
+    void printRemainingUpdates(MembersChanged result) {
+        List<List<String>> listed = Stream.concat(
+                        result.getVotersList().stream(), result.getLearnersList().stream())
+                .map(member -> List.of(member.getNode(), member.getAddress()))
+                .toList();
         for (Place place : places) {
-            if (place.isMoved() && !place.member.equals(done)) {
+            if (place.isMoved()
+                    && !listed.contains(List.of(place.member.name(), place.address.toString()))) {
                 globals.say(place.member.name() + " has moved too");
                 Step update = Step.run("member", "update", place.member.name(), place.address);
                 globals.say("  next: " + SuggestedCommands.of(globals).address(update));

@@ -157,8 +157,9 @@ public final class ChangeRequester implements Closeable {
     }
 
     /** Polls the cluster again, so that the next change is checked against its present state. */
-    void lookAgain() {
+    ClusterView lookAgain() {
         latest = probe.trySettledView(globals.timeout(Globals.REQUEST_TIMEOUT));
+        return latest;
     }
 
     /** Asks the leader for a dry run. Fails if the leader would refuse the change. */
@@ -222,7 +223,8 @@ public final class ChangeRequester implements Closeable {
     }
 
     private ChangeMembers.Builder conditional(ChangeMembers.Builder change) {
-        ChangeMembers.Builder full = change.clone().setForce(options.isForced());
+        ChangeMembers.Builder full =
+                change.clone().setForce(change.getForce() || options.isForced());
         return ifConfig == null ? full : full.setIfConfig(ifConfig);
     }
 

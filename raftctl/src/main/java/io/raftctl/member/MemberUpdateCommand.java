@@ -1,16 +1,22 @@
 package io.raftctl.member;
 
+import static java.util.Objects.requireNonNull;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.cluster.MemberLookup;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangeMembers;
+import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Step;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 
 /**
  * {@code raftctl member update} changes a member's address. The command works even if the cluster
@@ -71,7 +77,8 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
             if (node != null && unheard && changes.view().leader() == null && !changes.isDryRun()) {
                 return announceAndUpdate(changes, node, address, change, moved);
             }
-            return changes.execute(change, moved);
+            changes.print(moved, update(changes, change, changes::attempt));
+            return 0;
         }
     }
 
@@ -84,9 +91,49 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
         try (AddressAnnouncement update =
                 new AddressAnnouncement(globals(), changes.view(), node, address)) {
             update.announceAddresses();
-            changes.print(moved, changes.send(update.client(), change));
-            update.printRemainingUpdates(node);
+            MembersChanged result =
+                    update(changes, change, each -> changes.send(update.client(), each));
+            changes.print(moved, result);
+            update.printRemainingUpdates(result);
             return 0;
+        }
+    }
+
+    /**
+     * An older leader gives no member the address of another. If all members vote and answer, it is
+     * therefore given all their addresses at once. That takes force, since it cannot verify them.
+     */
+    private static MembersChanged update(
+            ChangeRequester changes,
+            ChangeMembers.Builder change,
+            Function<ChangeMembers.Builder, MembersChanged> send) {
+        try {
+            return send.apply(change);
+        } catch (Failure e) {
+            ClusterView view = changes.view();
+            if (e.code() != ErrorCode.REFUSED
+                    || !change.getUpdate().getAnswers()
+                    || view.member(change.getUpdate().getAddress()) == null) {
+                throw e;
+            }
+            ClusterView now = changes.lookAgain();
+            if (!MemberLookup.needsUniqueAddresses(now)
+                    || !now.voters().canCommit()
+                    || !now.members().stream()
+                            .allMatch(node -> node.isVoter() && node.isReachable())) {
+                throw e;
+            }
+            ChangeMembers.Builder all = ChangeMembers.newBuilder()
+                    .setForce(true)
+                    .setIfConfig(requireNonNull(now.configIndex()));
+            for (NodeView member : now.members()) {
+                all.getReconfigureBuilder()
+                        .addVotersBuilder()
+                        .setMember(MemberArguments.exactly(member))
+                        .setAddress(Objects.requireNonNullElse(
+                                MemberLookup.newAddress(now, member), member.address()));
+            }
+            return send.apply(all);
         }
     }
 

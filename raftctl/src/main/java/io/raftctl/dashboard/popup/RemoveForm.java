@@ -4,7 +4,7 @@ import io.raftctl.dashboard.model.Action;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.client.view.Quorum;
+import io.raftd.quorum.Voters;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,14 +24,13 @@ public final class RemoveForm extends ActionForm {
     }
 
     private boolean leavesNoSpare(ClusterView cluster) {
-        Quorum now = cluster.quorum();
-        int usable = (int) cluster.usableVoters().stream()
-                .filter(node -> !node.isCalled(name))
-                .count();
-        return now != null
+        Voters<NodeView> now = cluster.voters();
+        List<NodeView> rest =
+                now.current().stream().filter(node -> !node.isCalled(name)).toList();
+        return cluster.quorum() != null
                 && member != null
                 && member.isVoter()
-                && new Quorum(now.voters() - 1, usable).canLose() == 0;
+                && now.changingTo(rest).changed().canLose() == 0;
     }
 
     /**
