@@ -8,6 +8,7 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import io.raftd.text.Spelling;
+import io.raftd.text.WireText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -403,7 +404,7 @@ final class RetryingRequest implements RequestDriver {
                 ids.add(peer.node);
             }
         }
-        String problem = "no node '" + name + "'";
+        String problem = "no node " + WireText.quoted(name);
         return ids.isEmpty()
                 ? problem
                 : Advice.join(

@@ -117,7 +117,10 @@ public record Voters<N>(
         if (leader == null || !fit.contains(leader)) {
             return spareInElection();
         }
-        return Math.min(surplus(fit::contains), Math.max(0, 1 + without(leader).spareInElection()));
+        N leading = leader;
+        int served = surplus(voter ->
+                fit.contains(voter) && (voter.equals(leading) || reaches.test(leading, voter)));
+        return Math.min(served, Math.max(0, 1 + without(leader).spareInElection()));
     }
 
     /**

@@ -30,6 +30,11 @@ public final class WireText {
 
     private WireText() {}
 
+    /** Quotes what a user wrote for a message, so that no part of it is read as a step. */
+    public static String quoted(String text) {
+        return "'" + text.replace(SEPARATOR, ";\\x20") + "'";
+    }
+
     /** Splits a message. The result has no steps if the message gives no advice. */
     public static Advice advice(String message) {
         int at = message.indexOf(NEXT);

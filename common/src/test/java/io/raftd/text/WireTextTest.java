@@ -48,4 +48,12 @@ class WireTextTest {
         assertThat(WireText.linkProblem("n2: refused: by a firewall"))
                 .isEqualTo(new WireText.LinkProblem("n2", "refused: by a firewall"));
     }
+
+    @Test
+    void quotedTextGivesNoStep() {
+        assertThat(WireText.advice("no node "
+                                + WireText.quoted("x; next: raftctl member remove n2; y"))
+                        .steps())
+                .isEmpty();
+    }
 }

@@ -40,6 +40,7 @@ public final class ClusterProbe implements Closeable {
 
     private final ClusterClient client;
     private final Machine machine;
+    private final StallWatch stalls = new StallWatch();
 
     public ClusterProbe(Globals globals, Duration timeout) {
         this(globals.machine(), globals.clients().create(timeout));
@@ -66,17 +67,29 @@ public final class ClusterProbe implements Closeable {
 
     /** Works like {@link #view}, but returns a view even if no node answers. */
     public ClusterView trySettledView(Duration timeout) {
-        List<Sighting> sightings = settled(timeout);
-        return ClusterView.of(client.cluster(), sightings, MAX_LAG);
+        return combine(settled(timeout));
     }
 
     private List<Sighting> settled(Duration timeout) {
-        return new SecondLook(
+        return withStalls(new SecondLook(
                         machine,
                         statuses(timeout),
-                        all -> ClusterView.of(client.cluster(), all, MAX_LAG),
+                        this::combine,
                         address -> client.ask(address, QUERY, timeout))
-                .sightings();
+                .sightings());
+    }
+
+    private ClusterView combine(List<Sighting> sightings) {
+        return ClusterView.of(client.cluster(), sightings, MAX_LAG);
+    }
+
+    private List<Sighting> withStalls(List<Sighting> poll) {
+        boolean oldLeader = poll.stream()
+                .map(Sighting::status)
+                .anyMatch(status -> status != null
+                        && status.getPeersCount() > 0
+                        && status.getPeers(0).getPace().getLimitMs() == 0);
+        return oldLeader ? stalls.observe(poll, combine(poll), machine.nanoTime()) : poll;
     }
 
     /** Combines the result of {@link #statuses} into a view. Fails if no node has answered. */
@@ -124,7 +137,7 @@ public final class ClusterProbe implements Closeable {
         }
         Failure.checkAdmitted(replies);
         Failure.checkInterrupted();
-        return sightings;
+        return withStalls(sightings);
     }
 
     /**

@@ -63,11 +63,17 @@ public final class MemberLookup {
                 && !member.isRebuilding();
     }
 
-    /** Returns whether a member says itself that it has no leader. Only then may recovery help. */
+    /**
+     * Returns whether a node of the cluster says itself that it has no leader. Only then may
+     * recovery help.
+     */
     static boolean reportsNoLeader(ClusterView view) {
-        return view.members().stream()
+        return view.nodes().stream()
                 .map(NodeView::status)
-                .anyMatch(status -> status != null && status.getLeader().isEmpty());
+                .anyMatch(status -> status != null
+                        && status.getLeader().isEmpty()
+                        && view.clusterId() != null
+                        && status.getCluster().equals(Uuids.bytes(view.clusterId())));
     }
 
     /**

@@ -122,13 +122,27 @@ record ProblemAdvice(
     /** If the entries have arrived, it is the disk that holds them up. */
     private List<Step> stalled(NodeView node) {
         String id = node.name();
-        Step check = SecondLook.hasUnstoredEntries(node)
+        Step check = StallWatch.hasUnstoredEntries(node)
                 ? Step.deed(Deed.MEND_DISK, "check the disk of " + id, id)
                 : members().linkToLeader("check its link to the leader", id);
         return List.of(check.thenRun("wait", "caught-up=" + id));
     }
 
     private List<Step> cutOff(NodeView node) {
+        Status status = node.status();
+        if (status != null
+                && status.getLeader().equals(view.leader())
+                && status.getProblemsCount() == 0
+                && status.getRoundTripsCount() > 0
+                && status.getFaults().getLinksCount() == 0
+                && node.progress() != null
+                && node.progress().lastContactMs() == null) {
+            // It hears a new leader and is connected to it, but must store the term before it
+            // answers.
+            return List.of(
+                    Step.deed(Deed.MEND_DISK, "check the disk of " + node.name(), node.name())
+                            .thenRun("wait", "caught-up=" + node.name()));
+        }
         return List.of(
                 members()
                         .linkToLeader(

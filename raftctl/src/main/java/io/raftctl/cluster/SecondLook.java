@@ -9,7 +9,6 @@ import io.raftd.client.view.BrokenLink;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Sighting;
-import io.raftd.protocol.wire.PeerStatusOrBuilder;
 import io.raftd.protocol.wire.Status;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SecondLook {
     private static final Duration FOR_LINKS = Duration.ofSeconds(1);
-    private static final Duration FOR_DISKS = Duration.ofSeconds(2);
+
     private static final Duration INTERVAL = Duration.ofMillis(250);
 
     private final Machine machine;
@@ -50,28 +49,11 @@ final class SecondLook {
         ClusterView view = combine.apply(sightings);
         NodeView leader = view.leaderNode();
         List<NodeView> behind = new ArrayList<>(view.members());
-        behind.removeIf(node -> view.pace(node).getLimitMs() > 0 || !hasUnstoredEntries(node));
-        if (leader != null
-                && !behind.isEmpty()
-                && !Deadline.after(machine, FOR_DISKS)
-                        .await(INTERVAL, () -> haveStored(behind, leader))) {
-            amend(
-                    leader,
-                    status -> status.getPeersBuilderList().stream()
-                            .filter(peer -> behind.stream().anyMatch(node -> is(node, peer)))
-                            .forEach(peer ->
-                                    peer.getPaceBuilder().setStalledMs(FOR_DISKS.toMillis())));
+        behind.removeIf(node -> !StallWatch.isInDoubt(view, node));
+        if (leader != null && !behind.isEmpty()) {
+            Deadline.after(machine, StallWatch.LIMIT).await(INTERVAL, () -> haveStored(behind));
         }
         return sightings;
-    }
-
-    /** Returns whether the member has received entries that it has not acknowledged. */
-    static boolean hasUnstoredEntries(NodeView node) {
-        return node.isUp()
-                && node.status() != null
-                && node.progress() != null
-                && node.progress().lagEntries() > 0
-                && node.status().getLastIndex() > node.progress().matchIndex();
     }
 
     private boolean areLinked() {
@@ -97,19 +79,22 @@ final class SecondLook {
                 .toList();
     }
 
-    /** Keeps in the list only the members that are known to have stored nothing more. */
-    private boolean haveStored(List<NodeView> behind, NodeView leader) {
-        Status later = askAgain(leader);
-        behind.removeIf(node -> later == null
-                || later.getPeersList().stream()
-                        .noneMatch(peer -> is(node, peer)
+    /**
+     * Updates what the leader knows of its peers, and returns whether all of these have advanced.
+     */
+    private boolean haveStored(List<NodeView> behind) {
+        NodeView leader = combine.apply(sightings).leaderNode();
+        Status later = leader == null ? null : askAgain(leader);
+        if (leader == null || later == null || later.getPeersCount() == 0) {
+            return true;
+        }
+        amend(leader, status -> status.clearPeers().addAllPeers(later.getPeersList()));
+        return behind.stream()
+                .noneMatch(node -> later.getPeersList().stream()
+                        .anyMatch(peer -> peer.getDisk()
+                                        .equals(requireNonNull(node.status()).getDisk())
                                 && peer.getMatchIndex()
                                         == requireNonNull(node.progress()).matchIndex()));
-        return behind.isEmpty();
-    }
-
-    private static boolean is(NodeView node, PeerStatusOrBuilder peer) {
-        return peer.getDisk().equals(requireNonNull(node.status()).getDisk());
     }
 
     private @Nullable Status askAgain(NodeView node) {
@@ -123,14 +108,7 @@ final class SecondLook {
         Sighting first = sightings.get(index);
         Status.Builder status = requireNonNull(first.status()).toBuilder();
         change.accept(status);
-        sightings.set(
-                index,
-                new Sighting(
-                        first.address(),
-                        status.build(),
-                        null,
-                        first.clockOffsetMs(),
-                        first.contact()));
+        sightings.set(index, first.withStatus(status.build()));
     }
 
     private int indexOf(NodeView node) {

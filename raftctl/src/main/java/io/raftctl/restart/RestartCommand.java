@@ -219,7 +219,10 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
         ErrorCode code = interrupted
                 ? ErrorCode.INTERRUPTED
                 : run.hasChanged() ? ErrorCode.PARTLY_DONE : cause.code();
-        List<Step> first = cause.code() == ErrorCode.WAIT_TIMED_OUT ? cause.next() : List.of();
+        List<Step> first =
+                cause.code() == ErrorCode.WAIT_TIMED_OUT || cause.code() == ErrorCode.REFUSED
+                        ? cause.next()
+                        : List.of();
         return new Failure(code, cause.problem())
                 .withDetails(details)
                 .withNext(first)

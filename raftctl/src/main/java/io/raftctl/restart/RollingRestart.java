@@ -144,8 +144,9 @@ final class RollingRestart {
             if (seen != null && node.isReachable()) {
                 if (poll.hasStartedAfter(node, seen)) {
                     throw new Failure(
-                            ErrorCode.REFUSED,
-                            node.name() + " has started again, so it may have crashed");
+                                    ErrorCode.REFUSED,
+                                    node.name() + " has started again, so it may have crashed")
+                            .withNext("read the log of " + node.name() + " before you go on");
                 }
                 seenMs.put(node.diskId(), nowMs());
             }

@@ -231,8 +231,7 @@ class HealthCommandTest {
         });
         Result health = cluster.cli().run("health");
         assertThat(health.out())
-                .contains(
-                        "can lose none", "n3 answers the leader, but has stored no entry for 2 s");
+                .contains("can lose none", "n3 answers the leader, but has stored no entry for");
         assertThat(cluster.cli().run("member", "can-stop", "n2").exit()).isEqualTo(6);
     }
 

@@ -58,12 +58,13 @@ final class CommandCheck {
 
     private Workstation.Result attempt(Order order) {
         boolean safe = order.isSafe().getAsBoolean();
+        long patience = (safe && truth.isSlow() ? 5 : 1) * Workstation.PATIENCE;
         int changesBefore = changes;
         boolean hadRoom = world.leader() != null && !isFull();
         startedAt = world.events().now();
-        Workstation.Result result = raftctl.run(order.words());
+        Workstation.Result result = raftctl.run(order.words(), patience);
         Violation.unless(
-                world.events().now() - startedAt < Workstation.PATIENCE
+                world.events().now() - startedAt < patience
                         || truth.isSlow() && !safe
                         || !truth.troubles().wereSteadyAt(startedAt),
                 "A command hangs: %s",

@@ -3,6 +3,7 @@ package io.raftctl.sim;
 import static io.raftd.sim.SimPlan.SECOND;
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.raft.model.Configuration;
 import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Simulator;
@@ -174,7 +175,8 @@ record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) 
                                                         && !truth.committed()
                                                                 .isVoter(member.replica()))
                                         && !truth.answers(member.replica())
-                                        && !truth.committed().isJoint());
+                                        && truth.configurations()
+                                                .noneMatch(Configuration::isJoint));
     }
 
     private Order reconfigure() {

@@ -198,6 +198,7 @@ final class StoryCheck {
         SimNode node = world.node(text(factor, "node"));
         return switch (text(factor, "kind")) {
             case "election" -> true;
+            case "removed" -> !truth.isVoter(node) || real.troubled.contains(node);
             case "cut_off" ->
                 strings(factor, "peers").stream()
                         .allMatch(peer -> real.apart.contains(Set.of(node, world.node(peer))));

@@ -95,6 +95,10 @@ final class Workstation extends Machine {
     }
 
     Result run(List<String> words) {
+        return run(words, PATIENCE);
+    }
+
+    Result run(List<String> words, long patience) {
         world.timeline().add("", "$ raftctl " + String.join(" ", words));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -112,7 +116,7 @@ final class Workstation extends Machine {
                                 .map(SimNode::address)
                                 .collect(Collectors.joining(","))));
         long startedAt = nanoTime();
-        killAt = Math.min(killAt, startedAt + PATIENCE);
+        killAt = Math.min(killAt, startedAt + patience);
         int exit;
         try {
             exit = runner.run(

@@ -124,11 +124,14 @@ final class DiskQueue {
         });
     }
 
-    void probe() {
-        run(() -> {
-            ports.storage().probe();
-            return watch::synced;
-        });
+    /** Probes the disk if that is due. Housekeeping comes first, so that a probe is one fsync. */
+    void probeIfDue() {
+        if (!dirty && watch.wantsProbe()) {
+            run(() -> {
+                ports.storage().probe();
+                return watch::synced;
+            });
+        }
     }
 
     private Runnable reportCommitted() {

@@ -13,6 +13,7 @@ final class DiskWatch {
     private long startedAt;
     private long syncedAt;
     private long lastSync;
+    private boolean stallIsNew;
 
     DiskWatch(long patience, long now) {
         this.patience = patience;
@@ -35,13 +36,17 @@ final class DiskWatch {
 
     /** Notes that the job which has just finished included an fsync. */
     void synced() {
+        stallIsNew = lastSync <= patience && now - startedAt > patience;
         lastSync = now - startedAt;
         syncedAt = now;
     }
 
-    /** After a stall, a probe follows at once, so that the alarm ends with its cause. */
+    /**
+     * After a stall, a probe follows at once, so that the alarm ends with its cause. A disk that
+     * stays slow is left to its writes.
+     */
     boolean wantsProbe() {
-        return !busy && (lastSync > patience || now - syncedAt >= PROBE_INTERVAL);
+        return !busy && (stallIsNew || now - syncedAt >= PROBE_INTERVAL);
     }
 
     /** Returns how long the disk has been taking, or 0 unless that is too long. */

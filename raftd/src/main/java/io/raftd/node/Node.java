@@ -236,8 +236,8 @@ public final class Node {
             }
         }
         disk.start();
-        if (cluster != null && !cluster.retiring && diskWatch.wantsProbe()) {
-            disk.probe();
+        if (cluster != null && !cluster.retiring) {
+            disk.probeIfDue();
         }
         if (disk.wantsIdle() && now - diskBusyAt >= IDLE_AFTER) {
             disk.idle();

@@ -15,6 +15,7 @@ import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Ready.ReadGrant;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
+import io.raftd.text.WireText;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -189,7 +190,7 @@ final class PendingRequests {
             refuse(
                     request,
                     Reason.NOT_FOUND,
-                    "no member '" + request.node() + "'; next: raftctl member list");
+                    "no member " + WireText.quoted(request.node()) + "; next: raftctl member list");
         } else if (newest == null) {
             refuse(
                     request,
@@ -249,7 +250,8 @@ final class PendingRequests {
                 refuse(
                         request,
                         Reason.NOT_FOUND,
-                        "no member '" + request.target() + "'; next: raftctl member list");
+                        "no member " + WireText.quoted(request.target())
+                                + "; next: raftctl member list");
                 return;
             }
         }

@@ -46,7 +46,8 @@ final class Dialer {
     /**
      * Creates a dialer.
      *
-     * @param maxDelayMs the maximum delay between two connection attempts
+     * @param maxDelayMs the election timeout, and so the maximum delay between two connection
+     *     attempts
      */
     Dialer(Sockets sockets, HandshakeInfo local, long maxDelayMs, PeerLinks.LinkEvents events) {
 
@@ -55,6 +56,16 @@ final class Dialer {
         this.local = local;
         this.maxDelayMs = maxDelayMs;
         this.events = events;
+    }
+
+    /** Returns the time between two keepalives. */
+    long tickMs() {
+        return Math.max(250, Math.min(1000, maxDelayMs / 2));
+    }
+
+    /** Returns the silence after which a connection counts as dead. */
+    long maxSilenceMs() {
+        return Math.max(1000, 2 * maxDelayMs);
     }
 
     HandshakeInfo local() {

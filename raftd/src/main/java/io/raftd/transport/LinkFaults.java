@@ -6,7 +6,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
-
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -176,5 +175,10 @@ public final class LinkFaults {
         boolean isEmpty() {
             return held.isEmpty();
         }
+    }
+
+    /** Returns whether Raft messages to or from the peer are dropped. */
+    boolean drops(String peer) {
+        return with(peer).dropSent || with(peer).dropReceived;
     }
 }

@@ -30,6 +30,7 @@ import io.raftd.tls.TlsException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +45,10 @@ import org.slf4j.LoggerFactory;
 final class PeerLink implements ForwardingLink {
     private static final Logger log = LoggerFactory.getLogger(PeerLink.class);
 
-    /** The number of unanswered keepalives after which the connection counts as dead. */
-    private static final int MAX_UNANSWERED = 4;
+    /** After this silence a link is reported as broken, however long the election timeout is. */
+    private static final long REPORTED_SILENCE_MS = 4000;
+
+    private static final String SILENT = "it stopped answering";
 
     /**
      * The error texts for ECONNREFUSED. Netty's native transport reports the errno value. The JVM
@@ -155,10 +158,17 @@ final class PeerLink implements ForwardingLink {
         return refused;
     }
 
-    /** Returns why the link is down, or null if it is connected or has not failed yet. */
+    /** Returns why the link does not work, or null if it does. */
     @Nullable
     String problem() {
-        return problem;
+        if (ready == null) {
+            return Objects.requireNonNullElse(problem, "no answer yet");
+        }
+        LinkFaults faults = dialer.faults();
+        if (faults != null && target != null && faults.drops(target.node())) {
+            return "an injected fault drops messages";
+        }
+        return unanswered * dialer.tickMs() > REPORTED_SILENCE_MS ? SILENT : null;
     }
 
     /** Returns the latest keepalive's round-trip time, or null if this connection has none. */
@@ -323,8 +333,8 @@ final class PeerLink implements ForwardingLink {
             return;
         }
         failures = 0;
-        if (unanswered >= MAX_UNANSWERED) {
-            lose("it stopped answering");
+        if (unanswered * dialer.tickMs() >= dialer.maxSilenceMs()) {
+            lose(SILENT);
         } else {
             unanswered++;
             c.writeAndFlush(FrameBuffers.keepalive(ageNs()), c.voidPromise());

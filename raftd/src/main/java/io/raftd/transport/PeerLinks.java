@@ -23,7 +23,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -55,8 +54,6 @@ public final class PeerLinks implements Transport, AutoCloseable {
     }
 
     private static final Logger log = LoggerFactory.getLogger(PeerLinks.class);
-
-    private static final long MIN_TICK_MS = 250;
 
     /** The maximum number of temporary links of each kind. Links to members do not count. */
     private static final int MAX_TEMPORARY = 32;
@@ -131,7 +128,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
             Consumer<Throwable> fatal) {
         dialer = new Dialer(sockets, local, electionTimeoutMs, events);
         progressInterval = TimeUnit.MILLISECONDS.toNanos(electionTimeoutMs) / 10;
-        long tick = Math.max(MIN_TICK_MS, electionTimeoutMs / 2);
+        long tick = dialer.tickMs();
         ticking = sockets.loop()
                 .scheduleWithFixedDelay(this::tick, tick, tick, TimeUnit.MILLISECONDS)
                 .addListener(ended -> {
@@ -435,10 +432,9 @@ public final class PeerLinks implements Transport, AutoCloseable {
     public Map<Member, String> problems() {
         Map<Member, String> problems = new LinkedHashMap<>();
         new TreeMap<>(peers).forEach((peer, link) -> {
-            if (!link.isReady()) {
-                problems.put(
-                        new Member(peer, link.address()),
-                        Objects.requireNonNullElse(link.problem(), "no answer yet"));
+            String problem = link.problem();
+            if (problem != null) {
+                problems.put(new Member(peer, link.address()), problem);
             }
         });
         return problems;

@@ -2,7 +2,6 @@ package io.raftd.client.view;
 
 import io.raftd.client.Contact;
 import io.raftd.protocol.wire.Status;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,5 +43,9 @@ public record Sighting(
 
     public Sighting withoutClockOffset() {
         return new Sighting(address, status, error, null, contact);
+    }
+
+    public Sighting withStatus(Status newer) {
+        return new Sighting(address, newer, null, clockOffsetMs, contact);
     }
 }

@@ -33,6 +33,7 @@ final class LeaderLoss {
     private @Nullable Long goneMs;
     private @Nullable Long exactMs;
     private long aliveMs;
+    private boolean removed;
 
     LeaderLoss(
             LeaderChange former,
@@ -65,6 +66,9 @@ final class LeaderLoss {
     }
 
     private void readVoter(NodeEvent e) {
+        if (e.is(EventType.CONFIG_CHANGED) && e.term() == former.term()) {
+            removed = !e.flag("joint") && !e.texts("voters").contains(former.leader());
+        }
         if (!e.says("leader", former.leader()) || !voters.contains(e.node())) {
             return;
         }
@@ -175,6 +179,9 @@ final class LeaderLoss {
     /** Returns what happened to the leader itself, or null if nothing shows a fault of its own. */
     @Nullable
     Kind fate() {
+        if (end == null && removed && goneMs != null) {
+            return Kind.REMOVED;
+        }
         if (end == null) {
             return goneMs != null
                     ? Kind.DOWN

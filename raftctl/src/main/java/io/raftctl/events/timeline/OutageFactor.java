@@ -13,6 +13,7 @@ public record OutageFactor(String node, Kind kind, List<String> peers) {
     public enum Kind {
         DOWN(" was down", " was started"),
         STOPPED(" was stopped", " was started"),
+        REMOVED(" was removed from the voters", " voted again"),
         PAUSED(" was paused", " ran again"),
         CUT_OFF(" was cut off from ", " reached "),
         /** The node did not answer, and the journals do not show why. */

@@ -211,16 +211,22 @@ final class Tenure {
             return row(end.timeMs(), end.node() + " " + EventText.sentence(end), why);
         }
         return lackedQuorum()
-                ? row(
-                        loss.timeMs(),
-                        "the quorum was lost: " + faults(),
-                        Phrases.and(obstacles.all().stream()
-                                        .map(OutageFactor::node)
-                                        .distinct()
-                                        .sorted()
-                                        .toList())
-                                + " failed")
+                ? row(loss.timeMs(), "the quorum was lost: " + faults(), briefFaults())
                 : null;
+    }
+
+    /** Neither end of a broken link has failed, and nor has a node that was removed. */
+    private String briefFaults() {
+        return obstacles.all().stream()
+                        .anyMatch(factor ->
+                                factor.kind() == Kind.CUT_OFF || factor.kind() == Kind.REMOVED)
+                ? faults()
+                : Phrases.and(obstacles.all().stream()
+                                .map(OutageFactor::node)
+                                .distinct()
+                                .sorted()
+                                .toList())
+                        + " failed";
     }
 
     private String faults() {
