@@ -31,6 +31,7 @@ import io.raftd.storage.offline.OfflineReplica;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import io.raftd.text.TerminalText;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;

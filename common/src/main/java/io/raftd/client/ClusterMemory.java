@@ -1,7 +1,9 @@
 package io.raftd.client;
 
 import com.google.protobuf.ByteString;
+
 import io.raftd.protocol.Endpoint;
+
 import java.util.List;
 
 /**

@@ -1,6 +1,7 @@
 package io.raftd.client;
 
 import io.raftd.protocol.Endpoint;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.raftd.client;
 
 import io.raftd.protocol.Endpoint;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.SelectionKey;

@@ -5,6 +5,7 @@ import io.raftd.client.ClusterClient;
 import io.raftd.client.ClusterMemory;
 import io.raftd.client.api.RaftdClient;
 import io.raftd.protocol.Endpoint;
+
 import java.time.Duration;
 import java.util.List;
 

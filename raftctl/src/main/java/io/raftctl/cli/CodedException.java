@@ -2,6 +2,7 @@ package io.raftctl.cli;
 
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
+
 import java.util.List;
 
 /**

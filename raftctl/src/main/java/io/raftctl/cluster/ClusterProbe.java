@@ -1,6 +1,7 @@
 package io.raftctl.cluster;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
@@ -18,6 +19,7 @@ import io.raftd.protocol.wire.Barrier;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
+
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.raftctl.cluster;
 
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
+
 import java.util.List;
 
 /**

@@ -16,6 +16,7 @@ import io.raftd.client.view.Quorum;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Steps;
+
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;

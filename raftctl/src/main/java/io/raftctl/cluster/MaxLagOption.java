@@ -2,6 +2,7 @@ package io.raftctl.cluster;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -31,6 +31,14 @@ public record MemberAdvice(ClusterView view) {
                 && view.voters().canCommit();
     }
 
+    /** Returns whether a quorum would work if the members found each other. */
+    private boolean couldCommit() {
+        return view.voters()
+                        .surplus(node -> MemberLookup.canVote(view, node)
+                                && (!node.isReachable() || view.fitness(node) == Fitness.FIT))
+                >= 0;
+    }
+
     /**
      * Returns the step that tells the cluster where a member is. It needs a quorum, but no leader.
      */
@@ -40,8 +48,22 @@ public record MemberAdvice(ClusterView view) {
                 || view.brokenLinks().stream()
                         .anyMatch(link -> link.misdirected() && link.to().equals(member));
         boolean helps = view.leader() == null
-                ? misdirected && MemberLookup.missingVotes(view) == 0
+                ? misdirected && couldCommit()
                 : canChange() && !address.equals(member.address());
+        List<NodeView> lasting = view.voters().current();
+        if (helps && member.isVoter() && !lasting.contains(member)) {
+            // The next leader may remove it at once. Any update tells the nodes all addresses.
+            return lasting.stream()
+                    .filter(NodeView::isReachable)
+                    .limit(1)
+                    .map(other -> Step.run(
+                            "member",
+                            "update",
+                            MemberLookup.uniqueName(view, other),
+                            Objects.requireNonNullElse(
+                                    MemberLookup.newAddress(view, other), other.address())))
+                    .toList();
+        }
         return helps
                 ? List.of(Step.run(
                         "member", "update", MemberLookup.uniqueName(view, member), address))

@@ -8,6 +8,7 @@ import io.raftctl.cli.Verb;
 import io.raftctl.output.Output;
 import io.raftctl.output.OutputFormat;
 import io.raftd.client.view.ClusterView;
+
 import java.time.Duration;
 import java.util.concurrent.Callable;
 

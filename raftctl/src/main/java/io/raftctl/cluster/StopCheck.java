@@ -6,6 +6,7 @@ import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.quorum.Voters;
 import io.raftd.text.Phrases;
+
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether the cluster would still commit without a member. */

@@ -14,6 +14,7 @@ import io.raftctl.dashboard.terminal.UiEventQueue;
 import io.raftctl.dashboard.ui.Dashboard;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.stream.Stream;

@@ -4,6 +4,7 @@ import io.raftctl.cluster.MemberAdvice;
 import io.raftctl.cluster.MemberLookup;
 import io.raftd.client.view.NodeView;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,6 +3,7 @@ package io.raftctl.doctor;
 import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -7,6 +7,7 @@ import io.raftd.client.view.BrokenLink;
 import io.raftd.client.view.ClusterView;
 import io.raftd.text.Step;
 import io.raftd.text.WireText;
+
 import java.util.ArrayList;
 import java.util.List;
 

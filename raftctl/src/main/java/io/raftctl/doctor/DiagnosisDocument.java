@@ -12,6 +12,7 @@ import io.raftd.client.view.Verdict;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
 import io.raftd.text.Steps;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,6 +3,7 @@ package io.raftctl.doctor;
 import io.raftctl.doctor.ClusterFacts.Answer;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

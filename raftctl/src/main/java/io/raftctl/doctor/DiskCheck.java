@@ -5,6 +5,7 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.text.Deed;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,6 +3,7 @@ package io.raftctl.doctor;
 import io.raftd.client.view.AlarmText;
 import io.raftd.client.view.ClusterView.Alarm;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,6 +4,7 @@ import io.raftctl.cli.SuggestedCommands;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.MaxLagOption;
+
 import java.util.concurrent.Callable;
 
 /** {@code raftctl doctor} diagnoses a cluster and suggests a command for each problem found. */

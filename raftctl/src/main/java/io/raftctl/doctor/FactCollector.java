@@ -12,6 +12,7 @@ import io.raftd.client.view.NodeView;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.units.Quantities;
+
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;

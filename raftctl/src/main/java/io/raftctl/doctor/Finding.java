@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftctl.cli.SuggestedCommands;
 import io.raftd.text.Step;
+
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

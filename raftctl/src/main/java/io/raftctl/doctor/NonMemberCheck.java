@@ -12,6 +12,7 @@ import io.raftd.text.Deed;
 import io.raftd.text.Step;
 import io.raftd.text.Steps;
 import io.raftd.text.WireText;
+
 import java.util.List;
 
 /**

@@ -6,6 +6,7 @@ import io.raftctl.playground.LocalNode.State;
 import io.raftctl.playground.Playground;
 import io.raftd.text.Deed;
 import io.raftd.text.Step;
+
 import java.util.List;
 
 /**

@@ -5,6 +5,7 @@ import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Quorum;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

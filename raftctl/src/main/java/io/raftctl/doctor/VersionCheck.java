@@ -2,6 +2,7 @@ package io.raftctl.doctor;
 
 import io.raftctl.cluster.FeatureLevelStatus;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -14,6 +14,7 @@ import io.raftctl.output.Output;
 import io.raftctl.output.OutputFormat;
 import io.raftctl.output.Text;
 import io.raftd.text.Phrases;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;

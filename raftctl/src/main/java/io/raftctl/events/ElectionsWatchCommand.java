@@ -9,6 +9,7 @@ import io.raftctl.events.timeline.ReorderBuffer;
 import io.raftctl.output.Text;
 import io.raftd.text.Step;
 import io.raftd.text.TerminalText;
+
 import java.util.List;
 import java.util.concurrent.Callable;
 

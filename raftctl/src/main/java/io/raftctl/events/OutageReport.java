@@ -5,6 +5,7 @@ import io.raftctl.events.timeline.OutageFactor;
 import io.raftctl.output.Json;
 import io.raftctl.output.Text;
 import io.raftd.text.TerminalText;
+
 import java.util.List;
 import java.util.Locale;
 

@@ -1,6 +1,7 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.SnapshotFile;
@@ -11,6 +12,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;

@@ -1,6 +1,7 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.SuggestedCommands;
@@ -11,6 +12,7 @@ import io.raftctl.output.OutputFormat;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.wire.Written;
 import io.raftd.text.Step;
+
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@code raftctl kv}, which groups the subcommands that read and write keys. */

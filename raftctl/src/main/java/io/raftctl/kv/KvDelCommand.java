@@ -1,6 +1,7 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -9,6 +10,7 @@ import io.raftd.protocol.wire.Delete;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Written;
 import io.raftd.text.Step;
+
 import java.util.concurrent.Callable;
 
 /**

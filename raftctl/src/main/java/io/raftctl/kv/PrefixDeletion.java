@@ -9,6 +9,7 @@ import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.function.Consumer;
 
 /**

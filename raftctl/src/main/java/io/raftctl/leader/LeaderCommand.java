@@ -8,6 +8,7 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.Reason;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
+
 import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl leader} groups the commands that show the leader or transfer leadership. */

@@ -1,6 +1,7 @@
 package io.raftctl.lease;
 
 import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.view.UpgradeAdvice;
@@ -10,6 +11,7 @@ import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Request;
 import io.raftd.text.InvalidInputException;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -9,6 +9,7 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
+
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -10,6 +10,7 @@ import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
 import io.raftd.text.Deed;
 import io.raftd.text.Step;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.raftctl.member;
 import io.raftd.client.view.Quorum;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.List;
 

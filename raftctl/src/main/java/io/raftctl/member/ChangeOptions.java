@@ -3,6 +3,7 @@ package io.raftctl.member;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftd.text.Step;
+
 import org.jspecify.annotations.Nullable;
 
 /** The options shared by all commands that change the cluster's configuration. */

@@ -3,6 +3,7 @@ package io.raftctl.member;
 import io.raftctl.cli.Deadline;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
+
 import java.time.Duration;
 
 /** The options that limit how long a command waits for a joining node to catch up. */

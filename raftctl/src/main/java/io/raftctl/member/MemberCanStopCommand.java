@@ -17,6 +17,7 @@ import io.raftd.text.Advice;
 import io.raftd.text.Deed;
 import io.raftd.text.Step;
 import io.raftd.text.WireText;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;

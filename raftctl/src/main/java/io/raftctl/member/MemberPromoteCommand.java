@@ -3,6 +3,7 @@ package io.raftctl.member;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftd.protocol.wire.ChangeMembers;
+
 import java.util.concurrent.Callable;
 
 /** {@code raftctl member promote} turns a learner that has caught up into a voter. */

@@ -13,6 +13,7 @@ import io.raftd.protocol.wire.ChangeMembers.Seat;
 import io.raftd.protocol.wire.MembersChanged;
 import io.raftd.text.Phrases;
 import io.raftd.text.TypedText;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

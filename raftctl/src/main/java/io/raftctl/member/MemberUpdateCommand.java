@@ -6,6 +6,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.MemberLookup;
+import io.raftd.client.view.BrokenLink;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.Endpoint;
@@ -70,10 +71,11 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
             ChangeDescription moved = new ChangeDescription(
                     id + " is at " + address + " now", List.of(id + " moves to " + address));
             boolean unheard = answers
-                    || changes.view().brokenLinks().stream()
-                            .anyMatch(link -> link.misdirected()
-                                    && link.to().equals(node)
-                                    && link.to().address().equals(address.toString()));
+                    || node != null
+                            && node.isReachable()
+                            && node.address().equals(address.toString())
+                            && changes.view().brokenLinks().stream()
+                                    .anyMatch(BrokenLink::misdirected);
             if (node != null && unheard && changes.view().leader() == null && !changes.isDryRun()) {
                 return announceAndUpdate(changes, node, address, change, moved);
             }

@@ -9,6 +9,7 @@ import io.raftctl.recover.RecoverApply.SurveyedNode;
 import io.raftctl.recover.Survivor.MemberInfo;
 import io.raftctl.recover.Survivor.Position;
 import io.raftd.text.Phrases;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

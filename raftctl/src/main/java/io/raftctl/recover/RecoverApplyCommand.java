@@ -5,6 +5,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.offline.InputFile;
 import io.raftctl.recover.RecoverApply.Action;
+
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 

@@ -13,6 +13,7 @@ import io.raftd.protocol.wire.Page;
 import io.raftd.protocol.wire.Scan;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.List;
 import java.util.UUID;
 

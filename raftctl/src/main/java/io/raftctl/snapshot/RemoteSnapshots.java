@@ -14,6 +14,7 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.text.Phrases;
 import io.raftd.text.WireText;
+
 import java.util.List;
 
 /**

@@ -2,6 +2,7 @@ package io.raftctl.snapshot;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.RestoreSource;
@@ -14,6 +15,7 @@ import io.raftd.protocol.wire.Restore;
 import io.raftd.protocol.wire.Restoring;
 import io.raftd.text.Step;
 import io.raftd.text.WireText;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

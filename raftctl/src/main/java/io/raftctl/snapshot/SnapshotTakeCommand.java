@@ -15,6 +15,7 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;

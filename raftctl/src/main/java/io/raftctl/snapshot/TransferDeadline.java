@@ -5,6 +5,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
+
 import java.time.Duration;
 
 /**

@@ -10,7 +10,9 @@ import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
 import io.raftd.sim.Simulator;
 import io.raftd.sim.Violation;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Gives commands, and checks two promises: what raftctl approves is safe, and exit code 0 is true.
@@ -58,11 +60,17 @@ final class CommandCheck {
 
     private Workstation.Result attempt(Order order) {
         boolean safe = order.isSafe().getAsBoolean();
-        long patience = (safe && truth.isSlow() ? 5 : 1) * Workstation.PATIENCE;
+        List<String> words = new ArrayList<>(order.words());
+        long patience = Workstation.PATIENCE;
+        if (Stream.of("add", "replace", "reconfigure").anyMatch(words::contains)) {
+            // A join that must succeed gets all the time it needs. Others would take most of a run.
+            words.addAll(safe && truth.isSlow() ? List.of() : List.of("--stall-timeout", "5s"));
+            patience = !truth.isSlow() ? patience : safe ? 5 * patience : patience / 4;
+        }
         int changesBefore = changes;
         boolean hadRoom = world.leader() != null && !isFull();
         startedAt = world.events().now();
-        Workstation.Result result = raftctl.run(order.words(), patience);
+        Workstation.Result result = raftctl.run(words, patience);
         Violation.unless(
                 world.events().now() - startedAt < patience
                         || truth.isSlow() && !safe

@@ -1,6 +1,7 @@
 package io.raftctl.sim;
 
 import io.raftd.sim.SimNode;
+
 import java.util.List;
 import java.util.function.BooleanSupplier;
 

@@ -124,7 +124,9 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
         }
         voters.removeIf(truth::hasFailed);
         // A log that uses up the space which it had set aside is a further failure.
-        long full = fullLogs();
+        long full = health.objects("reasons").stream()
+                .filter(reason -> text(reason, "code").equals("alarm"))
+                .count();
         for (int i = 0; i < spare && !voters.isEmpty(); i++) {
             Member leader = truth.world().leader() == null
                     ? null

@@ -10,6 +10,7 @@ import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Status;
+
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Locale;

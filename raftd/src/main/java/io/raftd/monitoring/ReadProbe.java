@@ -1,6 +1,7 @@
 package io.raftd.monitoring;
 
 import io.raftd.protocol.ErrorCode;
+
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 

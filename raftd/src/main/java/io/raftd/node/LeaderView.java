@@ -5,6 +5,7 @@ import io.raftd.quorum.Voters;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
+
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

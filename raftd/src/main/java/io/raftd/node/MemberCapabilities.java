@@ -4,6 +4,7 @@ import io.raftd.node.port.PeerCapabilities;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
+
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

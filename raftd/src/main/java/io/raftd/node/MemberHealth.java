@@ -5,6 +5,7 @@ import io.raftd.quorum.Fitness;
 import io.raftd.raft.PeerView;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.ReplicaId;
+
 import java.util.HashMap;
 import java.util.Map;
 

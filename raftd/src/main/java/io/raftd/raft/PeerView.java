@@ -3,6 +3,7 @@ package io.raftd.raft;
 import io.raftd.raft.Progress.Installation;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
+
 import org.jspecify.annotations.Nullable;
 
 /**

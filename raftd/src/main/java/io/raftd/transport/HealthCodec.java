@@ -1,11 +1,13 @@
 package io.raftd.transport;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+
 import io.raftd.node.port.PeerHealth;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.Uuids;
 import io.raftd.transport.wire.Health;
+
 import java.util.stream.Collectors;
 
 /** Converts a {@link PeerHealth} to and from a MESSAGE frame that has only a body. */

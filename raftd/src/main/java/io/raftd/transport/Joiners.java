@@ -3,6 +3,7 @@ package io.raftd.transport;
 import io.netty.channel.Channel;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Joiner;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -5,6 +5,7 @@ import io.raftd.budget.Pool;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.FrameException;
 import io.raftd.security.Caller;
+
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Set;

@@ -5,6 +5,7 @@ import io.raftd.metrics.RequestMeter;
 import io.raftd.node.NodeCondition;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Status;
+
 import java.util.UUID;
 
 /**

@@ -2,6 +2,7 @@ package io.raftd.sim;
 
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
+
 import org.jspecify.annotations.Nullable;
 
 /** Records the reply to a request so that a test can inspect it. A second reply fails the test. */

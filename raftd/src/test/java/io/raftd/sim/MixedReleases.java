@@ -6,6 +6,7 @@ import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.SnapshotPoint;
+
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.raftd.sim;
 import io.raftd.node.SnapshotPolicy;
 import io.raftd.raft.Settings;
 import io.raftd.raft.model.ReadLease;
+
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

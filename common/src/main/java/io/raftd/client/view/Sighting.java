@@ -2,6 +2,7 @@ package io.raftd.client.view;
 
 import io.raftd.client.Contact;
 import io.raftd.protocol.wire.Status;
+
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,6 +9,7 @@ import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.LeaderChangeText;
 import io.raftctl.events.timeline.NodeEvent;
 import io.raftd.names.EventType;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -3,6 +3,7 @@ package io.raftctl.events.timeline;
 import io.raftctl.events.timeline.OutageFactor.Kind;
 import io.raftd.names.EventType;
 import io.raftd.names.MemberState;
+
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

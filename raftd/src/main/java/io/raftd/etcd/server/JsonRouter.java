@@ -11,6 +11,7 @@ import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.monitoring.MonitoringPages;
 import io.raftd.monitoring.Page;
+
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

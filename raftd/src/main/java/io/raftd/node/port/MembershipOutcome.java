@@ -2,6 +2,7 @@ package io.raftd.node.port;
 
 import io.raftd.quorum.Margin;
 import io.raftd.raft.model.Configuration;
+
 import java.util.List;
 
 /**

@@ -1,6 +1,7 @@
 package io.raftd.node.port;
 
 import io.raftd.raft.model.Member;
+
 import java.util.Collection;
 import java.util.Set;
 import java.util.UUID;
