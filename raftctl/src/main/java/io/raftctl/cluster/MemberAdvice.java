@@ -298,6 +298,10 @@ public record MemberAdvice(ClusterView view) {
     }
 
     List<Step> behind(String node) {
+        NodeView leader = view.leaderNode();
+        if (leader != null && view.fitness(leader) == Fitness.DISK_STALLED) {
+            return List.of();
+        }
         return List.of(
                 Step.run("wait", "caught-up=" + node),
                 linkToLeader("if it does not catch up: check its link to the leader", node)

@@ -218,8 +218,15 @@ final class Downtime {
                             return truth.answers(replica)
                                     && follows(node, leader)
                                     && !node.isDiskHung()
+                                    && canBeFed(node, leader)
                                     && !status(node).alarms().full();
                         });
+    }
+
+    /** A leader needs its own disk to send old entries. */
+    private static boolean canBeFed(SimNode node, SimNode leader) {
+        return !leader.isDiskHung()
+                || status(node).log().lastIndex() >= status(leader).log().commitIndex();
     }
 
     private boolean follows(SimNode node, SimNode leader) {

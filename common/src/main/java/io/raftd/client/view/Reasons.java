@@ -178,13 +178,13 @@ final class Reasons {
                     node.id(),
                     node.name() + " is cut off from the leader"
                             + (hint.isEmpty() ? "" : ": " + hint));
-        } else if (replication.fitness(node) == Fitness.STALLED) {
+        } else if (isFed() && replication.fitness(node) == Fitness.STALLED) {
             add(
                     Code.STALLED,
                     node.id(),
                     node.name() + " answers the leader, but has stored no entry for "
                             + Phrases.duration(view.pace(node).getStalledMs()));
-        } else if (node.isVoter() && replication.fitness(node) == Fitness.LAGGING) {
+        } else if (isFed() && node.isVoter() && replication.fitness(node) == Fitness.LAGGING) {
             add(Code.LAGGING, node.id(), node.name() + replication.lag(node));
         }
         if (status != null && !joined) {
@@ -196,6 +196,15 @@ final class Reasons {
         if (node.status() != null) {
             checkLowDisk(node.status());
         }
+    }
+
+    /**
+     * A leader whose disk has stalled cannot read what a follower lacks, so that one is not to
+     * blame.
+     */
+    private boolean isFed() {
+        NodeView leader = view.leaderNode();
+        return leader == null || view.fitness(leader) != Fitness.DISK_STALLED;
     }
 
     private static String rebuilding(String node) {
