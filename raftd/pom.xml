@@ -112,14 +112,7 @@
             <configuration>
               <skip>false</skip>
               <includes>
-                <include>io/raftd/fixture/**</include>
-                <include>io/raftd/sim/**</include>
-                <include>io/raftd/history/**</include>
-                <include>io/raftd/mutants/**</include>
-                <include>io/raftd/cluster/TestHost.class</include>
-                <include>io/raftd/cluster/Volume.class</include>
-                <include>io/raftd/server/MemoryJournal*</include>
-                <include>io/raftd/transport/Packet*</include>
+                <include>io/raftd/**</include>
               </includes>
             </configuration>
           </execution>

@@ -90,7 +90,7 @@ class LinkFaultsTest {
         n1.sendUntilReceived(to2(3), n2);
         assertThat(terms(n2)).doesNotContain(2L).contains(3L);
         assertThat(terms(n1)).doesNotContain(4L);
-        assertThat(n1.problems()).isEmpty();
+        assertThat(n1.problems()).singleElement().asString().contains("an injected fault");
     }
 
     @Test
