@@ -303,6 +303,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         watches.reportProgress(now, status.leader() != null);
         flush();
         if (context != null && stuck && service.clock.at(now) - stuckSince > service.patience()) {
+            watches.countAsUnread();
             context.close();
         } else if (stuck) {
             checkBy(now + TimeUnit.SECONDS.toNanos(1));

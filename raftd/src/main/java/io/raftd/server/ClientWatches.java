@@ -131,6 +131,10 @@ final class ClientWatches implements RequestOrigin.Watching {
                 .setOldest(totals.oldest());
     }
 
+    void countAsUnread() {
+        watches.countCancelled(open.size());
+    }
+
     void close() {
         open.values().forEach(opened -> watches.close(opened.watch));
         List.copyOf(open.keySet()).forEach(this::forget);

@@ -131,6 +131,11 @@ public final class Watches {
         return cancelled;
     }
 
+    /** Counts watches that end with their connection, because its client reads nothing. */
+    public void countCancelled(int watches) {
+        cancelled += watches;
+    }
+
     /** Returns the revision up to which an open watch has delivered all of its changes. */
     public long through(Watch watch) {
         return Math.max(watch.isCurrent() ? scanned : 0, watch.next.revision() - 1);

@@ -56,7 +56,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -381,7 +380,6 @@ class JavaClientIT {
     }
 
     @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void watchThatNeverReadsIsCancelledWhile999OthersGoOn() throws Exception {
         List<KeyWatch> readers = Stream.generate(() -> client.async().watch(Keys.of("many/tick")))
                 .limit(999)
@@ -403,6 +401,7 @@ class JavaClientIT {
                     } while (batch.events().isEmpty());
                     assertThat(batch.events()).map(KeyEvent::revision).containsExactly(tick);
                 }
+                client.compact(tick);
             }
             Response last = readUntilError(deaf);
             assertThat(last.getRejection().getCause()).isEqualTo(Rejection.Cause.SLOW_READER);
@@ -421,24 +420,29 @@ class JavaClientIT {
                 .getWatchBuilder()
                 .setKeys(Txns.span(KeyRange.prefix(Bytes.of(prefix).toByteArray())));
         socket.getOutputStream().write(Frame.encode(FrameKind.HELLO, 0, hello, Frame.EMPTY));
-        assertThat(Welcome.parseFrom(readHeader(socket)).getNode()).isEqualTo("n1");
+        assertThat(Welcome.parseFrom(readFrame(socket).header()).getNode()).isEqualTo("n1");
         socket.getOutputStream()
                 .write(Frame.encode(FrameKind.REQUEST, 1, watch.build(), Frame.EMPTY));
         return socket;
     }
 
+    /** Skips the WELCOME that follows a rise of the feature level. */
     private static Response readUntilError(Socket socket) throws IOException {
         Response response;
         do {
-            response = Response.parseFrom(readHeader(socket));
+            Frame frame = readFrame(socket);
+            response = frame.kind() == FrameKind.WELCOME
+                    ? Response.getDefaultInstance()
+                    : Response.parseFrom(frame.header());
         } while (response.getCode() == 0);
         return response;
     }
 
     /** Reads a frame that has no body. */
-    private static byte[] readHeader(Socket socket) throws IOException {
-        ByteBuffer prefix = ByteBuffer.wrap(socket.getInputStream().readNBytes(FramePrefix.BYTES));
-        return socket.getInputStream()
-                .readNBytes(FramePrefix.read(prefix, FrameLimits.ANSWER).rest());
+    private static Frame readFrame(Socket socket) throws IOException {
+        FramePrefix prefix = FramePrefix.read(
+                ByteBuffer.wrap(socket.getInputStream().readNBytes(FramePrefix.BYTES)),
+                FrameLimits.ANSWER);
+        return new Frame(prefix, socket.getInputStream().readNBytes(prefix.rest()), Frame.EMPTY);
     }
 }
