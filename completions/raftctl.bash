@@ -137,7 +137,9 @@ _raftctl_takes() {
     'import etcd:--cert') values='@files' ;;
     'import etcd:--key') values='@files' ;;
     'tls init:--days') values='' ;;
+    'tls init:--san') values='' ;;
     'tls node:--days') values='' ;;
+    'tls node:--san') values='' ;;
     'tls client:--days') values='' ;;
     'tls client:--role') values='monitor reader writer admin' ;;
     'tls client:--prefix') values='' ;;
@@ -508,12 +510,12 @@ _raftctl_place() {
         verbs='init node client renew rotate-ca show'
         ;;
     'tls init')
-        options+=' --days'
+        options+=' --days --san'
         arguments=('@directories')
         rest=''
         ;;
     'tls node')
-        options+=' --days --overwrite'
+        options+=' --days --san --overwrite'
         arguments=('@directories' '')
         ;;
     'tls client')

@@ -19,6 +19,11 @@ public final class HostNames {
                 : withoutFinalDot(one).equalsIgnoreCase(withoutFinalDot(other));
     }
 
+    /** Returns whether a list has a spelling of this name or address. */
+    public static boolean contains(List<String> hosts, String host) {
+        return hosts.stream().anyMatch(listed -> areSame(listed, host));
+    }
+
     /** Returns whether a certificate's name covers a host. A leading * stands for one label. */
     static boolean covers(String listed, String host) {
         int dot = host.indexOf('.');

@@ -163,9 +163,12 @@ public final class Playground {
             if (securing) {
                 playground
                         .ca()
-                        .create(playground.nodes.stream()
-                                .collect(Collectors.toMap(
-                                        LocalNode::id, node -> Endpoint.parse(node.address()))));
+                        .create(
+                                playground.nodes.stream()
+                                        .collect(Collectors.toMap(
+                                                LocalNode::id,
+                                                node -> Endpoint.parse(node.address()))),
+                                List.of());
             }
             Files.write(playground.running(), new byte[0]);
             return Optional.of(NodeLauncher.start(playground, stopped, settings));

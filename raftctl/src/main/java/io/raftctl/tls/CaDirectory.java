@@ -19,6 +19,7 @@ import io.raftd.tls.CertificateAuthority.Validity;
 import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.CertifiedKey;
+import io.raftd.tls.HostNames;
 import io.raftd.tls.Pem;
 import io.raftd.tls.TlsException;
 import io.raftd.tls.TlsFiles;
@@ -71,14 +72,15 @@ public record CaDirectory(Path path, int days) {
     private static final String KEY = "ca.key";
     private static final String NEXT_KEY = "next-ca.key";
     private static final String NODES = "nodes.txt";
+    private static final List<String> LOCAL_HOSTS = List.of("localhost", "127.0.0.1");
     private static final FileAttribute<?> OWNER_ONLY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     /**
      * Creates the directory and a new CA. Also issues certificates for the nodes and for the first
-     * admin client.
+     * admin client. Each node's certificate also lists {@code extraHosts}.
      */
-    public void create(Map<String, Endpoint> nodes) throws IOException {
+    public void create(Map<String, Endpoint> nodes, List<String> extraHosts) throws IOException {
         nodes.keySet().forEach(this::holder);
         if (nodes.containsKey(ADMIN)) {
             throw Failure.usage("'admin' is the name of the first client")
@@ -97,7 +99,7 @@ public record CaDirectory(Path path, int days) {
         write(path.resolve(TlsFiles.CA), Pem.encode(ca.signer().chain()));
         writeNodes(nodes);
         for (Map.Entry<String, Endpoint> node : nodes.entrySet()) {
-            issue(ca, node.getKey(), nodeClaims(node.getKey(), node.getValue()));
+            issue(ca, node.getKey(), nodeClaims(node.getKey(), node.getValue(), extraHosts));
         }
         issue(ca, ADMIN, CertificateClaims.ofClient(AccessRole.ADMIN, ""));
     }
@@ -106,10 +108,37 @@ public record CaDirectory(Path path, int days) {
      * Returns the id and the hosts for a node's certificate. The hosts include localhost and
      * 127.0.0.1, so that tools such as curl also work on the node itself.
      */
-    static CertificateClaims nodeClaims(String id, Endpoint address) {
-        return CertificateClaims.ofNode(
-                id,
-                Stream.of(address.host(), "localhost", "127.0.0.1").distinct().toList());
+    static CertificateClaims nodeClaims(String id, Endpoint address, List<String> extraHosts) {
+        List<String> hosts = new ArrayList<>(List.of(address.host()));
+        Stream.concat(LOCAL_HOSTS.stream(), extraHosts.stream()).forEach(host -> {
+            if (!HostNames.contains(hosts, host)) {
+                hosts.add(host);
+            }
+        });
+        return CertificateClaims.ofNode(id, hosts);
+    }
+
+    /**
+     * Returns the extra hosts that a new certificate of a node inherits: those of its current one,
+     * or else those that all other nodes share.
+     */
+    List<String> inheritedHosts(String id) throws IOException {
+        List<String> sources = has(id)
+                ? List.of(id)
+                : nodes().keySet().stream().filter(this::has).toList();
+        List<String> shared = null;
+        for (String source : sources) {
+            List<String> hosts = claims(source).hosts();
+            shared = shared == null
+                    ? hosts.stream()
+                            .skip(1)
+                            .filter(host -> !LOCAL_HOSTS.contains(host))
+                            .toList()
+                    : shared.stream()
+                            .filter(host -> HostNames.contains(hosts, host))
+                            .toList();
+        }
+        return shared == null ? List.of() : shared;
     }
 
     /** Returns a holder's directory. Rejects a name that is not safe as a directory name. */

@@ -13,6 +13,7 @@ import java.util.Map;
 /** {@code raftctl tls init}: creates a CA and the first certificates of a cluster. */
 final class TlsInitCommand extends IssuingVerb {
     private List<String> listed = List.of();
+    private List<String> sans = List.of();
 
     @Override
     public void describe(Syntax syntax) {
@@ -25,13 +26,21 @@ final class TlsInitCommand extends IssuingVerb {
         syntax.parameters("ID=HOST:PORT,...", 1)
                 .about("the nodes, as in raftd --bootstrap")
                 .takesAll(String.class, words -> listed = words);
-        syntax.examples("raftctl tls init pki n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001");
+        ExtraHosts.describe(
+                syntax,
+                "further names or IP addresses at which clients reach the nodes, such as that of"
+                        + " a load balancer",
+                values -> sans = values);
+        syntax.examples(
+                "raftctl tls init pki n1=10.0.0.1:7001,n2=10.0.0.2:7001,n3=10.0.0.3:7001",
+                "raftctl tls init pki n1=db1:7001,n2=db2:7001,n3=db3:7001 --san db.example.com");
     }
 
     @Override
     IssueReport run(CaDirectory ca) throws IOException {
         Map<String, Endpoint> nodes = NodeAddresses.parse(String.join(" ", listed));
-        ca.create(nodes);
+        List<String> extraHosts = ExtraHosts.parse(sans);
+        ca.create(nodes, extraHosts);
         List<String> next = new ArrayList<>();
         String seeds = "--bootstrap " + NodeAddresses.format(nodes, ",");
         nodes.keySet()
@@ -42,8 +51,9 @@ final class TlsInitCommand extends IssuingVerb {
         next.add("export RAFTCTL_ENDPOINTS=" + NodeAddresses.endpoints(nodes));
         next.add("raftctl status");
         return new IssueReport(
-                "Created certificates for " + Phrases.and(ca.holders()) + "; keep "
-                        + ca.path().resolve("ca.key") + " off the nodes",
+                "Created certificates for " + Phrases.and(ca.holders())
+                        + ExtraHosts.mention(extraHosts) + "; keep " + ca.path().resolve("ca.key")
+                        + " off the nodes",
                 ca.holders().stream().map(ca::holder).toList(),
                 next);
     }

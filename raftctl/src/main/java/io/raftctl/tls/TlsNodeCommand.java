@@ -3,6 +3,8 @@ package io.raftctl.tls;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftd.protocol.Endpoint;
+import io.raftd.tls.CertificateClaims;
+import io.raftd.tls.HostNames;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.Map;
 /** {@code raftctl tls node}: issues the certificate of one more node. */
 final class TlsNodeCommand extends IssuingVerb {
     private String listed = "";
+    private List<String> sans = List.of();
     private boolean overwrite;
 
     @Override
@@ -23,10 +26,17 @@ final class TlsNodeCommand extends IssuingVerb {
         syntax.parameter("ID=HOST:PORT")
                 .about("the node's id and address")
                 .takes(String.class, text -> listed = text);
+        ExtraHosts.describe(
+                syntax,
+                "further names or IP addresses at which clients reach the node, or '' for none"
+                        + " (default: those that it has, or that all other nodes share)",
+                values -> sans = values);
         syntax.option("--overwrite")
-                .about("replace DIR/ID. Use this option when a node's address has changed")
+                .about("replace DIR/ID. Use this option when a node's address or names change")
                 .flag(on -> overwrite = on);
-        syntax.examples("raftctl tls node pki n4=10.0.0.4:7001");
+        syntax.examples(
+                "raftctl tls node pki n4=10.0.0.4:7001",
+                "raftctl tls node pki n1=10.0.0.1:7001 --san db.example.com --overwrite");
     }
 
     @Override
@@ -41,12 +51,18 @@ final class TlsNodeCommand extends IssuingVerb {
         Map<String, Endpoint> nodes = ca.nodes();
         String seeds = "--join " + NodeAddresses.endpoints(nodes);
         Endpoint before = nodes.put(id, address);
-        if (address.equals(before) && ca.has(id) && !overwrite) {
+        List<String> extraHosts = sans.isEmpty() ? ca.inheritedHosts(id) : ExtraHosts.parse(sans);
+        CertificateClaims claims = CaDirectory.nodeClaims(id, address, extraHosts);
+        if (address.equals(before)
+                && ca.has(id)
+                && !overwrite
+                && (sans.isEmpty() || haveSameHosts(claims, ca.claims(id)))) {
             return IssueReport.UNCHANGED;
         }
-        ca.add(id, CaDirectory.nodeClaims(id, address), overwrite);
+        ca.add(id, claims, overwrite);
         ca.writeNodes(nodes);
-        String message = "Created " + ca.holder(id) + " for the node at " + address;
+        String message = "Created " + ca.holder(id) + " for the node at " + address
+                + ExtraHosts.mention(extraHosts);
         if (before != null) {
             return IssueReport.ofReplaced(message, ca, List.of(id), "raftctl health");
         }
@@ -54,5 +70,10 @@ final class TlsNodeCommand extends IssuingVerb {
                 new ArrayList<>(IssueReport.setupCommands(ca.holder(id), id, nodes, seeds));
         next.add("raftctl member add " + id + " " + address);
         return new IssueReport(message, List.of(ca.holder(id)), next);
+    }
+
+    private static boolean haveSameHosts(CertificateClaims one, CertificateClaims other) {
+        return one.hosts().size() == other.hosts().size()
+                && one.hosts().stream().allMatch(host -> HostNames.contains(other.hosts(), host));
     }
 }

@@ -25,6 +25,7 @@ final class Programs {
             "CLUSTER-ID",
             "CONTEXT",
             "DURATION",
+            "HOST,...",
             "HOST:PORT",
             "HOST:PORT,...",
             "ID=ADDR,...",

@@ -99,7 +99,12 @@ class TlsCommandTest {
                 "show pki",
                 "show pki/n1/tls.key",
                 "init pki2 n1=127.0.0.1:7001,n2=localhost:7002,n3=a.example:7001,n4=a.example:7002",
-                "renew pki2 n1 n4")) {
+                "renew pki2 n1 n4",
+                "init pki3 n1=db1:7001 --san db.example,10.0.0.9",
+                "node pki3 n2=db2:7001",
+                "node pki3 n2=db2:7001 --san 10.0.0.9 --san DB.example",
+                "node pki3 n2=db2:7001 --san other.example",
+                "node pki3 n3=db3:7001 --san db..example")) {
             transcript.run(cli, words(line));
         }
         transcript.verify("tls");
@@ -125,6 +130,44 @@ class TlsCommandTest {
         assertThat(files().keySet()).isEqualTo(before.keySet());
         assertThat(files().values())
                 .noneMatch(text -> text.contains(before.get(pki().resolve("ca.crt"))));
+    }
+
+    @Test
+    void extraHostsSurviveRenewalAndRotationAndReachNewNodes() throws IOException {
+        succeed("init pki " + NODES
+                + " --san https://db.example:7001,*.db.example --san [fd00::9]");
+        succeed("node pki n1=10.0.0.11:7001 --overwrite");
+        succeed("node pki n4=10.0.0.4:7001");
+        succeed("renew pki");
+        for (int step = 1; step <= 3; step++) {
+            succeed("rotate-ca pki --force");
+        }
+        for (String host : List.of("hostname db.example", "hostname a.db.example", "ip fd00::9")) {
+            ExternalTool.run(
+                    pki(),
+                    "openssl verify -x509_strict -CAfile ca.crt -purpose sslserver -verify_" + host
+                            + " n1/tls.crt n2/tls.crt n3/tls.crt n4/tls.crt");
+        }
+    }
+
+    @Test
+    void newNodeInheritsOnlyTheHostsThatAllOthersShare() throws IOException {
+        succeed("init pki n1=db1:7001,n2=db2:7001 --san db");
+        succeed("node pki n1=db1:7001 --san db,public1 --overwrite");
+        succeed("node pki n3=db3:7001");
+        succeed("node pki n4=db4:7001 --san=");
+        CaDirectory ca = new CaDirectory(pki(), 1);
+        assertThat(ca.claims("n3").hosts()).containsExactly("db3", "localhost", "127.0.0.1", "db");
+        assertThat(ca.claims("n4").hosts()).containsExactly("db4", "localhost", "127.0.0.1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a,,b", "*", "a.*.b", "10.0.0.256", "bücher.example", "a/b", "DNS:a"})
+    void invalidExtraHostCreatesNothing(String host) {
+        Cli.Result result = cli.run(words("init pki " + NODES + " --san " + host));
+        assertThat(result.exit()).isEqualTo(2);
+        assertThat(result.err()).contains("is not a host name or an IP address");
+        assertThat(pki()).doesNotExist();
     }
 
     @Test
