@@ -173,11 +173,6 @@ final class TypedLine {
         return with(args.indexOf(word), List.of());
     }
 
-    /** Returns this line with a word of the form {@code A=B} replaced by two words, A and B. */
-    TypedLine withSplit(String word) {
-        return with(args.indexOf(word), List.of(word.split("=", 2)));
-    }
-
     /** Returns this line with its options removed and {@code --help} appended. */
     TypedLine withHelp() {
         List<String> line = new ArrayList<>(words());

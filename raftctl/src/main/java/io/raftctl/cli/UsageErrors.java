@@ -175,11 +175,6 @@ final class UsageErrors {
                     .withNext(help());
         }
         List<String> names = args.stream().map(UsageErrors::name).toList();
-        List<String> given = line.arguments();
-        if (names.equals(List.of("ADDR")) && given.size() == 1 && given.get(0).matches(".+=.+")) {
-            return Failure.usage("ADDR is missing; put a space, not '=', between ID and ADDR")
-                    .withNext(line.withSplit(given.get(0)).toString());
-        }
         return Failure.usage(Phrases.and(names) + (names.size() == 1 ? " is" : " are") + " missing")
                 .withNext(usage());
     }

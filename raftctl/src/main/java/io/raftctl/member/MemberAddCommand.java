@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberAddCommand extends Verb implements Callable<Integer> {
     private String idText = "";
-    private String addressText = "";
+    private @Nullable String addressText;
     private boolean learner;
     private boolean noWait;
 
@@ -47,9 +47,9 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
                         + " and role. Exit code 11 means that the node is a learner, but the"
                         + " change is not complete. Run the same command again to continue.");
         syntax.parameter("ID")
-                .about("id of the new node")
+                .about("id of the new node, or ID=HOST:PORT")
                 .takes(String.class, value -> idText = value);
-        syntax.parameter("ADDR")
+        syntax.optionalParameter("ADDR")
                 .about("HOST:PORT at which the other nodes reach the new node")
                 .takes(String.class, value -> addressText = value);
         syntax.option("--learner")
@@ -62,6 +62,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
         options.describe(syntax);
         syntax.examples(
                 "raftctl member add n4 10.0.0.4:7001",
+                "raftctl member add n4=10.0.0.4:7001                the same",
                 "raftctl member add n4 10.0.0.4:7001 --learner      n4 will not vote",
                 "raftctl member add n4 10.0.0.4:7001 --no-wait      leave n4 a learner",
                 "raftctl wait caught-up=n4 && raftctl member promote n4");
@@ -69,8 +70,9 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        String id = NodeId.parse(idText);
-        Endpoint address = MemberArguments.address(addressText);
+        NodeAtAddress typed = NodeAtAddress.parse(idText, addressText);
+        String id = NodeId.parse(typed.name());
+        Endpoint address = typed.requiredAddress("add");
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             List<NodeView> sameId = changes.view().members().stream()
                     .filter(node -> id.equals(node.id()))

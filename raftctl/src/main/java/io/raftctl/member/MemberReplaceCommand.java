@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberReplaceCommand extends Verb implements Callable<Integer> {
     private String oldName = "";
-    private String newName = "";
+    private String newText = "";
     private @Nullable String addressText;
 
     private final JoinTimeouts timeouts = new JoinTimeouts();
@@ -59,8 +59,8 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
                 .about("id or address of the voter that leaves")
                 .takes(String.class, value -> oldName = MemberArguments.normalize(value));
         syntax.parameter("NEW")
-                .about("id of the node that takes its place")
-                .takes(String.class, value -> newName = MemberArguments.normalize(value));
+                .about("id of the node that takes its place, or NEW=HOST:PORT")
+                .takes(String.class, value -> newText = value);
         syntax.optionalParameter("ADDR")
                 .about("HOST:PORT of the new node; you can omit it if the new node is already"
                         + " a member, or has the same id and address as OLD")
@@ -75,11 +75,12 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Endpoint address = addressText == null ? null : MemberArguments.address(addressText);
+        NodeAtAddress typed = NodeAtAddress.parse(newText, addressText);
+        Endpoint address = typed.address();
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             ClusterView view = changes.view();
             NodeView old = voter(view, oldName);
-            String id = successorId(view);
+            String id = successorId(view, MemberArguments.normalize(typed.name()));
             if (old == null) {
                 changes.checkDisk(view.member(id));
                 return withoutOld(changes, id);
@@ -119,7 +120,7 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
         return view.allCalled(name).stream().findFirst().orElse(null);
     }
 
-    private String successorId(ClusterView view) {
+    private static String successorId(ClusterView view, String newName) {
         NodeView member = view.member(newName);
         return member == null ? NodeId.parse(newName) : member.name();
     }

@@ -18,14 +18,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code raftctl member update} changes a member's address. The command works even if the cluster
  * has no leader because its members have moved to new addresses.
  */
 final class MemberUpdateCommand extends Verb implements Callable<Integer> {
-    private String name = "";
-    private String addressText = "";
+    private String nameText = "";
+    private @Nullable String addressText;
 
     private final ChangeOptions options = new ChangeOptions();
 
@@ -43,9 +44,9 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
                         + " sends the new addresses to all members, so that they can elect a"
                         + " leader.");
         syntax.parameter("ID")
-                .about("id or address of the member")
-                .takes(String.class, value -> name = MemberArguments.normalize(value));
-        syntax.parameter("ADDR")
+                .about("id or address of the member, or ID=HOST:PORT")
+                .takes(String.class, value -> nameText = value);
+        syntax.optionalParameter("ADDR")
                 .about("the new address, HOST:PORT")
                 .takes(String.class, value -> addressText = value);
         options.describe(syntax);
@@ -56,7 +57,9 @@ final class MemberUpdateCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Endpoint address = MemberArguments.address(addressText);
+        NodeAtAddress typed = NodeAtAddress.parse(nameText, addressText);
+        Endpoint address = typed.requiredAddress("update");
+        String name = MemberArguments.normalize(typed.name());
         try (ChangeRequester changes = new ChangeRequester(globals(), options)) {
             ChangeMembers.Name member = MemberArguments.of(changes.view(), name);
             NodeView node = changes.view().member(name);

@@ -81,8 +81,6 @@ class UsageTranscriptTest {
         try (FakeCluster cluster = new FakeCluster()) {
             assertThat(cluster.cli().run("kv", "put", "foo=bar").err())
                     .contains("next: raftctl kv put foo bar\n");
-            assertThat(cluster.cli().run("member", "add", "n4=h:1").err())
-                    .contains("next: raftctl member add n4 h:1\n");
         }
     }
 }

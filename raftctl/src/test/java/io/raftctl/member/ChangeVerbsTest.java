@@ -230,7 +230,8 @@ class ChangeVerbsTest {
         assertThat(result.out()).startsWith("n3 is at 127.0.0.1:1 now;");
         assertThat(result.err()).contains("n3 does not answer at 127.0.0.1:1");
         assertThat(cluster.changes().get(0).getUpdate().getAnswers()).isFalse();
-        assertThat(member("update", "n3", there, "--timeout", "1s").out()).isEqualTo("unchanged\n");
+        assertThat(member("update", "n3=" + there, "--timeout", "1s").out())
+                .isEqualTo("unchanged\n");
     }
 
     /** The fake cluster elects a leader as soon as a member learns the new address. */

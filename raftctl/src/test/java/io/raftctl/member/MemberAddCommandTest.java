@@ -62,6 +62,16 @@ class MemberAddCommandTest {
     }
 
     @Test
+    void takesTheFormOfBootstrap() {
+        String node = "n4=" + n4.address();
+        refused(cluster.cli().run("member", "add", node, "h:1"), 2, "two addresses");
+        refused(cluster.cli().run("member", "add", node, "n5=h:1"), 2, "several nodes");
+        refused(cluster.cli().run("member", "add", node + ",n5=h:1"), 2, "several nodes");
+        refused(cluster.cli().run("member", "add", "n4=h"), 2, "has no port");
+        assertThat(cluster.cli().run("member", "add", node).out()).startsWith("n4 is a voter now");
+    }
+
+    @Test
     void addsLearnerThenPromotesIt() {
         Result result = add();
         assertThat(result.exit()).as(result.err()).isZero();

@@ -53,6 +53,12 @@ class MemberReplaceCommandTest {
     }
 
     @Test
+    void takesTheFormOfBootstrap() {
+        Result result = replace("n3", "n4=" + cluster.start("n4").address());
+        assertThat(result.out()).as(result.err()).startsWith("n4 has replaced n3;");
+    }
+
+    @Test
     void suggestsNewEndpointsAfterReplacingLastKnownOne() {
         FakeNode n4 = cluster.start("n4");
         Result result = cluster.cli()
