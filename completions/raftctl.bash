@@ -403,19 +403,19 @@ _raftctl_place() {
         ;;
     'playground kill')
         options+=' --dir'
-        arguments=('@nodes')
+        rest='@nodes'
         ;;
     'playground start')
         options+=' --dir'
-        arguments=('@nodes')
+        rest='@nodes'
         ;;
     'playground pause')
         options+=' --dir'
-        arguments=('@nodes')
+        rest='@nodes'
         ;;
     'playground resume')
         options+=' --dir'
-        arguments=('@nodes')
+        rest='@nodes'
         ;;
     'playground partition')
         options+=' --dir'

@@ -69,15 +69,20 @@ public final class DirectoryOption {
 
     /** Prints {@code result} if something changed. Otherwise prints "unchanged" and the reason. */
     void print(boolean changed, String result, String reason) {
+        print(changed, result);
+        if (!changed) {
+            globals.get().say(reason);
+        }
+    }
+
+    /** Prints {@code result} if something changed, and otherwise "unchanged". */
+    void print(boolean changed, String result) {
         if (changed) {
             globals.get().invocation().changed();
         }
         globals.get()
                 .output()
                 .print(changed ? result : "unchanged", json -> json.put("changed", changed));
-        if (!changed) {
-            globals.get().say(reason);
-        }
     }
 
     FaultInjector injector() {

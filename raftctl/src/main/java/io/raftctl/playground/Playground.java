@@ -296,14 +296,20 @@ public final class Playground {
         });
     }
 
+    /** Returns a node's process id, or fails if the node is stopped. */
+    long requirePid(LocalNode node) {
+        Long pid = node.pid();
+        if (pid == null) {
+            throw refused(node.id() + " is stopped", command("start " + node.id()));
+        }
+        return pid;
+    }
+
     /** Pauses or resumes a node. Returns false if the node was already in the requested state. */
     public boolean pause(LocalNode node, boolean paused) {
         return locked(() -> {
             State wanted = paused ? State.PAUSED : State.RUNNING;
-            Long pid = node.pid();
-            if (pid == null) {
-                throw refused(node.id() + " is stopped", command("start " + node.id()));
-            }
+            long pid = requirePid(node);
             if (node.state() == wanted) {
                 return false;
             }

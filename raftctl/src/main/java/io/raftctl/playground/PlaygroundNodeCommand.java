@@ -2,13 +2,17 @@ package io.raftctl.playground;
 
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftd.text.Phrases;
+import io.raftd.text.TypedText;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
 /**
  * Implements {@code raftctl playground kill}, {@code start}, {@code pause} and {@code resume}. Each
- * acts on the process of one node in a local cluster.
+ * acts on the processes of some nodes in a local cluster.
  */
 final class PlaygroundNodeCommand extends Verb implements Callable<Integer> {
     enum NodeAction {
@@ -33,7 +37,7 @@ final class PlaygroundNodeCommand extends Verb implements Callable<Integer> {
 
     private final DirectoryOption directory;
     private final NodeAction action;
-    private String id = "";
+    private List<String> names = List.of();
 
     PlaygroundNodeCommand(DirectoryOption directory, NodeAction action) {
         this.directory = directory;
@@ -43,26 +47,61 @@ final class PlaygroundNodeCommand extends Verb implements Callable<Integer> {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(action.summary, action.about);
-        syntax.parameter("ID")
-                .about("id or address of the node")
-                .takes(String.class, value -> id = value);
-        syntax.examples("raftctl playground " + action.name().toLowerCase(Locale.ROOT) + " n1");
+        syntax.parameters("ID", 1)
+                .about("ids or addresses of the nodes")
+                .takesAll(String.class, words -> names = words);
+        String command = "raftctl playground " + action.name().toLowerCase(Locale.ROOT);
+        syntax.examples(command + " n1", command + " n1 n2");
     }
 
     @Override
     public Integer call() {
         Playground playground = directory.open();
-        LocalNode node = playground.node(id);
-        boolean changed = switch (action) {
+        List<LocalNode> nodes = names.stream()
+                .flatMap(word -> TypedText.items(word).stream())
+                .map(playground::node)
+                .distinct()
+                .toList();
+        for (LocalNode node : nodes) {
+            check(playground, node);
+        }
+        List<String> changed = new ArrayList<>();
+        for (LocalNode node : nodes) {
+            if (apply(playground, node)) {
+                globals().invocation().changed();
+                changed.add(node.id());
+            } else {
+                globals().say(node.id() + whyUnchanged(node));
+            }
+        }
+        directory.print(
+                !changed.isEmpty(),
+                Phrases.and(changed) + (changed.size() == 1 ? " is " : " are ") + action.result
+                        + " now");
+        return 0;
+    }
+
+    /** Fails if the action would be refused, so that it is applied to all nodes or to none. */
+    private void check(Playground playground, LocalNode node) {
+        if (action == NodeAction.PAUSE || action == NodeAction.RESUME) {
+            playground.requirePid(node);
+        } else if (action == NodeAction.START && node.state() == LocalNode.State.STOPPED) {
+            RequestedLayout.checkFree(node.port());
+        }
+    }
+
+    private boolean apply(Playground playground, LocalNode node) {
+        return switch (action) {
             case KILL -> playground.kill(node);
             case START -> playground.start(node, directory.settings());
             case PAUSE -> playground.pause(node, true);
             case RESUME -> playground.pause(node, false);
         };
-        String reason = action == NodeAction.START && node.state() == LocalNode.State.PAUSED
+    }
+
+    private String whyUnchanged(LocalNode node) {
+        return action == NodeAction.START && node.state() == LocalNode.State.PAUSED
                 ? " is paused; to continue it: " + directory.command("resume " + node.id())
                 : " is already " + action.result;
-        directory.print(changed, node.id() + " is " + action.result + " now", node.id() + reason);
-        return 0;
     }
 }

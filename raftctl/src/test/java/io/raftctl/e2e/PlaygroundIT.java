@@ -176,6 +176,23 @@ class PlaygroundIT {
     }
 
     @Test
+    void verbsTakeSeveralNodesAndCheckAllOfThemFirst() {
+        assertThat(playground("up", "--detach", "--base-port", "auto").exit()).isZero();
+        assertThat(playground("kill", "n1", "n9").exit()).isEqualTo(7);
+        assertThat(playground("kill", "n2", "n3").out()).isEqualTo("n2 and n3 are stopped now\n");
+        assertThat(playground("pause", "n1", "n2").exit()).isEqualTo(6);
+        assertThat(states()).containsExactly("running", "stopped", "stopped");
+
+        Ended started = playground("start", "n1,n2,n3");
+        assertThat(started.out()).isEqualTo("n2 and n3 are running now\n");
+        assertThat(started.err()).isEqualTo("n1 is already running\n");
+        assertThat(playground("pause", "n1", "n3").exit()).isZero();
+        assertThat(states()).containsExactly("paused", "running", "paused");
+        assertThat(playground("resume", "n1", "n3").exit()).isZero();
+        assertThat(states()).containsOnly("running");
+    }
+
+    @Test
     void omittedOptionsComeFromExistingDirectory() {
         assertThat(playground("up", "--detach", "--base-port", "auto", "--nodes", "1")
                         .exit())

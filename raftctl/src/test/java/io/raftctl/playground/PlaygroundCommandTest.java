@@ -50,7 +50,6 @@ class PlaygroundCommandTest {
                 "start",
                 "pause",
                 "resume",
-                "kill n1 n2",
                 "partition",
                 "slow n1"
             })

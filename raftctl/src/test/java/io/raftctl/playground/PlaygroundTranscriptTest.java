@@ -50,6 +50,7 @@ class PlaygroundTranscriptTest {
                 "status",
                 "down",
                 "kill N1",
+                "kill n1,n2 n1",
                 "kill n9",
                 "pause n1",
                 "heal",
