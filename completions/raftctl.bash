@@ -105,7 +105,7 @@ _raftctl_takes() {
     'events:--data-dir') values='@directories' ;;
     'events:--since') values='' ;;
     'events:--until') values='' ;;
-    'events:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed restored storage_fault storage_recovered slow_write fault_injected access access_dropped quorum_changed paused clock_jumped' ;;
+    'events:--type') values='election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed restored storage_fault storage_recovered slow_write fault_injected access access_dropped quorum_changed paused clock_jumped autopilot' ;;
     'log show:--node') values='@members' ;;
     'log show:--data-dir') values='@directories' ;;
     'log show:--from') values='' ;;

@@ -174,7 +174,7 @@ function __raftctl_takes
         case 'events:--until'
             echo ''
         case 'events:--type'
-            echo 'election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed restored storage_fault storage_recovered slow_write fault_injected access access_dropped quorum_changed paused clock_jumped'
+            echo 'election_timeout prevote_requested prevote vote_requested vote role_changed leader_elected leader_changed stepped_down quorum_lost quorum_regained transfer_started transfer_failed started stopping removed events_dropped election_learned config_changed log_truncated entries_lost diverged log_rebuilt snapshot_taken snapshot_sent snapshot_installed restored storage_fault storage_recovered slow_write fault_injected access access_dropped quorum_changed paused clock_jumped autopilot'
         case 'log show:--node'
             echo '@members'
         case 'log show:--data-dir'

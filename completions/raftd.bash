@@ -60,7 +60,7 @@ _raftd_takes() {
 
 # Sets $verbs, $options and $arguments for verb $1. $rest holds the values of any further arguments.
 _raftd_place() {
-    verbs='' options='-h --help -V --version --config --id --listen --advertise --data --bootstrap --join --tls --cacert --cert --key --peer-cacert --peer-cert --peer-key --tls-min-version --enforce-ca-constraints --accept-plain --insecure --election-timeout --heartbeat --leader-priority --slow-write --segment-size --snapshot-log-size --snapshot-entries --keep-log --keep-log-size --max-request --max-state --history --etcd --metrics-listen --log-level --log-format --endpoints-file --pid-file --ready-file --enable-fault-injection' arguments=() rest=''
+    verbs='' options='-h --help -V --version --config --id --listen --advertise --data --bootstrap --join --autopilot --tls --cacert --cert --key --peer-cacert --peer-cert --peer-key --tls-min-version --enforce-ca-constraints --accept-plain --insecure --election-timeout --heartbeat --leader-priority --slow-write --segment-size --snapshot-log-size --snapshot-entries --keep-log --keep-log-size --max-request --max-state --history --etcd --metrics-listen --log-level --log-format --endpoints-file --pid-file --ready-file --enable-fault-injection' arguments=() rest=''
     case $1 in
     '')
         verbs='check'

@@ -190,7 +190,7 @@ final class Daemon {
         disk = new DiskThread("raftd-disk", this.fatal);
         ExecutorService background =
                 Executors.newSingleThreadExecutor(DaemonThreads.named("raftd-bg"));
-        boolean member = opened.recovered().cluster() != null;
+        boolean member = opened.recovered().isMember();
         grace = new UpgradeGrace(config.data(), member, background);
         memberLimits = new MemberLimitsFile(config.data(), background);
         housekeeping = housekeeping(start, background);
@@ -410,7 +410,9 @@ final class Daemon {
                 new PeerCapabilities(
                         PeerCapabilities.THIS_RELEASE.featureLevel(),
                         config.limits().state().maxBytes()),
-                config.limits().state().withGrace(grace::isActive));
+                config.limits().state().withGrace(grace::isActive),
+                config.seeds().autopilot(),
+                config.seeds().join().stream().map(Endpoint::toString).toList());
     }
 
     private void checkStatus() {

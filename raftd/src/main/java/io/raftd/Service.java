@@ -13,13 +13,8 @@ import io.raftd.host.DataPathProblem;
 import io.raftd.host.MarkerFile;
 import io.raftd.host.NativeLibraries;
 import io.raftd.host.PortProbe;
-import io.raftd.kv.KeyValueStore;
-import io.raftd.kv.StoreHeap;
-import io.raftd.kv.history.HistoryPolicy;
-import io.raftd.kv.history.HistorySpace;
 import io.raftd.logging.DaemonThreads;
 import io.raftd.logging.LogWriter;
-import io.raftd.memory.MemoryPlan;
 import io.raftd.metrics.DurationBuckets;
 import io.raftd.metrics.Histogram;
 import io.raftd.monitoring.MetricsServer;
@@ -28,17 +23,15 @@ import io.raftd.monitoring.NodeMonitor;
 import io.raftd.monitoring.NodeSampler;
 import io.raftd.monitoring.SystemdNotifier;
 import io.raftd.node.NodeStatus;
+import io.raftd.node.port.StorageFailure;
 import io.raftd.protocol.Endpoint;
 import io.raftd.security.NodeTls;
 import io.raftd.signals.Signals;
-import io.raftd.storage.DataDirectory;
 import io.raftd.storage.Identity;
-import io.raftd.storage.archive.Retention;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.file.OwnerOnly;
 import io.raftd.storage.file.SlowFiles;
-import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import io.raftd.transport.Listener;
@@ -49,7 +42,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -134,7 +126,9 @@ final class Service {
         try {
             Sockets sockets = openSockets();
             startMonitors(disk);
-            start(recover(files), sockets, ready);
+            StoredData stored =
+                    new StoredData(config, files, new DiskThread("raftd-flush", this::fail));
+            start(stored.open(options.describe()), sockets, ready);
             return exit.get();
         } catch (ExecutionException e) {
             throw ExitException.unwrapped(e);
@@ -219,33 +213,6 @@ final class Service {
         log.info("serving /metrics, /livez and /readyz at http://{}", metrics);
     }
 
-    private Daemon.Start recover(DataFiles files) {
-        MemoryPlan memory = MemoryPlan.ofThisProcess();
-        HistoryDirectory history = new HistoryDirectory(files)
-                .warning(log::warn)
-                .flushingOn(new DiskThread("raftd-flush", this::fail));
-        KeyValueStore empty = new KeyValueStore(
-                        new HistorySpace(history, memory.historyBuffer(), log::warn),
-                        StoreHeap.of(memory))
-                .keeping(new HistoryPolicy(config.limits().history().toMillis()));
-        DataDirectory.Opened opened = DataDirectory.open(
-                files,
-                config.id(),
-                new DataDirectory.Options(
-                        config.limits().segmentSize(),
-                        new Retention(config.keepLog().time(), config.keepLog().maxBytes())),
-                UUID::randomUUID,
-                history,
-                empty);
-        Advice missingSeeds = opened.recovered().cluster() == null ? config.missingSeeds() : null;
-        if (missingSeeds != null) {
-            opened.storage().close();
-            throw ExitException.usage(missingSeeds);
-        }
-        return new Daemon.Start(
-                opened, opened.restore(empty), files.forAnotherThread(), options.describe());
-    }
-
     private void start(Daemon.Start found, Sockets sockets, MarkerFile ready)
             throws InterruptedException, ExecutionException {
         EventLoop loop = sockets.loop();
@@ -298,8 +265,18 @@ final class Service {
                         version);
     }
 
+    /** Damage that the autopilot can repair gets an exit code after which supervisors restart. */
     private void fail(Throwable cause) {
-        exit.completeExceptionally(cause);
+        if (config.seeds().autopilot()
+                && cause instanceof StorageFailure failure
+                && failure.kind() == StorageFailure.Kind.CORRUPT) {
+            Advice advice = Advice.of(
+                    failure.advice().problem(), "start the node again, so that it rebuilds");
+            exit.completeExceptionally(new ExitException(
+                    ExitCode.DISK_FAILED, advice.within("data directory " + config.data())));
+        } else {
+            exit.completeExceptionally(cause);
+        }
     }
 
     /**

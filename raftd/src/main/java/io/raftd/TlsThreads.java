@@ -36,7 +36,10 @@ final class TlsThreads {
                 config.policy(),
                 config.accepted(),
                 new PeerAdmission(
-                        bootstrap, seeds.join().stream().map(Endpoint::host).toList()),
+                        bootstrap,
+                        seeds.addresses().stream()
+                                .map(address -> Endpoint.parse(address).host())
+                                .toList()),
                 audit,
                 Executors.newSingleThreadExecutor(DaemonThreads.named("raftd-tls")));
         new DefaultEventExecutor(DaemonThreads.named("raftd-tls-files"))

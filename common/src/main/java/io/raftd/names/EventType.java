@@ -42,6 +42,7 @@ public enum EventType implements Named {
     QUORUM_CHANGED,
     PAUSED,
     CLOCK_JUMPED,
+    AUTOPILOT,
     UNKNOWN;
 
     /** Returns whether such an event is part of an election, or can cause one. */

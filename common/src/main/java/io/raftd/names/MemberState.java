@@ -9,6 +9,8 @@ public enum MemberState implements Named {
     MEMBER,
     /** The node is a member that has lost its log. It does not vote until the log is rebuilt. */
     REBUILDING,
+    /** The node's log or snapshot is damaged. It waits until a leader lets it rebuild. */
+    DAMAGED,
     /** The node has been removed and is inactive. Its data directory records the removal. */
     REMOVED
 }

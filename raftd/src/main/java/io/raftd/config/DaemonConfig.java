@@ -67,14 +67,28 @@ public record DaemonConfig(
             @Nullable Endpoint metrics) {}
 
     /**
-     * The peers that this node contacts to form or join a cluster. They are needed only while this
-     * node has no data. At least one of the two lists is empty.
+     * The peers that this node contacts to form, join or find a cluster. At least one of the two
+     * lists is empty.
      *
      * @param bootstrap all nodes of a new cluster
      * @param join nodes of the existing cluster that this node is to join
+     * @param autopilot whether the cluster may admit, follow and repair this node by itself
      */
-    public record Seeds(List<Listed> bootstrap, List<Endpoint> join) {
-        List<String> addresses() {
+    public record Seeds(List<Listed> bootstrap, List<Endpoint> join, boolean autopilot) {
+        /** With the autopilot, a node that the list lacks, or has elsewhere, can only join. */
+        static Seeds of(
+                Listed self, List<Listed> bootstrap, List<Endpoint> join, boolean autopilot) {
+            return bootstrap.isEmpty() || bootstrap.contains(self)
+                    ? new Seeds(bootstrap, join, autopilot)
+                    : new Seeds(
+                            List.of(),
+                            bootstrap.stream()
+                                    .map(listed -> Endpoint.parse(listed.address()))
+                                    .toList(),
+                            autopilot);
+        }
+
+        public List<String> addresses() {
             return Stream.concat(
                             bootstrap.stream().map(Listed::address),
                             join.stream().map(Endpoint::toString))
@@ -120,6 +134,11 @@ public record DaemonConfig(
                     "keep --bootstrap for a new cluster, or --join for an existing one");
         }
         Endpoint advertise = advertise(options, id, listen, bootstrap);
+        Seeds seeds = Seeds.of(
+                new Listed(id, advertise.toString()),
+                bootstrap,
+                join,
+                options.isOn(Setting.AUTOPILOT));
         Duration electionTimeout = options.get(
                 Setting.ELECTION_TIMEOUT,
                 text -> Setting.ELECTION_TIMEOUT.within(text, Quantities::duration));
@@ -131,7 +150,7 @@ public record DaemonConfig(
                         options.has(Setting.ADVERTISE),
                         metrics(options, listen)),
                 options.get(Setting.DATA, FileNames::data),
-                new Seeds(bootstrap, join),
+                seeds,
                 new Timing(
                         electionTimeout,
                         heartbeat(options, electionTimeout),
@@ -164,7 +183,7 @@ public record DaemonConfig(
                 new Markers(
                         options.find(Setting.PID_FILE, DaemonConfig::path),
                         options.find(Setting.READY_FILE, DaemonConfig::path)),
-                housekeeping(options, new Seeds(bootstrap, join)),
+                housekeeping(options, seeds),
                 faultInjection(options, listen),
                 options.isOn(Setting.ETCD),
                 TlsConfig.of(options, id, advertise));
@@ -226,6 +245,12 @@ public record DaemonConfig(
                 : null;
     }
 
+    /** Returns whether {@code --bootstrap} or {@code --join} names another node. */
+    public boolean knowsOthers() {
+        return seeds.addresses().stream()
+                .anyMatch(seed -> !seed.equals(addresses.advertise.toString()));
+    }
+
     /** Parses the value of {@code --log-level}. */
     public static Level level(SettingValues options) {
         return options.choice(Setting.LOG_LEVEL, List.of(Level.values()));
@@ -260,17 +285,24 @@ public record DaemonConfig(
                     "--advertise " + given + " is a wildcard address",
                     "use the name or IP address at which other nodes reach this host");
         }
-        if (bootstrap.isEmpty()) {
-            return given == null ? options.get(Setting.LISTEN, DaemonConfig::address) : given;
-        }
         String listed = bootstrap.stream()
                 .filter(member -> member.node().equals(id))
                 .map(Listed::address)
                 .findFirst()
-                .orElseThrow(() -> ExitException.usage(
-                        "--bootstrap does not list this node, " + id,
-                        "correct --id, or add " + id + "=" + (given == null ? listen : given)
-                                + " to --bootstrap"));
+                .orElse(null);
+        boolean isOwnWord = options.isOn(Setting.AUTOPILOT)
+                && (given != null
+                        || listed == null
+                        || Endpoint.areApart(listed, listen.toString()));
+        if (bootstrap.isEmpty() || isOwnWord) {
+            return given == null ? options.get(Setting.LISTEN, DaemonConfig::address) : given;
+        }
+        if (listed == null) {
+            throw ExitException.usage(
+                    "--bootstrap does not list this node, " + id,
+                    "correct --id, or add " + id + "=" + (given == null ? listen : given)
+                            + " to --bootstrap");
+        }
         if (given != null && !given.toString().equals(listed)) {
             throw ExitException.usage(
                     "--bootstrap lists " + id + " at " + listed + ", but --advertise is " + given,

@@ -28,13 +28,20 @@ public enum Setting {
     BOOTSTRAP(
             "ID=HOST:PORT,...",
             null,
-            "All nodes of a new cluster, including this one. This setting is ignored once"
-                    + " the node has data."),
+            "All nodes of a new cluster, which they found once all are up and empty. If one of"
+                    + " them is in a cluster, an empty node behaves as with --join, so this setting"
+                    + " may stay."),
     JOIN(
             "HOST:PORT,...",
             null,
-            "Nodes of an existing cluster. This node waits until you add it with `raftctl"
-                    + " member add`. This setting is ignored once the node has data."),
+            "Nodes of an existing cluster. An empty node waits until you add it with `raftctl"
+                    + " member add`, or the autopilot does."),
+    AUTOPILOT(
+            null,
+            null,
+            "Let the cluster add this node, replace its lost disk, store its new address and"
+                    + " rebuild its damaged log by itself. The leader needs this setting too."
+                    + " With it, --bootstrap need not list this node."),
     TLS(
             "DIR",
             null,

@@ -4,8 +4,10 @@ import io.raftd.names.MemberState;
 import io.raftd.node.NodeOptions.Listed;
 import io.raftd.node.port.BootstrapMessage;
 import io.raftd.node.port.BootstrapMessage.Admitted;
+import io.raftd.node.port.BootstrapMessage.Application;
 import io.raftd.node.port.BootstrapMessage.Bootstrapped;
 import io.raftd.node.port.BootstrapMessage.Greeting;
+import io.raftd.node.port.BootstrapMessage.Referral;
 import io.raftd.node.port.Transport;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ConfigurationCodec;
@@ -82,30 +84,39 @@ final class Bootstrap {
             if (a.admitted().equals(self)) {
                 target = new Target(a.cluster(), null);
             }
+        } else if (m instanceof Application a && a.cluster() != null) {
+            onExistingCluster(a, a.cluster());
+        } else if (m instanceof Referral r) {
+            onExistingCluster(r, r.cluster());
         } else if (m instanceof Greeting g) {
             if (g.cluster() != null) {
                 onExistingCluster(g, g.cluster());
+            } else if (sawExistingCluster) {
+                return;
             } else if (!g.bootstrap().equals(list)) {
                 hint = g.from().node() + " at " + g.address()
                         + " was started with another --bootstrap list: "
                         + String.join(",", g.bootstrap())
                         + "; next: start all nodes with the same list";
             } else if (list.contains(new Listed(g.from().node(), g.address()).toString())) {
-                if (heard.put(g.from().node(), g) == null && !sawExistingCluster) {
+                if (heard.put(g.from().node(), g) == null) {
                     hint = waitingHint();
                 }
             }
         }
     }
 
-    /** Handles a greeting from an existing cluster that does not know this data directory. */
-    private void onExistingCluster(Greeting g, UUID cluster) {
+    /** Handles a message from an existing cluster that does not know this data directory. */
+    private void onExistingCluster(BootstrapMessage m, UUID cluster) {
+        if (sawExistingCluster) {
+            return;
+        }
         sawExistingCluster = true;
         String place = self.node() + " " + options.address();
         hint = ("%s is in cluster %s, which does not know this data directory;"
                         + " next: raftctl member add %s;"
                         + " if %s lost its disk: raftctl member replace %s %s")
-                .formatted(g.from().node(), cluster, place, self.node(), self.node(), place);
+                .formatted(m.from().node(), cluster, place, self.node(), self.node(), place);
     }
 
     static boolean lists(Entry genesis, ReplicaId replica) {

@@ -1,5 +1,6 @@
 package io.raftd.node;
 
+import io.raftd.node.autopilot.Autopilot;
 import io.raftd.node.port.Ports;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Entry;
@@ -20,6 +21,7 @@ final class Cluster {
     final SnapshotCoordinator snapshots;
     final MemberCapabilities capabilities;
     final MemberHealth health;
+    final Autopilot autopilot;
 
     /** The time at which the leader sends its next invitations to new members, in ns. */
     long admitAt;
@@ -52,5 +54,13 @@ final class Cluster {
         requests = new PendingRequests(
                 raft, machine, ports.storage(), options.inboxBytes(), limit, levelRaiser, health);
         snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
+        autopilot = new Autopilot(
+                options.autopilot(),
+                id,
+                raft,
+                options.address(),
+                new AutopilotRequests(raft, health, limit, levelRaiser, requests),
+                ports.transport(),
+                ports.events());
     }
 }

@@ -24,6 +24,10 @@ record LeaderView(
         Configuration configuration,
         Map<ReplicaId, Fitness> members,
         BiPredicate<ReplicaId, ReplicaId> reaches) {
+    LeaderView of(Configuration other) {
+        return new LeaderView(self, other, members, reaches);
+    }
+
     Fitness fitness(Member member) {
         return members.getOrDefault(member.replica(), Fitness.SILENT);
     }

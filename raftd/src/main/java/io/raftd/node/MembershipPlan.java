@@ -38,5 +38,10 @@ sealed interface MembershipPlan {
             Margin before,
             Margin after,
             List<String> checks)
-            implements MembershipPlan {}
+            implements MembershipPlan {
+        /** Returns the same plan for a group with the same members. */
+        Next of(Group same) {
+            return new Next(same, lease, featureLevel, before, after, checks);
+        }
+    }
 }

@@ -5,6 +5,8 @@ import io.raftd.node.MembershipPlan.Refused;
 import io.raftd.node.MembershipPlan.Unchanged;
 import io.raftd.node.port.MembershipChange;
 import io.raftd.node.port.MembershipChange.AddLearner;
+import io.raftd.node.port.MembershipChange.Admit;
+import io.raftd.node.port.MembershipChange.CountRepair;
 import io.raftd.node.port.MembershipChange.Demote;
 import io.raftd.node.port.MembershipChange.Name;
 import io.raftd.node.port.MembershipChange.Promote;
@@ -20,6 +22,7 @@ import io.raftd.node.port.Refusal.Reason;
 import io.raftd.quorum.Fitness;
 import io.raftd.quorum.Margin;
 import io.raftd.quorum.Voters;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Configuration.Group;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReadLease;
@@ -101,6 +104,39 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                 : next(current.voters(), plus(current.learners(), added), "adding " + show(added));
     }
 
+    @Override
+    public MembershipPlan admit(Admit change) {
+        Configuration c = view.configuration();
+        Group left = change.superseded() == null
+                ? current
+                : current.of(current.voters(), minus(current.learners(), change.superseded()));
+        MembershipPlan plan = plan(
+                view.of(new Configuration(left, null, c.removed(), c.lease(), featureLevel)),
+                change.learner(),
+                force);
+        if (!(plan instanceof Next next)) {
+            return plan;
+        }
+        Group group =
+                next.group().withStaging(change.learner().member().replica(), change.staging());
+        return next.of(change.repairs() == null ? group : group.with(change.repairs()));
+    }
+
+    @Override
+    public MembershipPlan countRepair(CountRepair change) {
+        return next(current.with(change.repairs()), view.configuration().lease(), "this");
+    }
+
+    /** An operator who asks for a learner overrules the autopilot, which would promote it. */
+    private MembershipPlan keepLearner(Member m) {
+        return current.staging().contains(m.replica())
+                ? next(
+                        current.withStaging(m.replica(), false),
+                        view.configuration().lease(),
+                        "this")
+                : new Unchanged();
+    }
+
     private MembershipPlan present(Member m, String address) {
         if (!m.address().equals(address)) {
             return refused(show(m) + " is a member at " + m.address() + ", not at " + address
@@ -110,7 +146,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                 ? refused(show(m)
                         + " is a voter already; next: if it is not to vote: raftctl member demote "
                         + show(m))
-                : new Unchanged();
+                : keepLearner(m);
     }
 
     /** Returns the reason why a new replica may not join, or null if it may. */
@@ -213,7 +249,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
         }
         Member m = found.get(0);
         if (isLearner(m)) {
-            return new Unchanged();
+            return keepLearner(m);
         }
         if (membersNamed(new Name(m.replica().node(), null)).size() > 1) {
             return refused("a learner is waiting to replace " + m.replica()
@@ -395,7 +431,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
     }
 
     private MembershipPlan next(List<Member> voters, List<Member> learners, String what) {
-        return next(new Group(voters, learners), view.configuration().lease(), what);
+        return next(current.of(voters, learners), view.configuration().lease(), what);
     }
 
     /** Returns the plan, or a refusal if the voters could not commit during or after the change. */

@@ -2,8 +2,10 @@ package io.raftd.node;
 
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.node.autopilot.Discovery;
 import io.raftd.node.port.BootstrapMessage;
 import io.raftd.node.port.BootstrapMessage.Admitted;
+import io.raftd.node.port.BootstrapMessage.Application;
 import io.raftd.node.port.BootstrapMessage.Bootstrapped;
 import io.raftd.node.port.BootstrapMessage.Greeting;
 import io.raftd.node.port.Input;
@@ -22,8 +24,6 @@ import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Event.RoleName;
-import io.raftd.raft.model.HardState;
-import io.raftd.raft.model.LogSummary;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
@@ -79,7 +79,11 @@ public final class Node {
     private final Ports ports;
     private final DiskQueue disk;
     private final DiskWatch diskWatch;
-    private final Bootstrap bootstrap;
+    private final Outsider outsider;
+
+    /** Null without the autopilot. */
+    private final @Nullable Discovery discovery;
+
     private final CommitLag commitLag;
     private final StatusReader status;
     private final ArrayDeque<Input> inbox = new ArrayDeque<>();
@@ -87,7 +91,7 @@ public final class Node {
     private long inboxBytes;
     private @Nullable Cluster cluster;
     private int priority = Priorities.DEFAULT;
-    private boolean forming;
+
     private boolean removed;
     private long diskBusyAt;
     private long filesCheckedAt;
@@ -133,17 +137,25 @@ public final class Node {
         ports.attach(ports.machine());
         this.diskWatch = new DiskWatch(options.settings().patience(), now);
         this.disk = new DiskQueue(ports, diskWatch, this::persisted);
-        this.bootstrap = new Bootstrap(self, options, ports.transport(), now);
+        this.discovery = options.autopilot()
+                ? new Discovery(
+                        new Member(self, options.address()),
+                        options.capabilities(),
+                        options.seeds(),
+                        ports.transport(),
+                        now)
+                : null;
+        this.outsider = new Outsider(
+                recovered,
+                new Bootstrap(self, options, ports.transport(), now),
+                discovery,
+                ports,
+                disk,
+                this::enter);
         this.commitLag = new CommitLag(now);
         this.status = new StatusReader(self, options, ports.storage(), diskWatch);
         if (recovered.cluster() != null) {
-            enter(
-                    recovered.cluster(),
-                    new StoredState(
-                            recovered.hardState(),
-                            recovered.snapshot(),
-                            recovered.log(),
-                            recovered.rebuilding()));
+            enter(recovered.cluster(), recovered.stored());
         }
     }
 
@@ -229,11 +241,8 @@ public final class Node {
         inboxBytes = 0;
         if (cluster != null) {
             turn(cluster);
-        } else if (!forming) {
-            Bootstrap.Target target = bootstrap.turn(now, wallMillis, ports.ids());
-            if (target != null) {
-                form(target);
-            }
+        } else {
+            outsider.turn(now, wallMillis);
         }
         disk.start();
         if (cluster != null && !cluster.retiring) {
@@ -252,6 +261,9 @@ public final class Node {
         if (now - filesCheckedAt >= FILE_CHECK_INTERVAL) {
             filesCheckedAt = now;
             c.machine.state().checkFiles();
+        }
+        if (discovery != null && discovery.tick(now)) {
+            c.autopilot.tick(discovery);
         }
         c.upkeep.addTo(c.requests);
         c.requests.submit();
@@ -322,10 +334,10 @@ public final class Node {
                         || cluster.requests.hasMoreToSubmit())) {
             return now;
         }
-        if (cluster == null && forming) {
-            return now + IDLE_TURN_INTERVAL;
+        long next = cluster == null ? outsider.nextTurn(now) : cluster.raft.nextTick();
+        if (discovery != null && discovery.nextTick() - next < 0) {
+            next = discovery.nextTick();
         }
-        long next = cluster == null ? bootstrap.nextTurn() : cluster.raft.nextTick();
         long idle = diskBusyAt + IDLE_AFTER;
         return disk.wantsIdle() && idle - next < 0 ? idle : next;
     }
@@ -430,6 +442,7 @@ public final class Node {
         @Override
         public void on(Input.Reported input) {
             joined().health.reported(input.replica(), input.health());
+            joined().autopilot.reported(input.replica(), input.health().connections());
         }
 
         @Override
@@ -452,14 +465,19 @@ public final class Node {
 
     private void refuseWithoutCluster(Input input) {
         if (input instanceof Input.Request request) {
-            String message = self.node() + " has no cluster: " + bootstrap.hint();
+            String message = self.node() + " has no cluster: " + outsider.hint();
             request.reply().refused(new Refusal(Reason.NO_LEADER, message));
         }
     }
 
     private void receive(BootstrapMessage m) {
+        if (discovery != null) {
+            discovery.receive(m, cluster == null ? outsider.cluster() : cluster.id);
+        }
         if (cluster == null) {
-            bootstrap.receive(m);
+            outsider.receive(m);
+        } else if (m instanceof Application application) {
+            cluster.autopilot.receive(application);
         } else if (m instanceof Greeting g && g.cluster() == null) {
             Entry genesis = cluster.genesis;
             BootstrapMessage answer = genesis != null && Bootstrap.lists(genesis, g.from())
@@ -467,25 +485,6 @@ public final class Node {
                     : new Greeting(self, options.address(), cluster.id, List.of(), List.of());
             ports.transport().send(g.address(), answer);
         }
-    }
-
-    private void form(Bootstrap.Target target) {
-        forming = true;
-        Entry genesis = target.genesis();
-        disk.run(() -> {
-            ports.storage().form(target.cluster(), genesis);
-            return () -> {
-                LogSummary log = genesis == null
-                        ? LogSummary.empty(Entry.chainSeed(target.cluster()))
-                        : LogSummary.of(genesis);
-                Raft raft = enter(target.cluster(), new StoredState(HardState.NONE, null, log));
-                if (genesis != null) {
-                    ports.events()
-                            .accept(new Event.ConfigurationChanged(
-                                    0, genesis.index(), raft.configuration()));
-                }
-            };
-        });
     }
 
     private void readLog(Raft raft, Input.ReadLog request) {
@@ -549,7 +548,7 @@ public final class Node {
     /** Returns the node's status after the last turn. */
     public NodeStatus status() {
         return cluster == null
-                ? status.withoutCluster(bootstrap, priority)
+                ? status.withoutCluster(outsider, priority)
                 : status.inCluster(cluster, priority, removed);
     }
 

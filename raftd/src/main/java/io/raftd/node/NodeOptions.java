@@ -4,6 +4,7 @@ import io.raftd.node.port.PeerCapabilities;
 import io.raftd.raft.Settings;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The settings with which a node starts.
@@ -17,6 +18,8 @@ import java.util.List;
  * @param snapshots when the node takes a snapshot automatically
  * @param capabilities the capabilities that the node reports in handshakes
  * @param state the size limit of the replicated state
+ * @param autopilot whether the node has the autopilot
+ * @param join the addresses at which it looks for its cluster, besides those in {@code bootstrap}
  */
 public record NodeOptions(
         String address,
@@ -25,7 +28,35 @@ public record NodeOptions(
         long inboxBytes,
         SnapshotPolicy snapshots,
         PeerCapabilities capabilities,
-        StateBudget state) {
+        StateBudget state,
+        boolean autopilot,
+        List<String> join) {
+    /** Creates options without the autopilot. */
+    public NodeOptions(
+            String address,
+            List<Listed> bootstrap,
+            Settings settings,
+            long inboxBytes,
+            SnapshotPolicy snapshots,
+            PeerCapabilities capabilities,
+            StateBudget state) {
+        this(
+                address,
+                bootstrap,
+                settings,
+                inboxBytes,
+                snapshots,
+                capabilities,
+                state,
+                false,
+                List.of());
+    }
+
+    /** Returns the addresses of both lists. */
+    List<String> seeds() {
+        return Stream.concat(bootstrap.stream().map(Listed::address), join.stream())
+                .toList();
+    }
     /** A node of the bootstrap list. */
     public record Listed(String node, String address) {
         @Override

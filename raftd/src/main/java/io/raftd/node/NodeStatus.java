@@ -1,6 +1,7 @@
 package io.raftd.node;
 
 import io.raftd.names.MemberState;
+import io.raftd.node.autopilot.Task;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.raft.Backlog;
 import io.raftd.raft.Pace;
@@ -31,7 +32,8 @@ public record NodeStatus(
         Snapshots snapshots,
         MachineStatus machine,
         Alarms alarms,
-        PendingWork pending) {
+        PendingWork pending,
+        Lifecycle lifecycle) {
 
     public @Nullable RoleName role() {
         return leadership.role();
@@ -74,6 +76,21 @@ public record NodeStatus(
             List<Peer> peers,
             Map<ReplicaId, PeerCapabilities> capabilities,
             int usableLevel) {}
+
+    /**
+     * What the node does by itself when it, or another, starts without its data.
+     *
+     * @param bootstrap the nodes with which it would found a cluster
+     * @param tasks what its autopilot does for other nodes; empty unless this node leads
+     * @param damage the first defect of its files while it waits for a rebuild, or else ""
+     */
+    public record Lifecycle(
+            List<NodeOptions.Listed> bootstrap,
+            boolean autopilot,
+            List<Task> tasks,
+            String damage) {
+        public static final Lifecycle MANUAL = new Lifecycle(List.of(), false, List.of(), "");
+    }
 
     /** The newest stored snapshot, and the snapshot being received. Either may be null. */
     public record Snapshots(

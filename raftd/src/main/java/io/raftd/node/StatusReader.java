@@ -4,6 +4,7 @@ import io.raftd.names.MemberState;
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.NodeStatus.PendingWork;
 import io.raftd.node.NodeStatus.StateSize;
+import io.raftd.node.autopilot.Task;
 import io.raftd.node.port.Storage;
 import io.raftd.raft.PeerView;
 import io.raftd.raft.Raft;
@@ -28,11 +29,11 @@ final class StatusReader {
         this.storage = storage;
     }
 
-    NodeStatus withoutCluster(Bootstrap bootstrap, int priority) {
+    NodeStatus withoutCluster(Outsider outsider, int priority) {
         return new NodeStatus(
                 self,
                 options.address(),
-                bootstrap.state(),
+                outsider.state(),
                 null,
                 new NodeStatus.Leadership(null, 0, null, null, priority),
                 new LogPosition(0, 0, 0, 0, 0, 0),
@@ -53,8 +54,9 @@ final class StatusReader {
                                 options.state().twiceBytes(),
                                 false,
                                 "")),
-                new NodeStatus.Alarms(storage.isFull(), false, disk.stalledMs(), bootstrap.hint()),
-                PendingWork.NONE);
+                new NodeStatus.Alarms(storage.isFull(), false, disk.stalledMs(), outsider.hint()),
+                PendingWork.NONE,
+                lifecycle(List.of(), outsider.defect()));
     }
 
     NodeStatus inCluster(Cluster c, int priority, boolean removed) {
@@ -88,7 +90,12 @@ final class StatusReader {
                         raft.clusterTimeMs(),
                         c.limit.size()),
                 new NodeStatus.Alarms(storage.isFull(), raft.hasDiverged(), disk.stalledMs(), null),
-                new PendingWork(c.requests.bytes(), c.requests.reads(), raft.backlog()));
+                new PendingWork(c.requests.bytes(), c.requests.reads(), raft.backlog()),
+                lifecycle(c.autopilot.tasks(), ""));
+    }
+
+    private NodeStatus.Lifecycle lifecycle(List<Task> tasks, String damage) {
+        return new NodeStatus.Lifecycle(options.bootstrap(), options.autopilot(), tasks, damage);
     }
 
     private static MemberState state(Raft raft) {

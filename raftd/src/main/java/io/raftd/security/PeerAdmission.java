@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * could pose as a new leader.
  *
  * @param bootstrap the hosts in {@code --bootstrap}, by node id
- * @param join the hosts in {@code --join}
+ * @param join the hosts in {@code --join} or {@code --bootstrap}
  */
 public record PeerAdmission(Map<String, String> bootstrap, List<String> join) {
     /**

@@ -62,6 +62,7 @@ public final class DataDirectory implements Storage {
     private final IdentityFile identity;
     private final Archive archive;
     private final DiskRoom room;
+    private final HistoryDirectory history;
 
     /** Both this field and {@link #log} are null while the node belongs to no cluster. */
     private @Nullable HardStateFile hardState;
@@ -130,6 +131,7 @@ public final class DataDirectory implements Storage {
         this.room = new DiskRoom(SegmentedLog.aheadBytes(options.segmentSize));
         this.snapshots = new SnapshotDirectory(files.forAnotherThread(), identity, room, history);
         history.yieldTo(room);
+        this.history = history;
         this.options = options;
         this.uuids = uuids;
         this.hint = CommitHint.open(disk);
@@ -203,6 +205,60 @@ public final class DataDirectory implements Storage {
                 summary,
                 directory.identity.get().rebuilding());
         return new Opened(directory, recovered, List.copyOf(notes), state);
+    }
+
+    /**
+     * Opens a member's directory whose log or snapshot has this defect, and leaves both alone. The
+     * storage has no log until {@link #rebuild}.
+     */
+    public static Opened openDamaged(
+            DataFiles files,
+            Identity identity,
+            Defect defect,
+            Options options,
+            Supplier<UUID> uuids,
+            HistoryDirectory history) {
+        return new Opened(
+                new DataDirectory(
+                        files,
+                        new FailStopFiles(files),
+                        history,
+                        options,
+                        uuids,
+                        new IdentityFile(identity)),
+                new RecoveredState(
+                        new ReplicaId(identity.node(), identity.disk()),
+                        null,
+                        HardState.NONE,
+                        null,
+                        LogSummary.empty(0),
+                        false,
+                        new RecoveredState.Damage(
+                                Objects.requireNonNull(identity.cluster()), defect.toString())),
+                List.of(),
+                null);
+    }
+
+    @Override
+    public RecoveredState rebuild() {
+        UUID cluster = identity.get().cluster();
+        if (log != null || cluster == null) {
+            throw new IllegalStateException("only a damaged directory can be rebuilt");
+        }
+        identity.change(disk, Identity::withoutLog);
+        LogReplacement.setAside(disk);
+        // A history that cannot be cleared is only shorter, and the node reports that itself.
+        List<String> notes = new ArrayList<>();
+        clearHistory(history, notes);
+        snapshots.setCluster(cluster, null);
+        LogSummary empty = recover(cluster, null, notes);
+        return new RecoveredState(
+                new ReplicaId(identity.get().node(), identity.get().disk()),
+                cluster,
+                Objects.requireNonNull(hardState).state(),
+                null,
+                empty,
+                true);
     }
 
     /** Without a snapshot, the log's entries write the whole history again. */

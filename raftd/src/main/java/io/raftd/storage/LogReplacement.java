@@ -71,6 +71,26 @@ public final class LogReplacement {
         return files;
     }
 
+    /**
+     * Moves the log and the snapshots to {@link DirectoryLayout#DAMAGED}, in place of the files of
+     * an earlier rebuild. The replica must be marked as rebuilding.
+     */
+    static void setAside(FailStopFiles disk) {
+        String aside = DirectoryLayout.DAMAGED;
+        disk.createDirectory(aside);
+        disk.fsyncDirectory(DataDirectory.ROOT);
+        disk.list(aside).forEach(name -> disk.delete(aside + "/" + name));
+        List<String> files = segments(disk);
+        disk.list(DirectoryLayout.SNAPSHOTS)
+                .forEach(name -> files.add(DirectoryLayout.SNAPSHOTS + "/" + name));
+        for (String file : files) {
+            int slash = file.indexOf('/');
+            disk.rename(file, aside + file.substring(slash));
+            disk.fsyncDirectory(aside);
+            disk.fsyncDirectory(file.substring(0, slash));
+        }
+    }
+
     public static void delete(FailStopFiles disk, String file) {
         disk.delete(file);
         disk.fsyncDirectory(file.substring(0, file.indexOf('/')));

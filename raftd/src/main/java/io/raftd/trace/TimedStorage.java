@@ -1,5 +1,6 @@
 package io.raftd.trace;
 
+import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.Storage;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Write;
@@ -31,6 +32,11 @@ record TimedStorage(Storage storage, LongSupplier clock, LocalTimes times) imple
     @Override
     public void form(UUID cluster, @Nullable Entry genesis) {
         storage.form(cluster, genesis);
+    }
+
+    @Override
+    public RecoveredState rebuild() {
+        return storage.rebuild();
     }
 
     @Override

@@ -27,6 +27,9 @@ final class BootstrapCodec {
     private BootstrapCodec() {}
 
     static Frame encode(BootstrapMessage message) {
+        if (message instanceof BootstrapMessage.OfAutopilot ofAutopilot) {
+            return frame(AutopilotCodec.encode(ofAutopilot), Frame.EMPTY);
+        }
         if (message instanceof BootstrapMessage.Bootstrapped bootstrapped) {
             Entry genesis = bootstrapped.genesis();
             byte[] body = new byte[genesis.length()];
@@ -39,7 +42,7 @@ final class BootstrapCodec {
         if (message instanceof BootstrapMessage.Admitted admitted) {
             Admitted wire = Admitted.newBuilder()
                     .setCluster(Uuids.bytes(admitted.cluster()))
-                    .setAdmitted(replica(admitted.admitted()))
+                    .setAdmitted(ReplicaIdCodec.wire(admitted.admitted()))
                     .build();
             return frame(Birth.newBuilder().setAdmitted(wire).build(), Frame.EMPTY);
         }
@@ -49,13 +52,9 @@ final class BootstrapCodec {
             wire.setCluster(Uuids.bytes(greeting.cluster()));
         }
         for (ReplicaId r : greeting.heard()) {
-            wire.addHeard(replica(r));
+            wire.addHeard(ReplicaIdCodec.wire(r));
         }
         return frame(Birth.newBuilder().setGreeting(wire).build(), Frame.EMPTY);
-    }
-
-    private static Replica.Builder replica(ReplicaId r) {
-        return Replica.newBuilder().setNode(r.node()).setDisk(Uuids.bytes(r.disk()));
     }
 
     private static Frame frame(Birth header, byte[] body) {
@@ -72,6 +71,8 @@ final class BootstrapCodec {
                 case GREETING -> greeting(wire.getGreeting(), from, address);
                 case BORN -> bootstrapped(wire.getBorn(), frame.body(), from, address);
                 case ADMITTED -> admitted(wire.getAdmitted(), from, address);
+                case APPLICATION -> AutopilotCodec.decode(wire.getApplication(), from, address);
+                case REFERRAL -> AutopilotCodec.decode(wire.getReferral(), from, address);
                 case KIND_NOT_SET ->
                     throw new IllegalArgumentException(
                             "bootstrap message of a kind that is not known to this version");
@@ -86,19 +87,19 @@ final class BootstrapCodec {
         @Nullable UUID cluster = id.isEmpty() ? null : Uuids.uuid(id);
         List<ReplicaId> heard = new ArrayList<>();
         for (Replica r : wire.getHeardList()) {
-            heard.add(ReplicaIdCodec.replica(r.getNode(), r.getDisk()));
+            heard.add(ReplicaIdCodec.replica(r));
         }
         return new BootstrapMessage.Greeting(
                 from, address, cluster, List.copyOf(wire.getBootstrapList()), List.copyOf(heard));
     }
 
     private static BootstrapMessage admitted(Admitted wire, ReplicaId from, String address) {
-        Replica admitted = wire.getAdmitted();
+
         return new BootstrapMessage.Admitted(
                 from,
                 address,
                 Uuids.uuid(wire.getCluster()),
-                ReplicaIdCodec.replica(admitted.getNode(), admitted.getDisk()));
+                ReplicaIdCodec.replica(wire.getAdmitted()));
     }
 
     private static BootstrapMessage bootstrapped(

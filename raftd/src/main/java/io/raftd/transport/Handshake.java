@@ -44,8 +44,6 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     /** The timeout passes in steps, so a pause of this node costs the other side only one step. */
     private static final long STEP_MS = 500;
 
-    private static final int MAX_ADDRESS = 255;
-
     private final Listener listener;
     private long waitedMs;
     private @Nullable Future<?> timeout;
@@ -231,11 +229,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         ReplicaId from;
         try {
             from = ReplicaIdCodec.replica(hello.getNode(), hello.getDisk());
-            if (hello.getAddress().length() > MAX_ADDRESS) {
-                throw new IllegalArgumentException(
-                        "address of more than " + MAX_ADDRESS + " characters");
-            }
-            Endpoint.parseStored(hello.getAddress());
+            ReplicaIdCodec.address(hello.getAddress());
         } catch (IllegalArgumentException e) {
             throw new FrameException(
                     ErrorCode.INVALID, "invalid HELLO from a node: " + e.getMessage());

@@ -1,5 +1,6 @@
 package io.raftd.transport;
 
+import io.raftd.names.MemberState;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.protocol.ErrorCode;
@@ -86,7 +87,7 @@ public record HandshakeInfo(
                 .setDisk(Uuids.bytes(now.self().disk()))
                 .setAddress(now.address())
                 .setVersion(version)
-                .setJoining(now.cluster() == null)
+                .setJoining(now.cluster() == null && now.state() != MemberState.DAMAGED)
                 .setFeatureLevel(capabilities.featureLevel())
                 .setMaxStateBytes(capabilities.maxStateBytes());
         if (now.cluster() != null) {

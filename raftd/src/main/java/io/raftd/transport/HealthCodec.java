@@ -6,6 +6,7 @@ import io.raftd.node.port.PeerHealth;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.Uuids;
+import io.raftd.raft.model.Member;
 import io.raftd.transport.wire.Health;
 
 import java.util.stream.Collectors;
@@ -13,16 +14,19 @@ import java.util.stream.Collectors;
 /** Converts a {@link PeerHealth} to and from a MESSAGE frame that has only a body. */
 final class HealthCodec {
     /** Enough for every member of a joint configuration. */
-    private static final int MAX_BYTES = 16 << 10;
+    private static final int MAX_BYTES = 128 << 10;
 
     private HealthCodec() {}
 
     static Frame encode(PeerHealth health) {
-        Health wire = Health.newBuilder()
+        Health.Builder wire = Health.newBuilder()
                 .setDiskStalled(health.diskStalled())
-                .addAllUnreached(health.unreached().stream().map(Uuids::bytes).toList())
-                .build();
-        return Frame.of(FrameKind.MESSAGE, 0, Frame.EMPTY, wire.toByteArray());
+                .addAllUnreached(health.unreached().stream().map(Uuids::bytes).toList());
+        health.connections()
+                .forEach(m -> wire.addConnectionsBuilder()
+                        .setReplica(ReplicaIdCodec.wire(m.replica()))
+                        .setAddress(m.address()));
+        return Frame.of(FrameKind.MESSAGE, 0, Frame.EMPTY, wire.build().toByteArray());
     }
 
     /** Throws IllegalArgumentException if the frame is malformed. */
@@ -35,7 +39,12 @@ final class HealthCodec {
             Health wire = Health.parseFrom(frame.body());
             return new PeerHealth(
                     wire.getDiskStalled(),
-                    wire.getUnreachedList().stream().map(Uuids::uuid).collect(Collectors.toSet()));
+                    wire.getUnreachedList().stream().map(Uuids::uuid).collect(Collectors.toSet()),
+                    wire.getConnectionsList().stream()
+                            .map(c -> new Member(
+                                    ReplicaIdCodec.replica(c.getReplica()),
+                                    ReplicaIdCodec.address(c.getAddress())))
+                            .toList());
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

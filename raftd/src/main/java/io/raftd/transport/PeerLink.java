@@ -122,9 +122,14 @@ final class PeerLink implements ForwardingLink {
         return this;
     }
 
+    /** Returns whether the node at the other end has reported at least this feature level. */
+    boolean supports(int level) {
+        return peerLevel >= level;
+    }
+
     /** Sends this node's health, if the peer understands that. */
     void report(Frame health) {
-        if (peerLevel >= PeerHealth.LEVEL) {
+        if (supports(PeerHealth.LEVEL)) {
             send(health);
             flush();
         }

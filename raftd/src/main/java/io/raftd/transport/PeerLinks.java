@@ -12,6 +12,7 @@ import io.raftd.node.port.Transport;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.wire.Hello.Purpose;
+import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
@@ -57,6 +58,9 @@ public final class PeerLinks implements Transport, AutoCloseable {
 
     /** The maximum number of temporary links of each kind. Links to members do not count. */
     private static final int MAX_TEMPORARY = 32;
+
+    /** Two for each member of the largest joint configuration. */
+    private static final int MAX_CONNECTIONS = 256;
 
     private static final int IDLE_TICKS = 40;
 
@@ -243,13 +247,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
         return m.address();
     }
 
-    /**
-     * Overrides a peer's configured address. The override is rejected if the peer is still
-     * connected at its old address. Without this check, two processes with copies of the same data
-     * directory could act as that peer at the same time.
-     *
-     * @return the reason why the override was rejected, or null on success
-     */
+    @Override
     public @Nullable String moved(ReplicaId replica, String address) {
         PeerLink link = peers.get(replica);
         if (link == null) {
@@ -266,6 +264,18 @@ public final class PeerLinks implements Transport, AutoCloseable {
         link.close();
         peers.put(replica, dialled(memberLink(replica, address)));
         return null;
+    }
+
+    @Override
+    public List<Member> connections() {
+        List<Member> all = new ArrayList<>();
+        new TreeMap<>(peers).forEach((peer, link) -> {
+            if (link.isReady()) {
+                all.add(new Member(peer, link.address()));
+            }
+        });
+        announced.forEach((peer, own) -> all.add(new Member(peer, own.address)));
+        return all.stream().distinct().limit(MAX_CONNECTIONS).toList();
     }
 
     /**
@@ -322,7 +332,8 @@ public final class PeerLinks implements Transport, AutoCloseable {
     private void reportHealth() {
         Frame health = HealthCodec.encode(PeerHealth.of(
                 dialer.local().status().get().alarms().diskStalledMs() > 0,
-                problems().keySet()));
+                problems().keySet(),
+                connections()));
         peers.values().forEach(link -> link.report(health));
     }
 
@@ -417,8 +428,10 @@ public final class PeerLinks implements Transport, AutoCloseable {
             bootstrapLinks.put(address, bootstrap);
         }
         bootstrap.idle = 0;
-        Frame frame = BootstrapCodec.encode(message);
-        bootstrap.link.send(frame);
+        if (!(message instanceof BootstrapMessage.OfAutopilot)
+                || bootstrap.link.supports(Configuration.AUTOPILOT_LEVEL)) {
+            bootstrap.link.send(BootstrapCodec.encode(message));
+        }
     }
 
     @Override

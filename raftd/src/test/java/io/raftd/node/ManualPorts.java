@@ -3,6 +3,7 @@ package io.raftd.node;
 import io.raftd.node.port.BootstrapMessage;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Ports;
+import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.StateMachine;
 import io.raftd.node.port.Storage;
@@ -10,6 +11,7 @@ import io.raftd.node.port.Transport;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
+import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Write;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -66,6 +68,11 @@ final class ManualPorts {
         @Override
         public void form(UUID cluster, @Nullable Entry genesis) {
             storageCalls.add("form");
+        }
+
+        @Override
+        public RecoveredState rebuild() {
+            throw new AssertionError("the log is not damaged");
         }
 
         @Override
@@ -135,6 +142,16 @@ final class ManualPorts {
 
         @Override
         public void send(String address, BootstrapMessage message) {}
+
+        @Override
+        public List<Member> connections() {
+            return List.of();
+        }
+
+        @Override
+        public String moved(ReplicaId replica, String address) {
+            return "no connections";
+        }
 
         @Override
         public void flush() {}

@@ -1,5 +1,6 @@
 package io.raftd.raft;
 
+import io.raftd.raft.model.Repairs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -171,10 +172,25 @@ class ConfigurationCodecTest {
     }
 
     @Test
+    void whatTheAutopilotRemembersNeedsLevelFour() {
+        ReplicaId voter = new ReplicaId("n1", new UUID(1, 1));
+        ReplicaId learner = new ReplicaId("n2", new UUID(2, 2));
+        Configuration.Group plain = new Configuration.Group(
+                List.of(new Member(voter, "a:1")), List.of(new Member(learner, "b:1")));
+        Configuration.Group noted = plain.withStaging(learner, true).with(new Repairs("n1", 3, 77));
+        Configuration joint = new Configuration(plain, noted, List.of(), null, 4);
+        assertThat(ConfigurationCodec.decode(ConfigurationCodec.encode(joint))).isEqualTo(joint);
+        assertThat(ConfigurationCodec.encode(joint)[0]).isEqualTo((byte) 5);
+        assertThat(ConfigurationCodec.encode(joint.left())[0]).isEqualTo((byte) 4);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ConfigurationCodec.encode(joint.atLevel(3)));
+    }
+
+    @Test
     void rejectsUnknownVersionAndInvalidFlag() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> ConfigurationCodec.decode(new byte[] {5, 0, 0, 0}))
-                .withMessageContaining("version 5");
+                .isThrownBy(() -> ConfigurationCodec.decode(new byte[] {6, 0, 0, 0}))
+                .withMessageContaining("version 6");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ConfigurationCodec.decode(new byte[] {1, 2, 0, 0}))
                 .withMessage("configuration has a flag of 2 at byte 1");

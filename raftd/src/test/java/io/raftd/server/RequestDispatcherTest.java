@@ -220,6 +220,10 @@ class RequestDispatcherTest {
                         "new_voters",
                         "disk_stalled_ms",
                         "state_limited_by",
+                        "autopilot",
+                        "autopilot_tasks",
+                        "bootstrap",
+                        "damage",
                         "uptime_ms");
         assertThat(status.getLearnersCount()).isZero();
         assertThat(status.getSnapshotIndex()).isEqualTo(12);

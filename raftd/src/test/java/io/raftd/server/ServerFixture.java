@@ -232,7 +232,8 @@ final class ServerFixture {
                         1234,
                         new NodeStatus.StateSize(100 << 20, 200 << 20, 200 << 20, false, "")),
                 new NodeStatus.Alarms(diskFull, false, 0, "a hint"),
-                NodeStatus.PendingWork.NONE);
+                NodeStatus.PendingWork.NONE,
+                NodeStatus.Lifecycle.MANUAL);
     }
 
     private @Nullable String moved(ReplicaId replica, String address) {

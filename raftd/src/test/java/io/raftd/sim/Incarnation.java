@@ -31,6 +31,7 @@ import io.raftd.read.Walk;
 import io.raftd.server.store.StoreServices;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.history.HistoryDirectory;
+import io.raftd.storage.offline.LogRebuild;
 import io.raftd.work.Quota;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -95,13 +96,29 @@ final class Incarnation {
         HistoryDirectory history = world.coordination().history().directory(machine);
         KeyValueStore empty = world.coordination().history().store(history, machine);
         noteDiskFault();
-        DataDirectory.Opened opened = DataDirectory.open(
-                files,
-                machine.id(),
-                world.storageOptions(),
-                random.fork("disk id")::uuid,
-                history,
-                empty);
+        DataDirectory.Opened opened;
+        try {
+            opened = DataDirectory.open(
+                    files,
+                    machine.id(),
+                    world.storageOptions(),
+                    random.fork("disk id")::uuid,
+                    history,
+                    empty);
+        } catch (StorageFailure refusal) {
+            if (!machine.hasAutopilot()) {
+                throw refusal;
+            }
+            history = world.coordination().history().directory(machine);
+            empty = world.coordination().history().store(history, machine);
+            opened = LogRebuild.await(
+                    files,
+                    refusal,
+                    world.size() > 1,
+                    world.storageOptions(),
+                    random.fork("disk id")::uuid,
+                    history);
+        }
         disk = new SimDisk(world.events(), random.fork("disk"), files, machine::died);
         disk.latency(machine.diskLatency());
         for (String name : List.of("background", "history", "past", "events")) {
@@ -116,11 +133,17 @@ final class Incarnation {
             world.releases().stored(machine, recovered.snapshot().point());
         }
         world.releases().stored(machine, log);
-        watched.durableState().recovered(recovered, log);
+        if (recovered.damage() == null) {
+            watched.durableState().recovered(recovered, log);
+        }
         KeyValueStore store = (KeyValueStore) opened.restore(empty);
         watched.restarted(recovered.snapshot(), store.digest());
         Ports ports = new Ports(
-                new WatchedStorage(opened.storage(), watched.durableState(), world.timeline()),
+                new WatchedStorage(
+                        opened.storage(),
+                        watched.durableState(),
+                        world.timeline(),
+                        machine::gaveLogUp),
                 new WatchedSnapshots(opened.storage().snapshots(), watched.durableState(), world),
                 wire,
                 new WatchedStore(store, watched, world.coordination()),
@@ -138,7 +161,9 @@ final class Incarnation {
                 world.inboxBytes(),
                 world.plan().snapshots(),
                 machine.capabilities(),
-                machine.budget());
+                machine.budget(),
+                machine.hasAutopilot(),
+                world.seeds());
         node = new Node(recovered, options, random.fork("core"), ports, localNow());
         node.prioritize(machine.priority());
         server = world.isOperated()
@@ -291,7 +316,10 @@ final class Incarnation {
             machine.waited();
         }
         scheduleTurn();
-        return node.offer(input);
+        return node.offer(
+                input instanceof Input.ChangeMembers change
+                        ? world.autopilot().requested(this, change)
+                        : input);
     }
 
     private void decided(Event event) {
@@ -310,6 +338,9 @@ final class Incarnation {
         }
         if (event instanceof Event.ConfigurationChanged e) {
             checkLevel(e.configuration());
+            if (status != null && status.role() == RoleName.LEADER && status.term() == e.term()) {
+                world.autopilot().changed(this, machine, status, e.configuration());
+            }
         }
         world.timeline()
                 .add(machine.id(), event, event.getClass().getName().hashCode() + event.term());

@@ -76,6 +76,8 @@ import org.jspecify.annotations.Nullable;
  *   -   a watch neither loses nor repeats a change          CommittedChanges.checkPage
  *   -   the work of a turn is bounded                       WatchedStore, ServiceBounds
  *   -   a long read shows one whole revision                SimReader
+ *   -   members change by themselves only as the autopilot  AutopilotInvariants
+ *       may change them
  * </pre>
  */
 public final class Invariants {

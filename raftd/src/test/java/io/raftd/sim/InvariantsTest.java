@@ -91,11 +91,17 @@ class InvariantsTest {
                 s.snapshots(),
                 s.machine(),
                 s.alarms(),
-                pending);
+                pending,
+                NodeStatus.Lifecycle.MANUAL);
     }
 
     /** A storage on which every operation succeeds without doing anything. */
     private record NoOpStorage() implements Storage {
+        @Override
+        public RecoveredState rebuild() {
+            throw new AssertionError("the log is not damaged");
+        }
+
         @Override
         public void form(UUID cluster, @Nullable Entry genesis) {}
 

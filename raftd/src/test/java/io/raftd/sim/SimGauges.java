@@ -84,6 +84,7 @@ record SimGauges(
                 .filter(node -> node != machine
                         && node.status() != null
                         && node.status().cluster() == null
+                        && !node.isDamaged()
                         && !node.isPaused()
                         && !world.network().isCut(node.endpoint(), machine.endpoint()))
                 .map(node -> Joiner.newBuilder()

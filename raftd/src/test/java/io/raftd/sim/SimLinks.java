@@ -9,6 +9,7 @@ import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.transport.PeerLinks;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,11 +27,13 @@ import org.jspecify.annotations.Nullable;
 final class SimLinks {
     private static final long TICK = SimPlan.SECOND / 4;
     private static final int MAX_SILENT_TICKS = 8;
+    private static final int REPEAT_TICKS = 8;
 
     private final Simulator world;
     private final SimNode machine;
     private final Incarnation owner;
     private final Map<ReplicaId, Link> links = new TreeMap<>();
+    private int ticks;
 
     private static final class Link {
         final ReplicaId peer;
@@ -133,19 +136,38 @@ final class SimLinks {
         return problems;
     }
 
-    /** To save turns, a report is repeated only if it has a fault, and only to the leader. */
+    /** See {@link Transport#connections}. */
+    List<Member> connections() {
+        List<Member> all = new ArrayList<>();
+        for (Link link : links.values()) {
+            if (link.configured != null && isOpen(link.peer)) {
+                all.add(new Member(link.peer, link.address));
+            }
+            if (link.announced != null && isCalling(link)) {
+                all.add(new Member(link.peer, link.announced));
+            }
+        }
+        return all.stream().distinct().toList();
+    }
+
+    /**
+     * To save turns, a report is repeated only to a node with the autopilot, and to the leader if
+     * it has a fault.
+     */
     private void reportHealth() {
         if (owner.status() == null || machine.isPaused()) {
             return;
         }
         PeerHealth health = PeerHealth.of(
-                owner.status().alarms().diskStalledMs() > 0, problems().keySet());
+                owner.status().alarms().diskStalledMs() > 0, problems().keySet(), connections());
+        boolean hasFault = health.diskStalled() || !health.unreached().isEmpty();
+        boolean isDue = ticks % REPEAT_TICKS == 0;
         links.forEach((peer, link) -> {
             if (isOpen(peer)
                     && link.silentTicks == 0
                     && (!health.equals(link.reported)
-                            || !health.equals(PeerHealth.SOUND)
-                                    && world.leader() == world.node(peer.node()))) {
+                            || isDue && world.node(peer.node()).hasAutopilot()
+                            || hasFault && world.leader() == world.node(peer.node()))) {
                 link.reported = health;
                 requireNonNull(link.open)
                         .offer(new Input.Reported(owner.recovered().self(), health));
@@ -177,6 +199,7 @@ final class SimLinks {
 
     private void tick() {
         if (owner.isAlive()) {
+            ticks++;
             links.values().forEach(this::check);
             reportHealth();
             world.events().after(TICK, this::tick);

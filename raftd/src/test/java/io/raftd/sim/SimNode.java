@@ -73,6 +73,11 @@ public final class SimNode {
     private String address;
     private @Nullable StateBudget smallHeap;
     private boolean diskHung;
+    private boolean autopilot;
+
+    /** Whether the files are damaged, although the process has started on them. */
+    private boolean awaitsRebuild;
+
     private MemoryJournal journal = new MemoryJournal();
     private @Nullable NodeStatus lastStatus;
     private Runnable died = () -> {};
@@ -102,10 +107,36 @@ public final class SimNode {
         address = next;
     }
 
-    /** An operator starts a node with {@code --bootstrap} only to found the cluster. */
+    /**
+     * An operator leaves {@code --bootstrap} in place, unless that would found a second cluster, of
+     * which the doctor warns.
+     */
     List<NodeOptions.Listed> bootstrap() {
-        boolean founds = !joined && world.bootstrap().contains(listed);
+        boolean founds = world.bootstrap().contains(new NodeOptions.Listed(id(), address))
+                && (!joined
+                        || world.keepsBootstrap()
+                                && world.bootstrap().stream()
+                                        .anyMatch(other ->
+                                                !world.node(other.node()).isLost()));
         return founds || !world.isOperated() ? world.bootstrap() : List.of();
+    }
+
+    /** Gives later processes {@code --autopilot}. */
+    public void autopilot(boolean on) {
+        autopilot = on;
+    }
+
+    public boolean hasAutopilot() {
+        return autopilot;
+    }
+
+    /** Records that the node has given its log up, by itself or by an operator's command. */
+    void gaveLogUp() {
+        note("has given its log up");
+        withoutLog = true;
+        refused = false;
+        awaitsRebuild = false;
+        world.coordination().history().excuse();
     }
 
     /** Sets the limit on the state for later processes. Null stands for the cluster's usual one. */
@@ -160,9 +191,11 @@ public final class SimNode {
         return diskHung;
     }
 
-    /** Returns whether the node has refused to start on damaged files. */
+    /**
+     * Returns whether the node has refused to start on damaged files, or waits for their rebuild.
+     */
     public boolean isDamaged() {
-        return refused;
+        return refused || awaitsRebuild;
     }
 
     SimClock clock() {
@@ -272,6 +305,7 @@ public final class SimNode {
         lost = true;
         withoutLog = false;
         refused = false;
+        awaitsRebuild = false;
         retired = false;
         whenLost.run();
         start();
@@ -323,7 +357,8 @@ public final class SimNode {
             died();
             return;
         }
-        good = null;
+        awaitsRebuild = process.recovered().damage() != null;
+        good = awaitsRebuild ? good : null;
         note("starts: " + process.recovered().hardState() + ", log up to "
                 + process.recovered().log().lastIndex());
         process.scheduleTurn();
@@ -444,10 +479,7 @@ public final class SimNode {
                     again.run(files);
                 }
             }
-            note("has given its log up");
-            withoutLog = true;
-            refused = false;
-            world.coordination().history().excuse();
+            gaveLogUp();
             world.invariants().watch(self).durableState().dropLog();
         }
         files.cancelCrash();

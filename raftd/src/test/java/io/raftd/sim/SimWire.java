@@ -162,6 +162,16 @@ final class SimWire implements Transport {
     }
 
     @Override
+    public List<Member> connections() {
+        return links().connections();
+    }
+
+    @Override
+    public @Nullable String moved(ReplicaId replica, String address) {
+        return links().moved(replica, address);
+    }
+
+    @Override
     public void flush() {
         unflushed.forEach(Runnable::run);
         unflushed.clear();

@@ -51,11 +51,14 @@ public final class Simulator {
     private final SimOperator operator;
     private final RestoreClient restores = new RestoreClient(this);
     private final SimPriorities priorities = new SimPriorities(this);
+    private final AutopilotInvariants autopilot = new AutopilotInvariants(this);
     private final CrashPoints crashPoints = new CrashPoints();
     private final List<FaultInstance> activeFaults = new ArrayList<>();
     private StateBudget state = StateBudget.UNLIMITED;
     private final boolean operated;
     private final List<BiConsumer<SimNode, Event>> observers = new ArrayList<>();
+    private boolean keepsBootstrap;
+    private boolean updatesSeeds;
     private boolean faulty;
     private boolean working;
 
@@ -72,11 +75,36 @@ public final class Simulator {
     /**
      * Creates a simulator whose nodes answer raftctl, and starts the first {@code founders} of
      * them. The others are spare machines.
+     *
+     * @param autopilots the probability that a node has the autopilot
      */
-    public static Simulator operated(SimPlan plan, int founders, int lines) {
+    public static Simulator operated(SimPlan plan, int founders, double autopilots, int lines) {
         Simulator world = new Simulator(plan, lines, founders, true);
+        SeededRandom commandLines = world.random.fork("command lines");
+        world.keepsBootstrap = autopilots > 0 || commandLines.withProbability(0.5);
+        world.updatesSeeds = commandLines.withProbability(0.5);
+        world.nodes.forEach(node -> node.autopilot(commandLines.withProbability(autopilots)));
         world.nodes.subList(0, founders).forEach(SimNode::start);
         return world;
+    }
+
+    boolean keepsBootstrap() {
+        return keepsBootstrap;
+    }
+
+    /** Returns whether the command lines have the nodes' current addresses, and not their first. */
+    public boolean updatesSeeds() {
+        return updatesSeeds;
+    }
+
+    List<String> seeds() {
+        return bootstrap.stream()
+                .map(listed -> updatesSeeds ? node(listed.node()).address() : listed.address())
+                .toList();
+    }
+
+    AutopilotInvariants autopilot() {
+        return autopilot;
     }
 
     private Simulator(SimPlan plan, int lines, int founders, boolean operated) {

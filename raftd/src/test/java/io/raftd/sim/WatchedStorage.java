@@ -1,5 +1,6 @@
 package io.raftd.sim;
 
+import io.raftd.node.port.RecoveredState;
 import io.raftd.node.port.Storage;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Write;
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Wraps the real storage in the simulator. It records each completed write in the event trace and
  * in the model of the node's durable state.
  */
-record WatchedStorage(Storage storage, DurableState durableState, EventTrace timeline)
+record WatchedStorage(
+        Storage storage, DurableState durableState, EventTrace timeline, Runnable rebuilds)
         implements Storage {
     /** The trace event for writes that have become durable. */
     private record Durable(List<Write> writes) {
@@ -40,6 +42,15 @@ record WatchedStorage(Storage storage, DurableState durableState, EventTrace tim
     @Override
     public void form(UUID cluster, @Nullable Entry genesis) {
         durableState.form(cluster, genesis, storage);
+    }
+
+    @Override
+    public RecoveredState rebuild() {
+        durableState.dropLog();
+        rebuilds.run();
+        RecoveredState empty = storage.rebuild();
+        durableState.recovered(empty, List.of());
+        return empty;
     }
 
     @Override

@@ -116,6 +116,16 @@ class UnreadableLogTest {
         public void send(String address, BootstrapMessage message) {}
 
         @Override
+        public List<Member> connections() {
+            return List.of();
+        }
+
+        @Override
+        public String moved(ReplicaId replica, String address) {
+            return "no connections";
+        }
+
+        @Override
         public void flush() {}
     }
 

@@ -228,9 +228,10 @@ class PeerLinksTest {
         open.add(n2);
         ReplicaId n3 = new ReplicaId("n3", new UUID(3, 3));
         n1.connect(n2.member(), new Member(n3, refusingAddress()));
-        await().until(() -> new PeerHealth(false, Set.of(n3.disk())).equals(n2.health));
+        List<Member> reached = List.of(n2.member());
+        await().until(() -> new PeerHealth(false, Set.of(n3.disk()), reached).equals(n2.health));
         n1.connect(n2.member());
-        await().until(() -> PeerHealth.SOUND.equals(n2.health));
+        await().until(() -> new PeerHealth(false, Set.of(), reached).equals(n2.health));
     }
 
     @Test

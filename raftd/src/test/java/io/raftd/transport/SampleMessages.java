@@ -110,6 +110,7 @@ final class SampleMessages {
                 new NodeStatus.MachineStatus(
                         0, 0, 1234, new NodeStatus.StateSize(0, 0, 0, false, "")),
                 new NodeStatus.Alarms(false, false, 0, null),
-                NodeStatus.PendingWork.NONE);
+                NodeStatus.PendingWork.NONE,
+                NodeStatus.Lifecycle.MANUAL);
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A message that helps an empty node (one without any data) to form or join a cluster. */
+/** A message that helps a node to form, join or find a cluster. It is sent to an address. */
 public sealed interface BootstrapMessage {
     ReplicaId from();
 
@@ -42,4 +42,56 @@ public sealed interface BootstrapMessage {
      */
     record Admitted(ReplicaId from, String address, UUID cluster, ReplicaId admitted)
             implements BootstrapMessage {}
+
+    /** Only nodes from {@link Configuration#AUTOPILOT_LEVEL} on understand these messages. */
+    sealed interface OfAutopilot extends BootstrapMessage {}
+
+    /** What the sender of an {@link Application} has. */
+    enum Condition {
+        /** It has no data. */
+        EMPTY,
+        /** Its log or snapshot is damaged, so it does not run Raft. */
+        DAMAGED,
+        /** It has its data, but hears from no leader. */
+        LEADERLESS,
+        /** It has its data and a leader. */
+        LED
+    }
+
+    /**
+     * Says that a node with the autopilot is at this address, and needs something of its cluster.
+     * The node repeats this for as long as it does.
+     *
+     * @param cluster null if the sender is empty
+     * @param heard the members whose {@link Referral}s have arrived, and which thus reach this
+     *     address
+     */
+    record Application(
+            ReplicaId from,
+            String address,
+            @Nullable UUID cluster,
+            Condition condition,
+            PeerCapabilities capabilities,
+            List<ReplicaId> heard)
+            implements OfAutopilot {}
+
+    /**
+     * A member's answer to an {@link Application}.
+     *
+     * @param addresses where the applicant may find other members, the leader first
+     * @param status what the autopilot does for the applicant or why it waits, or ""
+     * @param rebuild whether the applicant may set its damaged files aside
+     */
+    record Referral(
+            ReplicaId from,
+            String address,
+            UUID cluster,
+            ReplicaId to,
+            boolean leads,
+            List<String> addresses,
+            String status,
+            boolean rebuild)
+            implements OfAutopilot {
+        public static final int MAX_ADDRESSES = 64;
+    }
 }

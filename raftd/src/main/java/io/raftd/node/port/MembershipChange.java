@@ -2,13 +2,14 @@ package io.raftd.node.port;
 
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReadLease;
+import io.raftd.raft.model.Repairs;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change to the cluster's configuration, requested by an operator. Each change describes the
- * desired end state, so repeating it is harmless.
+ * A change to the cluster's configuration, requested by an operator or the autopilot. Each change
+ * describes the desired end state, so repeating it is harmless.
  */
 public sealed interface MembershipChange {
     <R> R accept(Handler<R> handler);
@@ -50,6 +51,34 @@ public sealed interface MembershipChange {
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.addLearner(this);
+        }
+    }
+
+    /**
+     * Adds a learner as the autopilot does: with the checks of {@link AddLearner}, and in one step
+     * with what the autopilot must remember.
+     *
+     * @param staging whether the learner is to become a voter
+     * @param superseded a learner with the same node id that leaves in the same step, or null
+     * @param repairs the node's repairs with this one, or null if the node is new
+     */
+    record Admit(
+            AddLearner learner,
+            boolean staging,
+            @Nullable Member superseded,
+            @Nullable Repairs repairs)
+            implements MembershipChange {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.admit(this);
+        }
+    }
+
+    /** Counts a repair. Its commit proves that the cluster works without the damaged node. */
+    record CountRepair(Repairs repairs) implements MembershipChange {
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.countRepair(this);
         }
     }
 
@@ -134,6 +163,10 @@ public sealed interface MembershipChange {
     /** A visitor with one method for each kind of change. */
     interface Handler<R> {
         R addLearner(AddLearner change);
+
+        R admit(Admit change);
+
+        R countRepair(CountRepair change);
 
         R promote(Promote change);
 

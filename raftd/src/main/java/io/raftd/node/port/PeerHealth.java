@@ -3,6 +3,7 @@ package io.raftd.node.port;
 import io.raftd.raft.model.Member;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -11,18 +12,21 @@ import java.util.stream.Collectors;
  * What a node tells its peers of its own faults, so that a leader knows on whom it can count.
  *
  * @param unreached the disk ids of the members to which it has no connection
+ * @param connections see {@link Transport#connections}
  */
-public record PeerHealth(boolean diskStalled, Set<UUID> unreached) {
+public record PeerHealth(boolean diskStalled, Set<UUID> unreached, List<Member> connections) {
     /** The feature level from which a node sends and understands this. */
     public static final int LEVEL = 4;
 
-    public static final PeerHealth SOUND = new PeerHealth(false, Set.of());
+    public static final PeerHealth SOUND = new PeerHealth(false, Set.of(), List.of());
 
-    public static PeerHealth of(boolean diskStalled, Collection<Member> unreached) {
+    public static PeerHealth of(
+            boolean diskStalled, Collection<Member> unreached, List<Member> connections) {
         return new PeerHealth(
                 diskStalled,
                 unreached.stream()
                         .map(member -> member.replica().disk())
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                connections);
     }
 }

@@ -4,6 +4,7 @@ import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.LogSummary;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
+import io.raftd.raft.model.StoredState;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     before the log's first entry.
  * @param rebuilding whether the node is rebuilding a lost log. Such a node may lack entries that it
  *     has acknowledged.
+ * @param damage what keeps a member from using its log, or null. Such a node has no cluster and no
+ *     log until {@link Storage#rebuild}.
  */
 public record RecoveredState(
         ReplicaId self,
@@ -24,4 +27,27 @@ public record RecoveredState(
         HardState hardState,
         @Nullable Snapshot snapshot,
         LogSummary log,
-        boolean rebuilding) {}
+        boolean rebuilding,
+        @Nullable Damage damage) {
+    /** The cluster of a damaged data directory, and its first defect. */
+    public record Damage(UUID cluster, String defect) {}
+
+    public RecoveredState(
+            ReplicaId self,
+            @Nullable UUID cluster,
+            HardState hardState,
+            @Nullable Snapshot snapshot,
+            LogSummary log,
+            boolean rebuilding) {
+        this(self, cluster, hardState, snapshot, log, rebuilding, null);
+    }
+
+    /** Returns whether the data directory belongs to a cluster, damaged or not. */
+    public boolean isMember() {
+        return cluster != null || damage != null;
+    }
+
+    public StoredState stored() {
+        return new StoredState(hardState, snapshot, log, rebuilding);
+    }
+}

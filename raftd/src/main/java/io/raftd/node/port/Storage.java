@@ -25,6 +25,13 @@ public interface Storage extends AutoCloseable {
     void form(UUID cluster, @Nullable Entry genesis);
 
     /**
+     * Sets the log and the snapshots of a {@linkplain RecoveredState#damage damaged} directory
+     * aside, and starts an empty log. The replica keeps its term and vote, and is marked as
+     * rebuilding first.
+     */
+    RecoveredState rebuild();
+
+    /**
      * Stores a batch of writes in the order of their ids, with one fsync of the log. A write may
      * record that the node has finished rebuilding a lost log. That fact is stored after everything
      * else in the batch. All writes are durable on return.

@@ -2,8 +2,9 @@ package io.raftd.node.port;
 
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
-
+import io.raftd.raft.model.ReplicaId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends messages to other nodes. Delivery is best effort. A message is dropped if its link is down
@@ -21,6 +22,22 @@ public interface Transport {
      * it is identified by its network address.
      */
     void send(String address, BootstrapMessage message);
+
+    /**
+     * Returns the replicas with which this node has a connection, in either direction. Each has the
+     * address at which it answers, or the one that it has announced.
+     */
+    List<Member> connections();
+
+    /**
+     * Connects to a peer at another address than the configuration has, until that changes. It is
+     * refused while the peer answers at its old address, because two processes with copies of one
+     * data directory could otherwise act as that peer at the same time.
+     *
+     * @return why it was refused, or null
+     */
+    @Nullable
+    String moved(ReplicaId replica, String address);
 
     /** Sends all queued messages. The node calls this after each batch of inputs. */
     void flush();

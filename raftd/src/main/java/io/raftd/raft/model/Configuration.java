@@ -32,6 +32,9 @@ public record Configuration(
     /** The highest feature level that this version of raftd supports. */
     public static final int NEWEST_LEVEL = 4;
 
+    /** The feature level from which a {@link Group} can hold what the autopilot remembers. */
+    public static final int AUTOPILOT_LEVEL = 4;
+
     /** The maximum length of {@link #removed}. The length must fit into one byte when encoded. */
     public static final int MAX_REMOVED = 255;
 
@@ -57,11 +60,62 @@ public record Configuration(
         this(current, old, List.of(), null);
     }
 
-    /** A set of voters and learners, in their given order. A joint configuration has two. */
-    public record Group(List<Member> voters, List<Member> learners) {
+    /**
+     * A set of voters and learners, in their given order. A joint configuration has two. Consensus
+     * ignores the last two components, which are the autopilot's memory.
+     *
+     * @param staging the learners that the autopilot has admitted and is to make voters
+     * @param repairs how often it has repaired each node, for the nodes that it has
+     */
+    public record Group(
+            List<Member> voters,
+            List<Member> learners,
+            List<ReplicaId> staging,
+            List<Repairs> repairs) {
         public Group {
             voters = List.copyOf(voters);
             learners = List.copyOf(learners);
+            staging = List.copyOf(staging);
+            repairs = List.copyOf(repairs);
+        }
+
+        public Group(List<Member> voters, List<Member> learners) {
+            this(voters, learners, List.of(), List.of());
+        }
+
+        /** Returns a group of these members, with what the autopilot remembers of them. */
+        public Group of(List<Member> nextVoters, List<Member> nextLearners) {
+            Set<String> nodes = new TreeSet<>();
+            nextVoters.forEach(m -> nodes.add(m.replica().node()));
+            nextLearners.forEach(m -> nodes.add(m.replica().node()));
+            return new Group(
+                    nextVoters,
+                    nextLearners,
+                    staging.stream().filter(r -> find(nextLearners, r) != null).toList(),
+                    repairs.stream().filter(r -> nodes.contains(r.node())).toList());
+        }
+
+        public Group withStaging(ReplicaId learner, boolean isStaging) {
+            List<ReplicaId> next = new ArrayList<>(staging);
+            next.remove(learner);
+            if (isStaging) {
+                next.add(learner);
+            }
+            return new Group(voters, learners, next, repairs);
+        }
+
+        public Group with(Repairs ofNode) {
+            List<Repairs> next = new ArrayList<>(repairs);
+            next.removeIf(r -> r.node().equals(ofNode.node()));
+            next.add(ofNode);
+            return new Group(voters, learners, staging, next);
+        }
+
+        public Repairs repairsOf(String node) {
+            return repairs.stream()
+                    .filter(r -> r.node().equals(node))
+                    .findFirst()
+                    .orElse(new Repairs(node, 0, 0));
         }
     }
 
@@ -106,7 +160,28 @@ public record Configuration(
                 all.add(m.replica());
             }
         }
-        return all.subList(Math.max(0, all.size() - MAX_REMOVED), all.size());
+        while (all.size() > MAX_REMOVED) {
+            all.remove(firstToForget(all, after));
+        }
+        return all;
+    }
+
+    /**
+     * The list also tells which node ids an operator has removed. So the earlier disks of a node go
+     * first, and one node that keeps losing its disk does not push those ids out.
+     */
+    private static int firstToForget(List<ReplicaId> removed, Group members) {
+        Set<String> later = new TreeSet<>();
+        members.voters.forEach(m -> later.add(m.replica().node()));
+        members.learners.forEach(m -> later.add(m.replica().node()));
+        int first = 0;
+        for (int i = removed.size() - 1; i >= 0; i--) {
+            // The newest entries stay, because their nodes may not know of their removal yet.
+            if (!later.add(removed.get(i).node()) && i < MAX_REMOVED / 2) {
+                first = i;
+            }
+        }
+        return first;
     }
 
     private static Set<ReplicaId> replicas(List<Member> members) {

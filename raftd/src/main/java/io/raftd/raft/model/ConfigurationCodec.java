@@ -11,12 +11,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   configuration = version(1 byte) body                               versions 1 to 3
- *                 | 4(1 byte) level(1 byte) leased(1 byte, 0 or 1) body
+ *                 | version(1 byte) level(1 byte) leased(1 byte, 0 or 1) body    4 and 5
  *   body          = joint(1 byte, 0 or 1) half [half] replicas [lease] current half, then old
- *   half          = members members                                    voters, then learners
+ *   half          = members members [autopilot]                        voters, then learners
+ *   autopilot     = replicas count(1 byte) repairs*                    the staging learners first
+ *   repairs       = text(node id) count(1 byte) cluster time in ms(8 bytes)
  *   members       = count(1 byte) member*
  *   member        = replica text(address)
- *   replicas      = count(1 byte) replica*                             the removed replicas
+ *   replicas      = count(1 byte) replica*                             the removed or the staging
  *   replica       = text(node id) disk id(16 bytes)
  *   lease         = duration in ms(8 bytes) drift in ppm(8 bytes)
  *   text          = length(1 byte) ASCII
@@ -31,29 +33,36 @@ import org.jspecify.annotations.Nullable;
  *   <li>Version 3 includes the lease.
  *   <li>Version 4 adds {@link Configuration#featureLevel} and is written if that level exceeds 1. A
  *       node of feature level 1 cannot read this version.
+ *   <li>Version 5 adds what the autopilot remembers, if there is any. It needs feature level 4.
  * </ul>
  */
 public final class ConfigurationCodec {
     private static final int WITHOUT_LEASE = 2;
     private static final int WITH_LEASE = 3;
     private static final int WITH_LEVEL = 4;
+    private static final int WITH_AUTOPILOT = 5;
 
     private ConfigurationCodec() {}
 
     public static byte[] encode(Configuration c) {
         Binary.Writer w = new Binary.Writer();
         ReadLease lease = c.lease();
+        boolean autopilot = remembers(c.current()) || c.old() != null && remembers(c.old());
+        if (autopilot && c.featureLevel() < Configuration.AUTOPILOT_LEVEL) {
+            throw new IllegalArgumentException(
+                    "feature level " + c.featureLevel() + " cannot hold " + c);
+        }
         if (c.featureLevel() > Configuration.FIRST_LEVEL) {
-            w.unsignedByte(WITH_LEVEL, "version")
+            w.unsignedByte(autopilot ? WITH_AUTOPILOT : WITH_LEVEL, "version")
                     .unsignedByte(c.featureLevel(), "feature level")
                     .flag(lease != null);
         } else {
             w.unsignedByte(lease == null ? WITHOUT_LEASE : WITH_LEASE, "version");
         }
         w.flag(c.isJoint());
-        put(w, c.current());
+        put(w, c.current(), autopilot);
         if (c.old() != null) {
-            put(w, c.old());
+            put(w, c.old(), autopilot);
         }
         w.replicas(c.removed(), "removed replicas");
         if (lease != null) {
@@ -62,9 +71,20 @@ public final class ConfigurationCodec {
         return w.bytes();
     }
 
-    private static void put(Binary.Writer w, Group group) {
+    private static boolean remembers(Group group) {
+        return !group.staging().isEmpty() || !group.repairs().isEmpty();
+    }
+
+    private static void put(Binary.Writer w, Group group, boolean autopilot) {
         put(w, group.voters());
         put(w, group.learners());
+        if (autopilot) {
+            w.replicas(group.staging(), "staging learners")
+                    .unsignedByte(group.repairs().size(), "repaired nodes");
+            for (Repairs r : group.repairs()) {
+                w.text(r.node()).unsignedByte(r.count(), "repairs").number(r.lastMs());
+            }
+        }
     }
 
     private static void put(Binary.Writer w, List<Member> members) {
@@ -82,15 +102,15 @@ public final class ConfigurationCodec {
     public static Configuration decode(byte[] b) {
         Binary.Reader r = new Binary.Reader(b, "configuration");
         int version = r.unsignedByte();
-        if (version < 1 || version > WITH_LEVEL) {
+        if (version < 1 || version > WITH_AUTOPILOT) {
             throw new IllegalArgumentException(
                     "configuration version " + version + " is not known to this version");
         }
-        int level = version == WITH_LEVEL ? level(r) : Configuration.FIRST_LEVEL;
-        boolean leased = version == WITH_LEVEL ? r.flag() : version == WITH_LEASE;
+        int level = version >= WITH_LEVEL ? level(r) : Configuration.FIRST_LEVEL;
+        boolean leased = version >= WITH_LEVEL ? r.flag() : version == WITH_LEASE;
         boolean joint = r.flag();
-        Group current = group(r);
-        @Nullable Group old = joint ? group(r) : null;
+        Group current = group(r, version);
+        @Nullable Group old = joint ? group(r, version) : null;
         List<ReplicaId> removed = version == 1 ? List.of() : r.replicas();
         @Nullable ReadLease lease = leased ? lease(r) : null;
         r.end();
@@ -98,7 +118,7 @@ public final class ConfigurationCodec {
     }
 
     /**
-     * Reads the feature level, which only version 4 contains. Level 1 is invalid here, because a
+     * Reads the feature level, which versions 4 and 5 contain. Level 1 is invalid here, because a
      * configuration at level 1 is written as version 2 or 3.
      */
     private static int level(Binary.Reader r) {
@@ -115,9 +135,18 @@ public final class ConfigurationCodec {
         return new ReadLease(durationMs, r.number());
     }
 
-    private static Group group(Binary.Reader r) {
+    private static Group group(Binary.Reader r, int version) {
         List<Member> voters = members(r);
-        return new Group(voters, members(r));
+        List<Member> learners = members(r);
+        if (version < WITH_AUTOPILOT) {
+            return new Group(voters, learners);
+        }
+        List<ReplicaId> staging = r.replicas();
+        List<Repairs> repairs = new ArrayList<>();
+        for (int left = r.unsignedByte(); left > 0; left--) {
+            repairs.add(new Repairs(r.text(), r.unsignedByte(), r.number()));
+        }
+        return new Group(voters, learners, staging, repairs);
     }
 
     private static List<Member> members(Binary.Reader r) {

@@ -166,6 +166,9 @@ public sealed interface Event {
      */
     record Diverged(long term, ReplicaId other, long index) implements Event {}
 
+    /** This node's autopilot has taken a step for {@code node}. The core never reports this. */
+    record AutopilotActed(long term, String node, String action, String reason) implements Event {}
+
     /** This node has rebuilt its lost log up to {@code index} and may vote again. */
     record Rebuilt(long term, long index) implements Event {}
 

@@ -6,6 +6,7 @@ import io.raftd.names.NodeRole;
 import io.raftd.node.ClusterIds;
 import io.raftd.node.FeatureLevelSupport;
 import io.raftd.node.NodeStatus;
+import io.raftd.node.autopilot.Task;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
@@ -131,11 +132,30 @@ public final class StatusReport {
             status.setFaults(FaultRequests.wire(faults.active()));
         }
         addAlarms(status, now);
+        addLifecycle(status, now);
         gauges.elsewhere()
                 .forEach(m -> status.addElsewhere(ClientResponse.member(m, isVoter(now, m))));
         return ClientResponse.of(Response.newBuilder()
                 .setStatus(status)
                 .setClusterTimeMs(now.machine().clusterTimeMs()));
+    }
+
+    private static void addLifecycle(Status.Builder status, NodeStatus now) {
+        status.setAutopilot(now.lifecycle().autopilot())
+                .setDamage(now.lifecycle().damage());
+        now.lifecycle()
+                .bootstrap()
+                .forEach(listed -> status.addBootstrapBuilder()
+                        .setNode(listed.node())
+                        .setAddress(listed.address()));
+        for (Task task : now.lifecycle().tasks()) {
+            status.addAutopilotTasksBuilder()
+                    .setNode(ClientResponse.member(task.node(), isVoter(now, task.node())))
+                    .setAction(task.action().word())
+                    .setState(task.state().word())
+                    .setReason(task.reason())
+                    .setWaitMs(task.waitMs());
+        }
     }
 
     private static void addAlarms(Status.Builder status, NodeStatus now) {
@@ -196,8 +216,9 @@ public final class StatusReport {
         String node = now.self().node();
         return apart
                 ? "the cluster has " + node + " at " + entry.address() + ", but it is at "
-                        + now.address() + "; next: raftctl member update " + node + " "
-                        + now.address()
+                        + now.address() + "; next: "
+                        + (now.lifecycle().autopilot() ? "wait for the autopilot, or run: " : "")
+                        + "raftctl member update " + node + " " + now.address()
                 : null;
     }
 

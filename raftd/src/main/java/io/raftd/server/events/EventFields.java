@@ -152,6 +152,11 @@ final class EventFields {
                     .put("index", e.index());
         } else if (source instanceof Event.Rebuilt e) {
             return new EventFields(EventType.LOG_REBUILT, e.term()).put("index", e.index());
+        } else if (source instanceof Event.AutopilotActed e) {
+            return new EventFields(EventType.AUTOPILOT, e.term())
+                    .put("member", e.node())
+                    .put("action", e.action())
+                    .put("reason", e.reason());
         } else if (source instanceof Event.ConfigurationChanged e) {
             return new EventFields(EventType.CONFIG_CHANGED, e.term()).configuration(e);
         }

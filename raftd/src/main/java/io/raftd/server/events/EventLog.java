@@ -1,5 +1,6 @@
 package io.raftd.server.events;
 
+import io.raftd.names.AutopilotAction;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.HandoverCause;
@@ -68,6 +69,11 @@ public final class EventLog implements Consumer<Event> {
                             + " next: raftctl doctor");
         } else if (event instanceof Event.Rebuilt e) {
             line.addKeyValue("index", e.index()).log("the log is rebuilt: this node votes again");
+        } else if (event instanceof Event.AutopilotActed e) {
+            line.log(
+                    "the autopilot {}: {}",
+                    AutopilotAction.of(e.action()).done(e.node()),
+                    e.reason());
         } else if (event instanceof Event.ConfigurationChanged e) {
             line.addKeyValue("index", e.index())
                     .addKeyValue("members", members(e.configuration()))

@@ -19,6 +19,9 @@ public final class DirectoryLayout {
     /** The directory of the history of changes. */
     public static final String HISTORY = "history";
 
+    /** The directory of the log and the snapshots that the autopilot last set aside. */
+    public static final String DAMAGED = "damaged";
+
     private static final Pattern SEGMENT = Pattern.compile("(\\d{20})\\.log");
 
     /** A node creates this file when it first starts. */
@@ -33,6 +36,7 @@ public final class DirectoryLayout {
             LOG,
             SNAPSHOTS,
             HISTORY,
+            DAMAGED,
             ArchivedFiles.DIRECTORY,
             "events",
             "native");

@@ -1,5 +1,6 @@
 package io.raftd.storage.offline;
 
+import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
@@ -12,12 +13,16 @@ import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.Defect.Kind;
 import io.raftd.storage.file.FailStopFiles;
+import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.storage.log.LogDiagnosis;
 import io.raftd.storage.snapshot.StoredSnapshot;
 import io.raftd.text.Advice;
 import io.raftd.text.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,6 +94,42 @@ public record LogRebuild(
                 damage,
                 List.copyOf(dropped),
                 basis);
+    }
+
+    /**
+     * Opens a directory that {@link DataDirectory#open} has refused, so that the node can ask its
+     * leader for a rebuild. Throws the {@code refusal} if no leader could help.
+     *
+     * @param knowsOthers whether the command line names other nodes. The readable part of the log
+     *     may end before they were added.
+     */
+    public static DataDirectory.Opened await(
+            DataFiles files,
+            StorageFailure refusal,
+            boolean knowsOthers,
+            DataDirectory.Options options,
+            Supplier<UUID> uuids,
+            HistoryDirectory history) {
+        if (refusal.kind() != StorageFailure.Kind.CORRUPT) {
+            throw refusal;
+        }
+        LogRebuild plan = find(files);
+        if (plan.verdict == Verdict.TOO_MUCH_LOST
+                || plan.damage.isEmpty()
+                || !plan.damage.stream().allMatch(Defect::callsForRebuild)) {
+            throw refusal;
+        }
+        Defect first = plan.damage.get(0);
+        if (plan.verdict == Verdict.REFUSED && !knowsOthers) {
+            throw new StorageFailure(refusal.kind(), plan.reason.within(first.toString()), refusal);
+        }
+        return DataDirectory.openDamaged(
+                files,
+                Objects.requireNonNull(Identity.read(files)),
+                first,
+                options,
+                uuids,
+                history);
     }
 
     /** Describes damage that a rebuild cannot repair, or returns null if there is none. */

@@ -1,0 +1,151 @@
+package io.raftd.node;
+
+import io.raftd.names.AutopilotAction;
+import io.raftd.names.MemberState;
+import io.raftd.node.autopilot.Discovery;
+import io.raftd.node.port.BootstrapMessage;
+import io.raftd.node.port.BootstrapMessage.Condition;
+import io.raftd.node.port.Ports;
+import io.raftd.node.port.RecoveredState;
+import io.raftd.node.port.RecoveredState.Damage;
+import io.raftd.raft.Raft;
+import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.LogSummary;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.StoredState;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node that does not run Raft yet, because it has no data or its log is damaged. It waits for its
+ * way into the cluster, and prepares its data directory for that.
+ */
+final class Outsider {
+    private static final long IDLE_TURN_INTERVAL = 1_000_000_000;
+
+    private final ReplicaId self;
+    private final @Nullable Damage damage;
+    private final Bootstrap bootstrap;
+    private final @Nullable Discovery discovery;
+    private final Ports ports;
+    private final DiskQueue disk;
+    private final BiFunction<UUID, StoredState, Raft> enter;
+    private boolean entering;
+
+    /**
+     * Creates it for the state with which the node has started.
+     *
+     * @param discovery null without the autopilot
+     * @param enter starts Raft in a cluster
+     */
+    Outsider(
+            RecoveredState recovered,
+            Bootstrap bootstrap,
+            @Nullable Discovery discovery,
+            Ports ports,
+            DiskQueue disk,
+            BiFunction<UUID, StoredState, Raft> enter) {
+        this.self = recovered.self();
+        this.damage = recovered.damage();
+        this.bootstrap = bootstrap;
+        this.discovery = discovery;
+        this.ports = ports;
+        this.disk = disk;
+        this.enter = enter;
+    }
+
+    /** Returns the cluster to which this node's damaged data belongs, or null if it has none. */
+    @Nullable
+    UUID cluster() {
+        return damage == null ? null : damage.cluster();
+    }
+
+    void receive(BootstrapMessage message) {
+        if (damage == null) {
+            bootstrap.receive(message);
+        }
+    }
+
+    void turn(long now, long wallMillis) {
+        if (discovery != null && discovery.tick(now)) {
+            discovery.apply(
+                    cluster(), damage == null ? Condition.EMPTY : Condition.DAMAGED, List.of());
+        }
+        if (entering) {
+            return;
+        }
+        if (damage == null) {
+            Bootstrap.Target target = bootstrap.turn(now, wallMillis, ports.ids());
+            if (target != null) {
+                form(target);
+            }
+        } else if (discovery != null && discovery.mayRebuild()) {
+            rebuild(damage);
+        }
+    }
+
+    long nextTurn(long now) {
+        return entering || damage != null ? now + IDLE_TURN_INTERVAL : bootstrap.nextTurn();
+    }
+
+    private void form(Bootstrap.Target target) {
+        entering = true;
+        Entry genesis = target.genesis();
+        disk.run(() -> {
+            ports.storage().form(target.cluster(), genesis);
+            return () -> {
+                LogSummary log = genesis == null
+                        ? LogSummary.empty(Entry.chainSeed(target.cluster()))
+                        : LogSummary.of(genesis);
+                Raft raft =
+                        enter.apply(target.cluster(), new StoredState(HardState.NONE, null, log));
+                if (genesis != null) {
+                    ports.events()
+                            .accept(new Event.ConfigurationChanged(
+                                    0, genesis.index(), raft.configuration()));
+                }
+            };
+        });
+    }
+
+    private void rebuild(Damage found) {
+        entering = true;
+        disk.run(() -> {
+            RecoveredState empty = ports.storage().rebuild();
+            return () -> {
+                Raft raft = enter.apply(found.cluster(), empty.stored());
+                ports.events()
+                        .accept(new Event.AutopilotActed(
+                                raft.term(),
+                                self.node(),
+                                AutopilotAction.SET_ASIDE.word(),
+                                found.defect()));
+            };
+        });
+    }
+
+    /** Returns the first defect of this node's files, or "". */
+    String defect() {
+        return damage == null ? "" : damage.defect();
+    }
+
+    MemberState state() {
+        return damage == null ? bootstrap.state() : MemberState.DAMAGED;
+    }
+
+    /** Returns a message for the operator that says what the node is waiting for. */
+    String hint() {
+        String status = discovery == null ? null : discovery.status();
+        if (damage == null) {
+            return status == null ? bootstrap.hint() : status;
+        }
+        return damage.defect() + "; "
+                + (status == null
+                        ? "the autopilot waits for a leader to answer; next: raftctl doctor"
+                        : status);
+    }
+}

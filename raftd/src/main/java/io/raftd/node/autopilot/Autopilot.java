@@ -1,0 +1,293 @@
+package io.raftd.node.autopilot;
+
+import io.raftd.names.AutopilotAction;
+import io.raftd.node.port.BootstrapMessage.Application;
+import io.raftd.node.port.BootstrapMessage.Condition;
+import io.raftd.node.port.BootstrapMessage.Referral;
+import io.raftd.node.port.MembershipChange;
+import io.raftd.node.port.MembershipOutcome;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.Reply;
+import io.raftd.node.port.Transport;
+import io.raftd.raft.Raft;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Event;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.ReplicaId;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The autopilot of a member. Every member answers applications and follows peers that have moved,
+ * and the leader takes the steps that the {@link Rules} call for.
+ */
+public final class Autopilot {
+    private final UUID cluster;
+    private final Raft raft;
+    private final Member self;
+    private final Leadership leadership;
+    private final Transport transport;
+    private final Consumer<Event> events;
+    private final Applicants applicants = new Applicants();
+
+    /** The peers to which this node connects at another address than the stored one. */
+    private final Set<Member> followed = new LinkedHashSet<>();
+
+    /** The damaged members whose repair this leader has counted. */
+    private final Set<ReplicaId> mayRebuild = new HashSet<>();
+
+    private final boolean on;
+    private List<Task> tasks = List.of();
+    private boolean submitting;
+
+    /** Unless it is {@code on}, it only tells applicants where the leader is. */
+    public Autopilot(
+            boolean on,
+            UUID cluster,
+            Raft raft,
+            String address,
+            Leadership leadership,
+            Transport transport,
+            Consumer<Event> events) {
+        this.on = on;
+        this.cluster = cluster;
+        this.raft = raft;
+        this.self = new Member(raft.self(), address);
+        this.leadership = leadership;
+        this.transport = transport;
+        this.events = events;
+    }
+
+    public void receive(Application application) {
+        if (application.cluster() != null && !application.cluster().equals(cluster)) {
+            return;
+        }
+        if (on) {
+            applicants.add(application);
+        }
+        Member applicant = new Member(application.from(), application.address());
+        transport.send(
+                application.address(),
+                new Referral(
+                        self.replica(),
+                        self.address(),
+                        cluster,
+                        application.from(),
+                        leads(),
+                        addresses(),
+                        status(applicant),
+                        leads() && mayRebuild.contains(application.from())));
+    }
+
+    public void reported(ReplicaId peer, List<Member> connections) {
+        applicants.reported(peer, connections);
+    }
+
+    /** Returns the leader's tasks as of the last tick. */
+    public List<Task> tasks() {
+        return leads() ? tasks : List.of();
+    }
+
+    private boolean leads() {
+        return self.replica().equals(raft.leader());
+    }
+
+    private List<String> addresses() {
+        List<Member> known = new ArrayList<>(transport.connections());
+        applicants.all().stream()
+                .filter(a -> a.application().cluster() != null)
+                .forEach(a -> known.add(a.node()));
+        known.add(self);
+        known.sort((a, b) -> Boolean.compare(
+                b.replica().equals(raft.leader()), a.replica().equals(raft.leader())));
+        return known.stream()
+                .map(Member::address)
+                .distinct()
+                .limit(Referral.MAX_ADDRESSES)
+                .toList();
+    }
+
+    private String status(Member applicant) {
+        if (!leads()) {
+            return raft.leader() == null
+                    ? "the autopilot waits for the cluster to have a leader; next: raftctl doctor"
+                    : "";
+        }
+        if (!on) {
+            return self.replica().node() + " leads without --autopilot; next: raftctl doctor";
+        }
+        return tasks.stream()
+                .filter(task -> task.node().equals(applicant))
+                .map(task -> "the autopilot "
+                        + task.state()
+                                .describe(task.action(), applicant.replica().node(), task.reason())
+                        + (task.state().isUnderWay() ? "" : "; next: raftctl doctor"))
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Lets one tick pass. Only a node that has the autopilot calls this. */
+    public void tick(Discovery discovery) {
+        List<Member> connected = new ArrayList<>(transport.connections());
+        connected.add(self);
+        apply(discovery, connected);
+        applicants.tick(
+                connected, raft.configuration(), replica -> leads() && leadership.isFit(replica));
+        follow();
+        mayRebuild.removeIf(replica -> !leads()
+                || applicants.all().stream()
+                        .noneMatch(a -> a.node().replica().equals(replica)
+                                && a.application().condition() == Condition.DAMAGED));
+        if (!leads()) {
+            tasks = List.of();
+        } else if (!submitting
+                && leadership.isEstablished()
+                && !raft.configuration().isJoint()
+                && raft.configurationIndex() <= raft.commit()) {
+            lead(connected);
+        }
+    }
+
+    private void apply(Discovery discovery, List<Member> connected) {
+        Configuration c = raft.configuration();
+        Application own = discovery.application(
+                cluster, raft.leader() == null ? Condition.LEADERLESS : Condition.LED);
+        boolean isStored = self.equals(c.member(self.replica()));
+        if (!isStored) {
+            applicants.add(own);
+        }
+        if (leads()) {
+            // A node that has lost its disk may know no address of the cluster.
+            discovery.send(
+                    own,
+                    c.members().stream()
+                            .filter(m -> connected.stream()
+                                    .noneMatch(other -> other.replica().equals(m.replica())))
+                            .map(Member::address)
+                            .toList());
+        } else if (raft.leader() == null
+                || !isStored
+                || c.current().staging().contains(self.replica())) {
+            discovery.apply(
+                    cluster,
+                    own.condition(),
+                    Stream.concat(connected.stream(), c.members().stream())
+                            .map(Member::address)
+                            .toList());
+        }
+    }
+
+    /** Connects to members at their new addresses, so that even those can elect a leader. */
+    private void follow() {
+        Set<Member> moved = new LinkedHashSet<>();
+        for (Applicant applicant : applicants.all()) {
+            Member stored = raft.configuration().member(applicant.node().replica());
+            Condition condition = applicant.application().condition();
+            if (stored != null
+                    && !stored.equals(applicant.node())
+                    && !applicant.node().equals(self)
+                    && (condition == Condition.LEADERLESS || condition == Condition.LED)
+                    && applicant.aloneMs() >= Rules.SILENCE_MS) {
+                moved.add(applicant.node());
+            }
+        }
+        followed.removeIf(peer -> {
+            Member stored = raft.configuration().member(peer.replica());
+            return stored == null
+                    || !moved.contains(peer)
+                            && transport.moved(peer.replica(), stored.address()) == null;
+        });
+        for (Member peer : moved) {
+            if (transport.moved(peer.replica(), peer.address()) == null
+                    && followed.add(peer)
+                    && raft.leader() == null) {
+                record(
+                        peer,
+                        AutopilotAction.FOLLOW,
+                        "it is at " + peer.address() + " now, and no leader can store that");
+            }
+        }
+    }
+
+    private void lead(List<Member> connected) {
+        Rules rules = new Rules(
+                self.replica(),
+                raft.configuration(),
+                raft.clusterTimeMs(),
+                leadership.capacity(),
+                connected);
+        List<Task> next = new ArrayList<>();
+        if (raft.configuration().featureLevel() < Configuration.AUTOPILOT_LEVEL
+                && leadership.usableLevel() >= Configuration.AUTOPILOT_LEVEL) {
+            next.add(Task.of(self, AutopilotAction.RAISE_LEVEL)
+                    .acting(
+                            "it needs level " + Configuration.AUTOPILOT_LEVEL,
+                            new MembershipChange.RaiseLevel(Configuration.AUTOPILOT_LEVEL)));
+        }
+        applicants.all().stream()
+                .filter(applicant -> !mayRebuild.contains(applicant.node().replica()))
+                .flatMap(applicant -> Stream.ofNullable(rules.next(applicant)))
+                .forEach(next::add);
+        tasks = next.stream().map(this::checked).toList();
+        for (Task task : tasks) {
+            if (task.change() != null && !submitting) {
+                submitting = true;
+                leadership.submit(task.change(), new Outcome(task));
+            }
+        }
+    }
+
+    private Task checked(Task task) {
+        Leadership.Objection objection =
+                task.change() == null ? null : leadership.check(task.change());
+        if (objection == null) {
+            return task;
+        }
+        return objection.passing()
+                ? task.waiting(objection.problem(), 0)
+                : task.blocked(objection.problem());
+    }
+
+    private void record(Member node, AutopilotAction action, String reason) {
+        events.accept(new Event.AutopilotActed(
+                raft.term(), node.replica().node(), action.word(), reason));
+    }
+
+    /** Records a step. One that was refused is decided anew at the next tick. */
+    private final class Outcome implements Reply<MembershipOutcome> {
+        private final Task task;
+
+        Outcome(Task task) {
+            this.task = task;
+        }
+
+        @Override
+        public void done(MembershipOutcome outcome) {
+            submitting = false;
+            if (task.action() == AutopilotAction.REBUILD) {
+                mayRebuild.add(task.node().replica());
+            }
+            if (!outcome.unchanged()) {
+                record(task.node(), task.action(), task.reason());
+            }
+        }
+
+        @Override
+        public void refused(Refusal refusal) {
+            submitting = false;
+            if (refusal.reason() == Refusal.Reason.UNKNOWN) {
+                record(
+                        task.node(),
+                        task.action(),
+                        task.reason() + "; the leader changed before that was committed");
+            }
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.raftd.node.autopilot;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A map that forgets an entry a few seconds after it was last put. It keeps the order of arrival.
+ */
+final class Recent<K, V> {
+    private static final int TICKS = 6;
+    private static final int MAX_ENTRIES = 128;
+
+    private final Map<K, Stamped<V>> entries = new LinkedHashMap<>();
+    private long tick;
+
+    private record Stamped<V>(V value, long tick) {}
+
+    void put(K key, V value) {
+        if (entries.size() < MAX_ENTRIES || entries.containsKey(key)) {
+            entries.put(key, new Stamped<>(value, tick));
+        }
+    }
+
+    void tick() {
+        tick++;
+        entries.values().removeIf(entry -> tick - entry.tick > TICKS);
+    }
+
+    List<V> values() {
+        return entries.values().stream().map(Stamped::value).toList();
+    }
+}

@@ -1,0 +1,215 @@
+package io.raftd.node.autopilot;
+
+import io.raftd.names.AutopilotAction;
+import io.raftd.node.port.BootstrapMessage.Condition;
+import io.raftd.node.port.MembershipChange.AddLearner;
+import io.raftd.node.port.MembershipChange.Admit;
+import io.raftd.node.port.MembershipChange.CountRepair;
+import io.raftd.node.port.MembershipChange.Name;
+import io.raftd.node.port.MembershipChange.Promote;
+import io.raftd.node.port.MembershipChange.Replace;
+import io.raftd.node.port.MembershipChange.Update;
+import io.raftd.quorum.Capacity;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Configuration.Group;
+import io.raftd.raft.model.Member;
+import io.raftd.raft.model.Repairs;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.text.Phrases;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what the leader does for an applicant. The planner then checks each change, as it checks
+ * an operator's. No rule looks at a member that is merely down, because that one does not apply.
+ *
+ * @param configuration a committed configuration that is not joint
+ * @param nowMs the cluster time
+ * @param connected the leader and its connections
+ */
+record Rules(
+        ReplicaId leader,
+        Configuration configuration,
+        long nowMs,
+        Capacity capacity,
+        List<Member> connected) {
+    /** How long a process must be silent before another takes its place. */
+    static final long SILENCE_MS = 10_000;
+
+    /** How long a new node must keep up before it votes. */
+    static final long STEADY_MS = 10_000;
+
+    /** Returns null if the applicant needs nothing of the autopilot. */
+    @Nullable
+    Task next(Applicant applicant) {
+        Condition condition = applicant.application().condition();
+        Member member = configuration.member(applicant.node().replica());
+        if (member == null) {
+            return condition == Condition.EMPTY || condition == Condition.DAMAGED
+                    ? admit(applicant)
+                    : null;
+        }
+        // A node that the leader reaches at its stored address merely has a second name.
+        boolean hasAlias = condition == Condition.LED && member.equals(applicant.rival());
+        if (!member.equals(applicant.node()) && !hasAlias) {
+            return move(applicant, member);
+        }
+        if (condition == Condition.DAMAGED) {
+            return rebuild(applicant);
+        }
+        return group().staging().contains(member.replica()) ? promote(applicant) : null;
+    }
+
+    private Task admit(Applicant applicant) {
+        String id = applicant.id();
+        Member voter = named(id, group().voters());
+        Member learner = named(id, group().learners());
+        boolean isNew = voter == null && learner == null;
+        Task task = Task.of(applicant.node(), AutopilotAction.ADD);
+        if (applicant.application().condition() != Condition.EMPTY
+                || isNew
+                        && configuration.removed().stream()
+                                .anyMatch(gone -> gone.node().equals(id))) {
+            return task.blocked(id + " was removed from the cluster");
+        }
+        String tooSmall =
+                capacity.problem(id, applicant.application().capabilities().maxStateBytes());
+        if (tooSmall != null) {
+            return task.blocked(tooSmall);
+        }
+        Task obstacle = first(
+                lowLevel(task),
+                isNew ? rival(task, applicant) : notAlone(task, applicant, "its old disk"),
+                unreached(task, applicant),
+                isNew ? null : backOff(task, id));
+        if (obstacle != null) {
+            return obstacle;
+        }
+        AddLearner add = new AddLearner(
+                applicant.node(),
+                voter != null,
+                applicant.application().capabilities().featureLevel(),
+                !isNew
+                        && connected.stream()
+                                .noneMatch(
+                                        m -> m.address().equals(applicant.node().address())));
+        boolean staging =
+                learner == null || voter != null || group().staging().contains(learner.replica());
+        return task.acting(
+                isNew ? "it is new" : "it has lost its disk",
+                new Admit(
+                        add,
+                        staging,
+                        learner,
+                        isNew ? null : group().repairsOf(id).another(nowMs)));
+    }
+
+    private Task promote(Applicant applicant) {
+        Name name = name(applicant.node());
+        Member old = named(applicant.id(), group().voters());
+        if (old != null) {
+            Task task = Task.of(applicant.node(), AutopilotAction.REPLACE);
+            return Objects.requireNonNullElse(
+                    notAlone(task, applicant, "its old disk"),
+                    task.acting("the new one has caught up", new Replace(name(old), name)));
+        }
+        Task task = Task.of(applicant.node(), AutopilotAction.PROMOTE);
+        if (applicant.steadyMs() == 0) {
+            return task.waiting("it has not caught up", 0);
+        }
+        return applicant.steadyMs() < STEADY_MS
+                ? task.waiting(
+                        "it must keep up for " + Phrases.duration(STEADY_MS),
+                        STEADY_MS - applicant.steadyMs())
+                : task.acting(
+                        "it has kept up for " + Phrases.duration(STEADY_MS), new Promote(name));
+    }
+
+    private Task move(Applicant applicant, Member stored) {
+        Task task = Task.of(applicant.node(), AutopilotAction.MOVE);
+        String address = applicant.node().address();
+        return Objects.requireNonNullElse(
+                first(notAlone(task, applicant, stored.address()), unreached(task, applicant)),
+                task.acting(
+                        "it has moved from " + stored.address() + " to " + address,
+                        new Update(name(stored), address, true)));
+    }
+
+    private Task rebuild(Applicant applicant) {
+        Task task = Task.of(applicant.node(), AutopilotAction.REBUILD);
+        return Objects.requireNonNullElse(
+                first(
+                        lowLevel(task),
+                        rival(task, applicant),
+                        unreached(task, applicant),
+                        backOff(task, applicant.id())),
+                task.acting(
+                        "its files are damaged, and the others have a leader",
+                        new CountRepair(group().repairsOf(applicant.id()).another(nowMs))));
+    }
+
+    private @Nullable Task lowLevel(Task task) {
+        return configuration.featureLevel() < Configuration.AUTOPILOT_LEVEL
+                ? task.blocked("that needs feature level " + Configuration.AUTOPILOT_LEVEL
+                        + ", and the cluster has " + configuration.featureLevel())
+                : null;
+    }
+
+    private static @Nullable Task rival(Task task, Applicant applicant) {
+        Member rival = applicant.rival();
+        return rival == null
+                ? null
+                : task.blocked(
+                        "another process answers as " + applicant.id() + ", at " + rival.address());
+    }
+
+    private static @Nullable Task notAlone(Task task, Applicant applicant, String predecessor) {
+        return applicant.rival() != null || applicant.aloneMs() >= SILENCE_MS
+                ? rival(task, applicant)
+                : task.waiting(
+                        predecessor + " must be silent for " + Phrases.duration(SILENCE_MS),
+                        SILENCE_MS - applicant.aloneMs());
+    }
+
+    /** Replies reach a leader only at an address that works, so it need not prove its own. */
+    private @Nullable Task unreached(Task task, Applicant applicant) {
+        return applicant.node().replica().equals(leader)
+                        || applicant.application().heard().contains(leader)
+                ? null
+                : task.blocked(leader.node() + " has not reached it at "
+                        + applicant.node().address());
+    }
+
+    private @Nullable Task backOff(Task task, String id) {
+        Repairs repairs = group().repairsOf(id);
+        long left = repairs.remainingMs(nowMs);
+        return left == 0
+                ? null
+                : task.heldBack(
+                        "it has been repaired " + repairs.count() + " times, so "
+                                + Phrases.duration(repairs.pauseMs())
+                                + " must pass between repairs",
+                        left);
+    }
+
+    private static @Nullable Task first(@Nullable Task... obstacles) {
+        return Stream.of(obstacles).filter(Objects::nonNull).findFirst().orElse(null);
+    }
+
+    private Group group() {
+        return configuration.current();
+    }
+
+    private static @Nullable Member named(String id, List<Member> members) {
+        return members.stream()
+                .filter(m -> m.replica().node().equals(id))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static Name name(Member member) {
+        return new Name(member.replica().node(), member.replica().disk());
+    }
+}

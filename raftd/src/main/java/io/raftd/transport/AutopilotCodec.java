@@ -1,0 +1,83 @@
+package io.raftd.transport;
+
+import com.google.protobuf.ByteString;
+
+import io.raftd.node.port.BootstrapMessage;
+import io.raftd.node.port.BootstrapMessage.Condition;
+import io.raftd.node.port.PeerCapabilities;
+import io.raftd.protocol.Uuids;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.transport.wire.Application;
+import io.raftd.transport.wire.Birth;
+import io.raftd.transport.wire.Referral;
+
+import java.util.List;
+
+/** Converts the autopilot's messages. Invalid ones cause an IllegalArgumentException. */
+final class AutopilotCodec {
+    private static final int MAX_HEARD = 128;
+    private static final int MAX_STATUS = 4096;
+
+    private AutopilotCodec() {}
+
+    static Birth encode(BootstrapMessage.OfAutopilot message) {
+        Birth.Builder wire = Birth.newBuilder();
+        if (message instanceof BootstrapMessage.Application a) {
+            wire.getApplicationBuilder()
+                    .setCluster(a.cluster() == null ? ByteString.EMPTY : Uuids.bytes(a.cluster()))
+                    .setCondition(Application.Condition.valueOf(a.condition().name()))
+                    .setFeatureLevel(a.capabilities().featureLevel())
+                    .setMaxStateBytes(a.capabilities().maxStateBytes())
+                    .addAllHeard(a.heard().stream().map(ReplicaIdCodec::wire).toList());
+        } else if (message instanceof BootstrapMessage.Referral r) {
+            wire.getReferralBuilder()
+                    .setCluster(Uuids.bytes(r.cluster()))
+                    .setTo(ReplicaIdCodec.wire(r.to()))
+                    .setLeads(r.leads())
+                    .addAllAddresses(r.addresses())
+                    .setStatus(r.status()
+                            .substring(0, Math.min(MAX_STATUS, r.status().length())))
+                    .setRebuild(r.rebuild());
+        }
+        return wire.build();
+    }
+
+    static BootstrapMessage decode(Application wire, ReplicaId from, String address) {
+        if (wire.getCondition() == Application.Condition.UNRECOGNIZED
+                || wire.getCluster().isEmpty()
+                        != (wire.getCondition() == Application.Condition.EMPTY)) {
+            throw new IllegalArgumentException(
+                    "an application with condition " + wire.getConditionValue()
+                            + " and a cluster id of " + wire.getCluster().size() + " bytes");
+        }
+        checkLimit("members that it has heard", wire.getHeardCount(), MAX_HEARD);
+        return new BootstrapMessage.Application(
+                from,
+                address,
+                wire.getCluster().isEmpty() ? null : Uuids.uuid(wire.getCluster()),
+                Condition.valueOf(wire.getCondition().name()),
+                new PeerCapabilities(wire.getFeatureLevel(), wire.getMaxStateBytes()),
+                wire.getHeardList().stream().map(ReplicaIdCodec::replica).toList());
+    }
+
+    static BootstrapMessage decode(Referral wire, ReplicaId from, String address) {
+        checkLimit("addresses", wire.getAddressesCount(), BootstrapMessage.Referral.MAX_ADDRESSES);
+        checkLimit("characters of status", wire.getStatus().length(), MAX_STATUS);
+        wire.getAddressesList().forEach(ReplicaIdCodec::address);
+        return new BootstrapMessage.Referral(
+                from,
+                address,
+                Uuids.uuid(wire.getCluster()),
+                ReplicaIdCodec.replica(wire.getTo()),
+                wire.getLeads(),
+                List.copyOf(wire.getAddressesList()),
+                wire.getStatus(),
+                wire.getRebuild());
+    }
+
+    private static void checkLimit(String what, int count, int limit) {
+        if (count > limit) {
+            throw new IllegalArgumentException(count + " " + what + "; the limit is " + limit);
+        }
+    }
+}
