@@ -103,6 +103,14 @@ groups:
           summary: "{{ $labels.instance }} leads, and a follower stores none of its entries"
           description: "next: raftctl doctor"
 
+      - alert: RaftdNodeKeepsFailing
+        expr: raftd_alarm{code="keeps_failing"} == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} leads, and delays the repair of a node that keeps losing its data"
+          description: "next: raftctl doctor"
+
       # The links to a node that is down are no news.
       - alert: RaftdLinkBroken
         expr: raftd_alarm{code="no_connection"} == 1 unless on (job) up == 0
@@ -203,7 +211,7 @@ groups:
       - alert: RaftdDegraded
         expr: |
           raftd_alarm{code!~"not_formed|no_leader|writes_refused|diverged|unreachable|low_disk",
-            code!~"writes_stalled|disk_stalled|stalled|no_connection",
+            code!~"writes_stalled|disk_stalled|stalled|no_connection|keeps_failing",
             code!~"state_size|certificate_expires|certificate_unusable|backup_overdue"} == 1
         for: 10m
         labels:

@@ -8,6 +8,8 @@ public enum Deed {
     START_EMPTY,
 
     STOP,
+    /** Stop raftd, run {@code raftctl log rebuild} on its data directory, and start it again. */
+    REBUILD_LOG,
     FREE_DISK,
     /** Repair a disk that is slow or fails. */
     MEND_DISK,

@@ -40,9 +40,36 @@ public record MemberAdvice(ClusterView view) {
     }
 
     /**
+     * Returns the advice to wait if the autopilot is dealing with this node, and otherwise null.
+     */
+    private @Nullable List<Step> byAutopilot(String id) {
+        return view.autopilotTasks().stream()
+                .filter(task -> task.node().equals(id) && task.state().isUnderWay())
+                .findFirst()
+                .map(task -> List.of(Step.note(task.sentence() + "."), Step.run("wait", "healthy")))
+                .orElse(null);
+    }
+
+    /** Only a leader can supply a log, and without one the damaged log may be the only copy. */
+    List<Step> damaged(String id) {
+        List<Step> wait = byAutopilot(id);
+        if (wait != null || !canChange()) {
+            return wait == null ? List.of() : wait;
+        }
+        return List.of(
+                Step.deed(Deed.REBUILD_LOG, "stop " + id + ", drop its log and start it again", id)
+                        .thenRun("wait", "caught-up=" + id),
+                Step.note("to drop the log:").command("log", "rebuild", "--data-dir", "DIR"));
+    }
+
+    /**
      * Returns the step that tells the cluster where a member is. It needs a quorum, but no leader.
      */
     public List<Step> moved(NodeView member, String address) {
+        List<Step> wait = byAutopilot(member.name());
+        if (wait != null) {
+            return wait;
+        }
         boolean misdirected = !member.isReachable()
                 || view.leader() == null && view.brokenLinks().isEmpty()
                 || view.brokenLinks().stream()
@@ -165,6 +192,14 @@ public record MemberAdvice(ClusterView view) {
     /** {@code mayBeLost} is false if the node has been silent too briefly to give up on it. */
     public List<Step> unreachable(NodeView node, boolean mayBeLost) {
         String id = node.name();
+        // The autopilot waits for a learner that is down, but does not start it.
+        boolean isAwaited = view.autopilotTasks().stream()
+                .anyMatch(task -> Objects.equals(task.diskId(), node.diskId())
+                        && task.address().equals(node.address()));
+        List<Step> wait = isAwaited ? null : byAutopilot(id);
+        if (wait != null) {
+            return wait;
+        }
         if (node.contact().obstacle() == Obstacle.DENIAL) {
             return List.of(Step.of("compare its certificate with yours:")
                     .command("tls", "show", node.address()));
@@ -252,6 +287,10 @@ public record MemberAdvice(ClusterView view) {
     /** Returns the steps that bring a newcomer in, in place of the member that it collides with. */
     public List<Step> join(Newcomer newcomer) {
         String id = newcomer.id();
+        List<Step> wait = byAutopilot(id);
+        if (wait != null) {
+            return wait;
+        }
         if (view.removed().stream().anyMatch(gone -> gone.diskId().equals(newcomer.diskId()))) {
             return List.of(Step.deed(
                     Deed.START_EMPTY,

@@ -60,7 +60,8 @@ public final class MemberLookup {
         return (member.isReachable()
                         || member.witness() != null
                         || newAddress(view, member) != null)
-                && !member.isRebuilding();
+                && !member.isRebuilding()
+                && !member.isDamaged();
     }
 
     /**

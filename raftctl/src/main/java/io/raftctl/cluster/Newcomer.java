@@ -6,8 +6,8 @@ import io.raftd.client.view.StateSize;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Status;
+import io.raftd.quorum.Capacity;
 import io.raftd.text.Deed;
-import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +35,8 @@ public record Newcomer(String id, String diskId, String address, long stateLimit
             Status status = node.status();
             if (node.membership() == NodeView.Membership.NONE
                     && status != null
-                    && status.getCluster().isEmpty()) {
+                    && status.getCluster().isEmpty()
+                    && !node.isDamaged()) {
                 byDisk.put(
                         String.valueOf(node.diskId()),
                         new Newcomer(
@@ -79,16 +80,12 @@ public record Newcomer(String id, String diskId, String address, long stateLimit
                 .toList();
     }
 
-    /** Says why the data would not fit, or returns null. A limit as low as a member's will do. */
+    /** Says why the data would not fit, or returns null. */
     public @Nullable String sizeProblem(ClusterView view) {
         StateSize size = StateSize.of(view);
         return size == null
-                        || stateLimit == 0
-                        || stateLimit >= size.limit()
-                        || size.bytes() < stateLimit - stateLimit / 100
                 ? null
-                : id + " is too small for the data: it can hold " + Phrases.size(stateLimit)
-                        + ", and the state uses " + Phrases.size(size.bytes());
+                : new Capacity(size.bytes(), size.limit()).problem(id, stateLimit);
     }
 
     public Step addMemory() {

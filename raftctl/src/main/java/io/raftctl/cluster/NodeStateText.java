@@ -34,6 +34,9 @@ public final class NodeStateText {
         if (node.membership() == NodeView.Membership.NONE) {
             return nonMember(view, node, status);
         }
+        if (node.isDamaged()) {
+            return status.getState();
+        }
         if (isOldLeader(view, status)) {
             return "old leader";
         }

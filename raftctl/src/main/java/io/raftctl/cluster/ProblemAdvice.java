@@ -60,6 +60,13 @@ record ProblemAdvice(
                         ? List.of()
                         : Objects.requireNonNullElse(members().ifMoved(node), cutOff(node));
             case LAGGING, REBUILDING -> members().behind(String.valueOf(reason.node()));
+            case DAMAGED -> members().damaged(String.valueOf(reason.node()));
+            case KEEPS_FAILING ->
+                List.of(Step.deed(
+                        Deed.MEND_DISK,
+                        "check the disk of " + reason.node()
+                                + ", and that its data directory outlasts a restart",
+                        String.valueOf(reason.node())));
             case STALLED -> node == null ? List.of() : stalled(node);
             case NO_CONNECTION ->
                 view.brokenLinks().stream()
@@ -94,6 +101,14 @@ record ProblemAdvice(
     }
 
     private List<Step> notFormed() {
+        if (view.has(Reason.Code.DAMAGED)) {
+            return List.of(
+                    Step.of("start the other members, or add their addresses with -e")
+                            .thenRun("wait", "leader"),
+                    Step.deed(Deed.RECOVER, "only if their logs are lost for good:")
+                            .command("recover", "--help")
+                            .otherwise());
+        }
         List<NodeView> waiting = view.nodes().stream()
                 .filter(node -> node.status() != null
                         && MemberState.WAITING.is(node.status().getState()))

@@ -64,7 +64,11 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
             problems(page);
         }
         if (page.style().headers()) {
-            view.joiners().forEach(joiner -> joiner(page, joiner));
+            AutopilotStatus autopilot = new AutopilotStatus(view);
+            autopilot.text(page);
+            view.joiners().stream()
+                    .filter(joiner -> !autopilot.admits(joiner))
+                    .forEach(joiner -> joiner(page, joiner));
         }
     }
 
@@ -92,7 +96,10 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
         }
         StateSize size = StateSize.of(view);
         FeatureLevelStatus level = FeatureLevelStatus.of(view);
-        String limits = Stream.of(size == null ? null : "state " + size, level.summary())
+        String limits = Stream.of(
+                        size == null ? null : "state " + size,
+                        level.summary(),
+                        new AutopilotStatus(view).summary())
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining("; "));
         if (!limits.isEmpty()) {
@@ -179,6 +186,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
                 (entry, joiner) -> entry.put("id", joiner.getNode())
                         .put("address", joiner.getAddress())
                         .put("next", commands.address(joinCommand(joiner)).toString()));
+        new AutopilotStatus(view).json(json);
     }
 
     private static void lease(Json json, @Nullable Lease lease) {
@@ -228,6 +236,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
                 .put("role", text(of(Status::getRole).apply(node)))
                 .put("state", text(of(Status::getState).apply(node)))
                 .put("voter", node.isVoter())
+                .put("autopilot", status == null ? null : (Boolean) status.getAutopilot())
                 .put("term", number(status, Status::getTerm))
                 .put("votedFor", text(of(Status::getVotedFor).apply(node)))
                 .put("leader", text(of(Status::getLeader).apply(node)));

@@ -10,8 +10,10 @@ import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -46,6 +48,7 @@ final class ConfigurationCheck implements DoctorCheck {
         Quorum quorum = facts.now().quorum();
         if (quorum != null) {
             checkFaultTolerance(facts, quorum, findings);
+            checkBootstrap(facts, findings);
         }
         return findings;
     }
@@ -100,6 +103,34 @@ final class ConfigurationCheck implements DoctorCheck {
         return before.joint()
                 && now.joint()
                 && Objects.equals(before.configIndex(), now.configIndex());
+    }
+
+    /**
+     * The nodes of a --bootstrap list found a cluster if all of them are empty. That splits the
+     * brain exactly if the other voters still have a quorum.
+     */
+    private static void checkBootstrap(ClusterFacts facts, List<Finding> findings) {
+        Map<List<String>, List<String>> holders = new LinkedHashMap<>();
+        for (Answer member : facts.members()) {
+            List<String> listed = member.status().getBootstrapList().stream()
+                    .map(MemberInfo::getNode)
+                    .toList();
+            if (!listed.isEmpty()
+                    && facts.now().voters().surplus(voter -> !listed.contains(voter.name())) >= 0) {
+                holders.computeIfAbsent(listed, unused -> new ArrayList<>()).add(member.name());
+            }
+        }
+        holders.forEach((listed, nodes) -> findings.add(Finding.of(
+                        FindingCode.STALE_BOOTSTRAP,
+                        nodes,
+                        Phrases.and(listed) + " would found a second cluster on "
+                                + (listed.size() == 1 ? "an empty disk" : "empty disks"),
+                        Step.run("member", "list"))
+                .advising(List.of(
+                        Step.note("The voters that --bootstrap lacks have a quorum."),
+                        Step.of("list all voters in --bootstrap on " + Phrases.and(nodes)
+                                + ", or use --join instead; then restart there")))
+                .with("bootstrap", listed)));
     }
 
     /** Reports weak fault tolerance. Unreachable voters are reported by {@link HealthCheck}. */

@@ -33,6 +33,10 @@ enum FindingCode {
     CUT_OFF(WARNING),
     LAGGING(WARNING),
     REBUILDING(WARNING),
+    DAMAGED(WARNING),
+    KEEPS_FAILING(WARNING),
+    /** The nodes of a --bootstrap list could found a second cluster beside this one. */
+    STALE_BOOTSTRAP(WARNING),
     /** A node still acts as the leader of an older term. */
     OLD_LEADER(WARNING),
     /** A member's term differs from the leader's. */

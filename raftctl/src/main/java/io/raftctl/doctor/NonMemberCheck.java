@@ -25,6 +25,8 @@ final class NonMemberCheck implements DoctorCheck {
     public List<Finding> examine(ClusterFacts facts) {
         return facts.answers().stream()
                 .filter(answer -> answer.node().membership() == Membership.NONE)
+                // Without a member's answer, HealthCheck reports a damaged node.
+                .filter(answer -> !answer.node().isDamaged() || facts.now().clusterId() != null)
                 .map(answer -> finding(facts, answer)
                         .with("address", answer.node().address())
                         .with("diskId", String.valueOf(answer.node().diskId()))
@@ -45,6 +47,13 @@ final class NonMemberCheck implements DoctorCheck {
                             Deed.STOP,
                             "stop raftd at " + address + "; you can then delete its data directory",
                             name)));
+        }
+        if (nonMember.node().isDamaged()) {
+            return Finding.of(
+                    FindingCode.NO_MEMBER,
+                    name,
+                    name + " at " + address + " is damaged, and not a member",
+                    Step.run("-e", address, "health", "--local"));
         }
         if (nonMember.status().getCluster().isEmpty()) {
             return empty(facts.now(), nonMember);

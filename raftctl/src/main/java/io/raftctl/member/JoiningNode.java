@@ -155,7 +155,10 @@ record JoiningNode(Endpoint address, Status status) {
                     .withDetails(List.of("its data directory can never join again"))
                     .withNext(advice);
         }
-        if (MemberState.FORMING.is(status.getState())) {
+        // A node whose list names a member has merely not reached this cluster yet.
+        if (MemberState.FORMING.is(status.getState())
+                && status.getBootstrapList().stream()
+                        .allMatch(listed -> changes.view().member(listed.getNode()) == null)) {
             throw new Failure(
                             ErrorCode.REFUSED,
                             id() + " at " + address + " is forming a cluster of its own")

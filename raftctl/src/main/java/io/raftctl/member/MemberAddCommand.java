@@ -133,8 +133,12 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
         if (member.isVoter()) {
             return changes.confirmVoter(member);
         }
+        // The autopilot would promote a learner that it has added, unless it is told otherwise.
+        MembersChanged kept = staysLearner()
+                ? changes.attempt(ChangeRequester.addLearner(name, address))
+                : changes.unchanged();
         if (noWait) {
-            return changes.unchanged();
+            return kept;
         }
         JoiningNode node = tryConnect(changes.view(), member.name(), address);
         if (node != null && !node.checkId(name.getNode()).name().equals(name)) {
@@ -147,7 +151,7 @@ final class MemberAddCommand extends Verb implements Callable<Integer> {
         }
         try (JoinProcedure join = timeouts.startJoin(globals(), changes)) {
             join.track(name);
-            return finish(join, name, changes.unchanged());
+            return finish(join, name, kept);
         }
     }
 

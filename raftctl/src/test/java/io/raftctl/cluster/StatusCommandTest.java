@@ -82,13 +82,14 @@ class StatusCommandTest {
                         "alarms",
                         "quorum",
                         "nodes",
-                        "joiners");
+                        "joiners",
+                        "autopilot");
         assertThat(status.get("quorum"))
                 .hasToString("{\"voters\":3,\"needed\":2,\"reachable\":3,\"canLose\":1}");
         JsonObject node = status.getAsJsonArray("nodes").get(0).getAsJsonObject();
         assertThat(String.join(" ", node.keySet()))
                 .isEqualTo("id address diskId reachable reachableFromLeader askedThrough"
-                        + " upAccordingTo error role state voter"
+                        + " upAccordingTo error role state voter autopilot"
                         + " term votedFor leader commitIndex appliedIndex firstIndex lastIndex"
                         + " lastTerm matchIndex lagEntries lastContactMs snapshotIndex"
                         + " snapshotTerm transfer logBytes diskFreeBytes forceP99Us opsPerSecond"

@@ -1,5 +1,6 @@
 package io.raftctl.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.raftd.cluster.Volume;
@@ -26,6 +27,18 @@ record Deeds(OperatedCluster cluster, Map<String, Volume> volumes) {
                 case START -> restart(node);
                 case START_EMPTY -> startEmpty(id);
                 case STOP -> node.stop();
+                case REBUILD_LOG -> {
+                    node.stop();
+                    assertThat(cluster.inside(
+                                            "log",
+                                            "rebuild",
+                                            "--data-dir",
+                                            node.data().toString(),
+                                            "--yes")
+                                    .exit())
+                            .isZero();
+                    restart(node);
+                }
                 case FREE_DISK ->
                     Objects.requireNonNull(volumes.get(id), id + " has enough space")
                             .resize(4L << 30);

@@ -125,7 +125,10 @@ class MemberAddCommandTest {
         assertThat(cluster.members(false)).containsExactly("n4");
         assertThat(add("--learner").out()).isEqualTo("unchanged\n");
         assertThat(add("--no-wait").out()).isEqualTo("unchanged\n");
-        assertThat(cluster.changes()).hasSize(1);
+        assertThat(cluster.changes())
+                .as("each tells the autopilot not to promote n4")
+                .hasSize(3)
+                .allMatch(ChangeMembers::hasAddLearner);
         assertThat(cluster.cli().run("member", "list").out().lines())
                 .last()
                 .asString()

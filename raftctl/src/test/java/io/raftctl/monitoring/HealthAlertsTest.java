@@ -87,6 +87,15 @@ class HealthAlertsTest {
                                 .setDisk(n.all.get(2).getDisk())
                                 .setAddress(n.all.get(2).getAddress()));
             case REBUILDING -> one("RaftdDegraded", n -> n.follower.setState("rebuilding"));
+            case DAMAGED -> one("RaftdDegraded", n -> n.follower.setState("damaged"));
+            case KEEPS_FAILING ->
+                one(
+                        "RaftdNodeKeepsFailing",
+                        n -> n.leader
+                                .addAutopilotTasksBuilder()
+                                .setState("held_back")
+                                .getNodeBuilder()
+                                .setNode("n3"));
             case ALARM -> alarm("RaftdDegraded", "NO_SPACE");
             case DIVERGED ->
                 List.of(

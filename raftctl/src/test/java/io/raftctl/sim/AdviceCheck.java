@@ -44,7 +44,8 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
                 goesOn = perform(
                         Deed.START,
                         truth.world().nodes().stream()
-                                .filter(node -> node.hasJoined() && !truth.answers(node))
+                                .filter(node -> node.hasJoined()
+                                        && (node.server() == null || node.isPaused()))
                                 .toList());
             } else if (!findings.isEmpty()) {
                 goesOn = follow(objects(random.pick(findings), "steps"));
@@ -126,6 +127,10 @@ record AdviceCheck(Truth truth, Writer writer, Workstation raftctl, SeededRandom
 
                 case START_EMPTY -> truth.troubles().startEmpty(node);
                 case STOP -> node.kill();
+                case REBUILD_LOG -> {
+                    node.kill();
+                    start(node);
+                }
                 case FREE_DISK -> node.files().setFree(SimFiles.AMPLE_SPACE);
                 case MEND_DISK -> {
                     node.hangDisk(false);

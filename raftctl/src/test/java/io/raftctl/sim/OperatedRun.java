@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One seed of the simulated operator. A cluster of one to seven nodes gets up to three troubles.
- * The operator asks for the verdict, gives random commands, and then follows the doctor's advice.
+ * All, some or none of its nodes have the autopilot. The operator asks for the verdict, gives
+ * random commands, and then follows the doctor's advice.
  */
 final class OperatedRun {
     private static final int SPARE_MACHINES = 2;
@@ -42,7 +43,11 @@ final class OperatedRun {
     OperatedRun(long seed, int lines) {
         random = new SeededRandom(seed).fork("run");
         int founders = random.pick(List.of(1, 2, 3, 3, 3, 3, 4, 5, 5, 6, 7));
-        world = Simulator.operated(plan(seed, founders + SPARE_MACHINES), founders, lines);
+        world = Simulator.operated(
+                plan(seed, founders + SPARE_MACHINES, random),
+                founders,
+                random.pick(List.of(0.0, 0.0, 0.7, 1.0)),
+                lines);
         troubles = new Troubles(world);
         truth = new Truth(world, troubles);
         writer = new Writer(world);
@@ -55,7 +60,7 @@ final class OperatedRun {
     }
 
     /** The timeouts are raftd's defaults. Sizes are scaled down, and slow links with them. */
-    private SimPlan plan(long seed, int machines) {
+    static SimPlan plan(long seed, int machines, SeededRandom random) {
         SimPlan calm = SimPlan.calm(seed, machines);
         Settings settings = new Settings(
                 SECOND, SECOND / 10, 4 << 10, 32 << 10, 16 << 10, 16 << 10, 4 << 10, 20);

@@ -201,7 +201,9 @@ record Orders(Simulator world, Truth truth, Writer writer, SeededRandom random) 
 
     private List<SimNode> waiting() {
         return world.nodes().stream()
-                .filter(node -> node.status() != null && node.status().cluster() == null)
+                .filter(node -> node.status() != null
+                        && node.status().cluster() == null
+                        && !node.isDamaged())
                 .toList();
     }
 }

@@ -5,6 +5,7 @@ import static io.raftd.sim.SimPlan.SECOND;
 
 import io.raftd.names.MemberState;
 import io.raftd.node.StateBudget;
+import io.raftd.raft.model.Event;
 import io.raftd.sim.DiskFaults;
 import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
@@ -54,11 +55,14 @@ final class Troubles {
     private final Set<SimNode> destroyed = new HashSet<>();
     private final Set<Kind> seen = EnumSet.noneOf(Kind.class);
     private long changedAt = -GRACE;
+    private long actedAt = -GRACE;
     private int nextPort = 8001;
 
     Troubles(Simulator world) {
         this.world = world;
         random = world.random().fork("troubles");
+        world.observe((node, event) ->
+                actedAt = event instanceof Event.AutopilotActed ? world.events().now() : actedAt);
     }
 
     List<BadLink> links() {
@@ -72,6 +76,11 @@ final class Troubles {
     /** Returns whether nothing has failed since ten seconds before this time. */
     boolean wereSteadyAt(long time) {
         return changedAt + GRACE <= time;
+    }
+
+    /** Returns whether an autopilot has changed something around this time or since. */
+    boolean hasAutopilotActedSince(long time) {
+        return actedAt + 5 * SECOND > time;
     }
 
     void awaitSteady() {
@@ -181,11 +190,11 @@ final class Troubles {
         }
     }
 
-    private void moveAway(List<SimNode> nodes) {
+    void moveAway(List<SimNode> nodes) {
         nodes.forEach(node -> restartAt(node, "127.0.0.1:" + nextPort++));
     }
 
-    private void rotate(List<SimNode> nodes) {
+    void rotate(List<SimNode> nodes) {
         List<String> addresses = nodes.stream().map(SimNode::address).toList();
         for (int i = 0; i < nodes.size(); i++) {
             restartAt(nodes.get(i), addresses.get((i + 1) % nodes.size()));

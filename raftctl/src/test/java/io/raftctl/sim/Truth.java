@@ -66,8 +66,12 @@ record Truth(Simulator world, Troubles troubles) {
                 .toList();
     }
 
+    /** A node that waits for the rebuild of its log answers raftctl, but no other node. */
     boolean answers(SimNode node) {
-        return node.server() != null && node.status() != null && !node.isPaused();
+        return !node.isDamaged()
+                && node.server() != null
+                && node.status() != null
+                && !node.isPaused();
     }
 
     boolean answers(ReplicaId replica) {

@@ -10,6 +10,7 @@ import io.raftd.raft.model.Member;
 import io.raftd.sim.ElectionInvariants;
 import io.raftd.sim.SeededRandom;
 import io.raftd.sim.SimNode;
+import io.raftd.sim.SimPlan;
 import io.raftd.sim.Violation;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,15 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
     void check() {
         truth.troubles().awaitSteady();
         Workstation.Result health = raftctl.run("health");
+        while (truth.troubles().hasAutopilotActedSince(health.startedAt())) {
+            // The verdict may have been true when it was given.
+            truth.world().run(SimPlan.SECOND);
+            health = raftctl.run("health");
+        }
+        check(health);
+    }
+
+    private void check(Workstation.Result health) {
         if (health.exit() == ErrorCode.UNREACHABLE.exit()
                 || health.json().getAsJsonObject("quorum").get("voters").isJsonNull()) {
             Violation.unless(
@@ -117,7 +127,9 @@ record VerdictCheck(Truth truth, Writer writer, Workstation raftctl, SeededRando
         if (health.exit() == ErrorCode.NO_QUORUM.exit()) {
             Violation.unless(spare == 0, "The verdict spares voters in an outage: %s", health);
             Violation.unless(
-                    truth.isSlow() || !writer.commitsWithin(SECOND),
+                    truth.isSlow()
+                            || !writer.commitsWithin(SECOND)
+                            || truth.troubles().hasAutopilotActedSince(health.startedAt()),
                     "The verdict is too bad: a write commits: %s",
                     health);
             return;

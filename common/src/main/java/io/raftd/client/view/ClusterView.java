@@ -208,6 +208,12 @@ public record ClusterView(
                 .toList();
     }
 
+    /** Returns what the leader's autopilot does, or why it waits. */
+    public List<AutopilotTask> autopilotTasks() {
+        NodeView node = leaderNode();
+        return node == null || node.status() == null ? List.of() : AutopilotTask.of(node.status());
+    }
+
     /** Returns the ids of the members that answered, by their version of raftd. */
     public SortedMap<String, List<String>> versions() {
         SortedMap<String, List<String>> versions = new TreeMap<>();

@@ -392,9 +392,9 @@ final class ClusterViewBuilder {
 
     /** During a change, counts the old or the new voters, whichever are worse off. */
     private static Quorum quorum(ClusterView view) {
-        List<NodeView> voters = view.voters().weaker(NodeView::isReachable);
-        return new Quorum(voters.size(), (int)
-                voters.stream().filter(NodeView::isReachable).count());
+        Predicate<NodeView> counts = node -> node.isReachable() && !node.isDamaged();
+        List<NodeView> voters = view.voters().weaker(counts);
+        return new Quorum(voters.size(), (int) voters.stream().filter(counts).count());
     }
 
     private List<ClusterView.Alarm> alarms() {
@@ -402,6 +402,9 @@ final class ClusterViewBuilder {
         for (Status status : own) {
             status.getAlarmsList()
                     .forEach(code -> alarms.add(new ClusterView.Alarm(code, status.getNode())));
+            AutopilotTask.alarms(status)
+                    .forEach(alarm -> alarms.add(new ClusterView.Alarm(
+                            alarm.code().name(), String.valueOf(alarm.node()))));
         }
         return alarms;
     }

@@ -94,7 +94,9 @@ public record NodeView(
 
     /** Returns whether the node runs, by its own word or a witness's, and is not cut off. */
     public boolean isUp() {
-        return (status != null || witness != null) && (progress == null || progress.reachable());
+        return (status != null || witness != null)
+                && !isDamaged()
+                && (progress == null || progress.reachable());
     }
 
     public boolean isVoter() {
@@ -111,6 +113,11 @@ public record NodeView(
      */
     public boolean isRebuilding() {
         return status != null && MemberState.REBUILDING.is(status.getState());
+    }
+
+    /** Returns whether the node answers, but takes no part because its log is damaged. */
+    public boolean isDamaged() {
+        return status != null && MemberState.DAMAGED.is(status.getState());
     }
 
     /**

@@ -53,7 +53,11 @@ public record Reason(Code code, @Nullable String node, String message) {
         /** One member cannot connect to another, although both run. */
         NO_CONNECTION,
         /** There is a leader, but too few voters store its entries. */
-        WRITES_STALLED;
+        WRITES_STALLED,
+        /** A member's log or snapshot is damaged, and it waits for the autopilot. */
+        DAMAGED,
+        /** A node has lost its data so often that the autopilot delays the next repair. */
+        KEEPS_FAILING;
 
         /**
          * Returns whether this is a warning about TLS. Such a problem does not affect requests yet.

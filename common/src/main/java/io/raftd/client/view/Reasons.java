@@ -50,6 +50,8 @@ final class Reasons {
             Status status = node.status();
             if (node.membership() != Membership.NONE) {
                 check(node);
+            } else if (status != null && node.isDamaged() && quorum == null) {
+                add(Code.DAMAGED, node.id(), damaged(status));
             } else if (status != null && !status.getCluster().isEmpty() && !own.contains(status)) {
                 add(
                         Code.OTHER_CLUSTER,
@@ -127,7 +129,10 @@ final class Reasons {
                 : replication.maxLag();
         String node = status.getNode();
         long behind = status.getCommitIndex() - status.getAppliedIndex();
-        if (view.clusterId() == null) {
+        if (MemberState.DAMAGED.is(status.getState())) {
+            add(Code.NO_LEADER, node, node + " has no leader");
+            add(Code.DAMAGED, node, damaged(status));
+        } else if (view.clusterId() == null) {
             add(Code.NOT_FORMED, node, node + " does not belong to a cluster yet");
         } else if (status.getLeader().isEmpty()) {
             add(Code.NO_LEADER, node, node + " has no leader");
@@ -150,6 +155,7 @@ final class Reasons {
 
     private void checkAlarms(Status node) {
         NodeAlarm.raised(node).forEach(alarm -> reasons.add(alarm.reason()));
+        AutopilotTask.alarms(node).forEach(reasons::add);
     }
 
     private void checkLowDisk(Status node) {
@@ -171,6 +177,8 @@ final class Reasons {
                             + ", but this machine cannot reach it: " + node.error());
         } else if (!node.isReachable()) {
             add(Code.UNREACHABLE, node.id(), node.name() + " is unreachable: " + node.error());
+        } else if (status != null && node.isDamaged()) {
+            add(Code.DAMAGED, node.id(), damaged(status));
         } else if (progress != null && !progress.reachable()) {
             String hint = status != null && joined ? status.getHint() : "";
             add(
@@ -205,6 +213,10 @@ final class Reasons {
     private boolean isFed() {
         NodeView leader = view.leaderNode();
         return leader == null || view.fitness(leader) != Fitness.DISK_STALLED;
+    }
+
+    private static String damaged(Status node) {
+        return node.getNode() + " is damaged: " + node.getDamage();
     }
 
     private static String rebuilding(String node) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The panel "Problems" of the dashboard's Overview. It lists the worst problem first, and shows the
- * operator's next step below each problem.
+ * operator's next step below each problem. It also says what the autopilot does.
  */
 final class ProblemList {
     private final DashboardState state;
@@ -31,7 +31,14 @@ final class ProblemList {
         problems = mayChange
                 ? ClusterProblems.forDashboard(view, this::silentMs)
                 : ClusterProblems.of(view, this::silentMs);
-        notes = Steps.lines(ClusterProblems.notes(view));
+        List<String> advice =
+                problems.stream().flatMap(problem -> problem.advice().stream()).toList();
+        notes = Stream.concat(
+                        view.autopilotTasks().stream()
+                                .map(task -> task.sentence() + ".")
+                                .filter(line -> !advice.contains(line)),
+                        Steps.lines(ClusterProblems.notes(view)).stream())
+                .toList();
     }
 
     private @Nullable Long silentMs(NodeView view) {
@@ -43,10 +50,13 @@ final class ProblemList {
     }
 
     boolean isEmpty() {
-        return problems.isEmpty();
+        return problems.isEmpty() && notes.isEmpty();
     }
 
     Panel panel() {
+        if (problems.isEmpty()) {
+            return Panel.of("Autopilot", canvas -> block(canvas, canvas.rows()).draw(canvas));
+        }
         return Panel.of("Problems", canvas -> block(canvas, canvas.rows()).draw(canvas))
                 .titled(problems.get(0).critical() ? CellStyle.BAD : CellStyle.WARNING)
                 .noted(String.valueOf(problems.size()));

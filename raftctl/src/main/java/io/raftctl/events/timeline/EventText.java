@@ -1,5 +1,6 @@
 package io.raftctl.events.timeline;
 
+import io.raftd.names.AutopilotAction;
 import io.raftd.names.EventType;
 import io.raftd.names.MemberState;
 import io.raftd.text.Phrases;
@@ -56,6 +57,9 @@ public final class EventText {
                     case STOPPING -> "on request";
                     case REMOVED -> "no longer a member";
                     case ACCESS -> access(e);
+                    case AUTOPILOT ->
+                        AutopilotAction.of(e.text("action")).done(field(e, "member"))
+                                + optional(": ", e, "reason");
                     case SLOW_WRITE -> SlowWriteText.of(e);
                     case FAULT_INJECTED ->
                         e.says("faults", "none") ? "all faults removed" : field(e, "faults");
@@ -136,6 +140,7 @@ public final class EventText {
             case STORAGE_RECOVERED ->
                 e.says("kind", "no_space") ? "has disk space again" : "reported that " + of(e);
             case RESTORED -> "restored " + of(e);
+            case AUTOPILOT -> of(e);
             case FAULT_INJECTED -> e.says("faults", "none") ? of(e) : "fault injected: " + of(e);
             default -> e.type().replace('_', ' ') + (of(e).isEmpty() ? "" : ": " + of(e));
         };
@@ -257,6 +262,8 @@ public final class EventText {
                         "forms a new cluster",
                         MemberState.REBUILDING.word(),
                         "rebuilds its log",
+                        MemberState.DAMAGED.word(),
+                        "its log is damaged",
                         MemberState.REMOVED.word(),
                         "no longer a member")
                 .getOrDefault(field(e, "state"), "last index " + field(e, "lastIndex"));

@@ -30,8 +30,8 @@ final class Obstacles {
     /**
      * The troubles that explain a silence. After a vote, a node sends nothing until its fsync ends.
      */
-    private static final Set<Kind> ABSENT =
-            Set.of(Kind.DOWN, Kind.STOPPED, Kind.PAUSED, Kind.SILENT, Kind.DISK_STALLED);
+    private static final Set<Kind> ABSENT = Set.of(
+            Kind.DOWN, Kind.STOPPED, Kind.PAUSED, Kind.SILENT, Kind.DISK_STALLED, Kind.DAMAGED);
 
     private final LeaderLoss loss;
     private final Testimony testimony;

@@ -22,6 +22,7 @@ public record OutageFactor(String node, Kind kind, List<String> peers) {
         DISK_STALLED("'s disk was stalled", "'s disk answered again"),
         DISK_FULL("'s disk was full", "'s disk had space again"),
         REBUILDING(" had lost its log", " had rebuilt its log"),
+        DAMAGED("'s log was damaged", " had set its log aside"),
         BEHIND(" was slow to store entries", " caught up"),
         ELECTION(" did not win its election", " was elected");
 

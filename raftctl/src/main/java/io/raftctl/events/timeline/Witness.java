@@ -1,6 +1,7 @@
 package io.raftctl.events.timeline;
 
 import io.raftctl.events.timeline.OutageFactor.Kind;
+import io.raftd.names.AutopilotAction;
 import io.raftd.names.EventType;
 import io.raftd.names.MemberState;
 
@@ -105,6 +106,12 @@ final class Witness {
         } else if (e.is(EventType.STORAGE_RECOVERED) && disk != null) {
             close(disk, e);
         } else if (e.is(EventType.ENTRIES_LOST) || e.says("state", MemberState.REBUILDING.word())) {
+            open.putIfAbsent(Kind.REBUILDING, e.timeMs());
+        } else if (e.says("state", MemberState.DAMAGED.word())) {
+            open.putIfAbsent(Kind.DAMAGED, e.timeMs());
+        } else if (e.is(EventType.AUTOPILOT)
+                && e.says("action", AutopilotAction.SET_ASIDE.word())) {
+            close(Kind.DAMAGED, e);
             open.putIfAbsent(Kind.REBUILDING, e.timeMs());
         } else if (e.is(EventType.LOG_REBUILT)) {
             close(Kind.REBUILDING, e);
