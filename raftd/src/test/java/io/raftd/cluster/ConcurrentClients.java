@@ -15,6 +15,7 @@ import io.raftd.protocol.wire.Scan;
 import io.raftd.protocol.wire.Written;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,13 +34,14 @@ import org.jspecify.annotations.Nullable;
  * check. Each client has its own thread and sends one request at a time. The clients share a few
  * keys and periodically switch to new keys.
  */
-final class ConcurrentClients implements AutoCloseable {
+public final class ConcurrentClients implements AutoCloseable {
     private static final int CALLS_PER_KEY_SET = 2000;
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration FINAL_READ_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration BOUND = Duration.ofSeconds(60);
 
-    private final RelayedCluster cluster;
+    private final Function<Duration, ClusterClient> connect;
+    private final Path directory;
     private final History history = new History();
     private final List<CompletableFuture<Void>> clients = new ArrayList<>();
     private final AtomicInteger calls = new AtomicInteger();
@@ -46,8 +49,10 @@ final class ConcurrentClients implements AutoCloseable {
     private final AtomicLong unknown = new AtomicLong();
     private volatile boolean stopped;
 
-    ConcurrentClients(RelayedCluster cluster, int clients, long seed) {
-        this.cluster = cluster;
+    public ConcurrentClients(
+            Function<Duration, ClusterClient> connect, Path directory, int clients, long seed) {
+        this.connect = connect;
+        this.directory = directory;
         SplittableRandom random = new SplittableRandom(seed);
         for (int i = 1; i <= clients; i++) {
             int number = i;
@@ -65,7 +70,7 @@ final class ConcurrentClients implements AutoCloseable {
 
     private void runClient(int number, SplittableRandom random) {
         String seen = null;
-        try (ClusterClient client = cluster.client(REQUEST_TIMEOUT)) {
+        try (ClusterClient client = connect.apply(REQUEST_TIMEOUT)) {
             while (!stopped) {
                 Call call = next(random, seen);
                 CallResult outcome = run(client, number, call);
@@ -165,7 +170,7 @@ final class ConcurrentClients implements AutoCloseable {
         };
     }
 
-    long answered() {
+    public long answered() {
         return answered.get();
     }
 
@@ -174,7 +179,7 @@ final class ConcurrentClients implements AutoCloseable {
     }
 
     /** Waits until the given number of additional operations have completed. */
-    void awaitMore(int operations) {
+    public void awaitMore(int operations) {
         long wanted = answered.get() + operations;
         await().atMost(BOUND).until(() -> {
             checkAlive();
@@ -183,7 +188,7 @@ final class ConcurrentClients implements AutoCloseable {
     }
 
     /** Rethrows the exception of a failed client, if any. */
-    void checkAlive() {
+    public void checkAlive() {
         clients.stream().filter(CompletableFuture::isDone).forEach(CompletableFuture::join);
     }
 
@@ -198,7 +203,7 @@ final class ConcurrentClients implements AutoCloseable {
     }
 
     /** Stops the clients, reads every key to expose lost writes, and checks the history. */
-    void finish() {
+    public void finish() {
         stopped = true;
         clients.forEach(CompletableFuture::join);
         List<String> keys = history.operations().stream()
@@ -207,7 +212,7 @@ final class ConcurrentClients implements AutoCloseable {
                 .map(Call::key)
                 .distinct()
                 .toList();
-        try (ClusterClient client = cluster.client(FINAL_READ_TIMEOUT)) {
+        try (ClusterClient client = connect.apply(FINAL_READ_TIMEOUT)) {
             for (String key : keys) {
                 assertThat(run(client, 0, Call.get(key)))
                         .as("last read of %s", key)
@@ -225,7 +230,7 @@ final class ConcurrentClients implements AutoCloseable {
                 .handle((done, failure) -> true)
                 .join();
         Files.write(
-                cluster.directory().resolve("history"),
+                directory.resolve("history"),
                 history.operations().stream().map(Operation::toString).toList());
     }
 }

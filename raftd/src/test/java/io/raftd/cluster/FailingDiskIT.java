@@ -37,7 +37,8 @@ class FailingDiskIT {
             cluster.launchAll();
             cluster.awaitReady();
             cluster.awaitWritable(SERVED_WITHIN);
-            try (ConcurrentClients load = new ConcurrentClients(cluster, CLIENTS, run.seed())) {
+            try (ConcurrentClients load = new ConcurrentClients(
+                    cluster::client, cluster.directory(), CLIENTS, run.seed())) {
                 fault.applyTo(cluster, load);
                 cluster.awaitWritable(SERVED_WITHIN);
                 load.awaitMore(100);

@@ -50,7 +50,8 @@ class HostileClusterIT {
             cluster.launchAll();
             cluster.awaitReady();
             cluster.awaitWritable(BOOTSTRAPPED_WITHIN);
-            try (ConcurrentClients load = new ConcurrentClients(cluster, CLIENTS, run.seed())) {
+            try (ConcurrentClients load = new ConcurrentClients(
+                    cluster::client, cluster.directory(), CLIENTS, run.seed())) {
                 Nemesis nemesis = new Nemesis(cluster, run.seed());
                 long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
                 while (System.nanoTime() - end < 0) {

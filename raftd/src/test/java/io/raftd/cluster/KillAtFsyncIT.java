@@ -92,7 +92,8 @@ class KillAtFsyncIT {
                 cluster.get(node).launch(own.remove().wrapper());
                 pendingKills.put(node, own);
             }
-            try (ConcurrentClients load = new ConcurrentClients(cluster, 4, run.seed())) {
+            try (ConcurrentClients load =
+                    new ConcurrentClients(cluster::client, cluster.directory(), 4, run.seed())) {
                 while (!pendingKills.isEmpty()) {
                     load.runFor(STEP_MS);
                     for (String node : cluster.nodes()) {

@@ -44,7 +44,8 @@ class PowerLossIT {
             cluster.launchAll();
             cluster.awaitReady();
             cluster.awaitWritable(SERVED_WITHIN);
-            try (ConcurrentClients load = new ConcurrentClients(cluster, 6, run.seed())) {
+            try (ConcurrentClients load =
+                    new ConcurrentClients(cluster::client, cluster.directory(), 6, run.seed())) {
                 for (int i = 0; i < times; i++) {
                     load.awaitMore(700);
                     volumes.losePower(cluster);
@@ -74,7 +75,8 @@ class PowerLossIT {
                     cluster.get(node).launch(Strace.from(Strace.FSYNCS, "retval=0"));
                 }
                 cluster.awaitReady();
-                try (ConcurrentClients load = new ConcurrentClients(cluster, 2, run.seed())) {
+                try (ConcurrentClients load = new ConcurrentClients(
+                        cluster::client, cluster.directory(), 2, run.seed())) {
                     load.awaitMore(100);
                     volumes.losePower(cluster);
                     cluster.launchAll();

@@ -1,10 +1,12 @@
 package io.raftd.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.raftd.node.port.BootstrapMessage;
+import io.raftd.node.port.PeerCapabilities;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.Uuids;
@@ -12,6 +14,7 @@ import io.raftd.raft.model.Entry;
 import io.raftd.transport.wire.Birth;
 import io.raftd.transport.wire.Replica;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -87,6 +90,69 @@ class BootstrapCodecTest {
 
     private static Frame frame(Birth.Builder header, byte[] body) {
         return Frame.of(FrameKind.BIRTH, 0, header.build().toByteArray(), body);
+    }
+
+    @Test
+    void autopilotMessagesKeepAllFields() {
+        List<BootstrapMessage> messages = List.of(
+                new BootstrapMessage.Application(
+                        SampleMessages.N1,
+                        ADDRESS,
+                        null,
+                        BootstrapMessage.Condition.EMPTY,
+                        new PeerCapabilities(4, 77),
+                        List.of(SampleMessages.N2)),
+                new BootstrapMessage.Application(
+                        SampleMessages.N1,
+                        ADDRESS,
+                        SampleMessages.CLUSTER,
+                        BootstrapMessage.Condition.DAMAGED,
+                        new PeerCapabilities(4, 0),
+                        List.of()),
+                new BootstrapMessage.Referral(
+                        SampleMessages.N1,
+                        ADDRESS,
+                        SampleMessages.CLUSTER,
+                        SampleMessages.N2,
+                        true,
+                        List.of("a:1", "b:2"),
+                        "waits",
+                        true));
+        assertThat(messages)
+                .allSatisfy(m -> assertThat(decoded(BootstrapCodec.encode(m))).isEqualTo(m));
+    }
+
+    @Test
+    void rejectsInvalidAutopilotMessages() {
+        List<BootstrapMessage> messages = List.of(
+                new BootstrapMessage.Application(
+                        SampleMessages.N1,
+                        ADDRESS,
+                        null,
+                        BootstrapMessage.Condition.LED,
+                        PeerCapabilities.THIS_RELEASE,
+                        List.of()),
+                new BootstrapMessage.Referral(
+                        SampleMessages.N1,
+                        ADDRESS,
+                        SampleMessages.CLUSTER,
+                        SampleMessages.N2,
+                        true,
+                        List.of("no address"),
+                        "",
+                        false),
+                new BootstrapMessage.Referral(
+                        SampleMessages.N1,
+                        ADDRESS,
+                        SampleMessages.CLUSTER,
+                        SampleMessages.N2,
+                        true,
+                        Collections.nCopies(65, "a:1"),
+                        "",
+                        false));
+        assertThat(messages)
+                .allSatisfy(m -> assertThatIllegalArgumentException()
+                        .isThrownBy(() -> decoded(BootstrapCodec.encode(m))));
     }
 
     private static BootstrapMessage decoded(Frame frame) {

@@ -3,6 +3,8 @@ package io.raftd.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.raftd.acceptance.Case;
+import io.raftd.node.port.BootstrapMessage;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.security.AccessPolicy;
@@ -110,6 +112,22 @@ class PeerTlsTest {
         assertThat(n4.met).isEmpty();
         assertThat(audited).contains("n2: connect as node n4");
         assertConnects(start(SampleMessages.N2, ofNode("n2")), n1);
+    }
+
+    @Test
+    @Case("S57/admission")
+    void nodeCannotApplyUnderAnIdThatItsCertificateLacks() throws IOException {
+        TestNode n1 = start(SampleMessages.N1, ofNode("n1"));
+        TestNode n4 = start(N4, ofNode("n2"));
+        BootstrapMessage greeting = new BootstrapMessage.Greeting(
+                N4, n4.member().address(), null, List.of(), List.of());
+        await().atMost(SOON)
+                .until(() -> n4.onLoop(() -> {
+                    n4.links.send(n1.member().address(), greeting);
+                    n4.links.flush();
+                    return audited.contains("n2: connect as node n4") || !n1.received.isEmpty();
+                }));
+        assertThat(n1.received).isEmpty();
     }
 
     @Test

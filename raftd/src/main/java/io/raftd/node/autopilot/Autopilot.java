@@ -141,10 +141,10 @@ public final class Autopilot {
         applicants.tick(
                 connected, raft.configuration(), replica -> leads() && leadership.isFit(replica));
         follow();
+        // A permit ends when the node connects with its new log, or stops asking.
         mayRebuild.removeIf(replica -> !leads()
-                || applicants.all().stream()
-                        .noneMatch(a -> a.node().replica().equals(replica)
-                                && a.application().condition() == Condition.DAMAGED));
+                || connected.stream().anyMatch(m -> m.replica().equals(replica))
+                || applicants.all().stream().noneMatch(a -> a.node().replica().equals(replica)));
         if (!leads()) {
             tasks = List.of();
         } else if (!submitting

@@ -57,7 +57,8 @@ record Rules(
             return move(applicant, member);
         }
         if (condition == Condition.DAMAGED) {
-            return rebuild(applicant);
+            // The last application outlasts the damage by a few seconds.
+            return connected.contains(member) ? null : rebuild(applicant);
         }
         return group().staging().contains(member.replica()) ? promote(applicant) : null;
     }

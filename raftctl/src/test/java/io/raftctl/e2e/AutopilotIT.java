@@ -1,0 +1,157 @@
+package io.raftctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.gson.JsonObject;
+import io.raftd.cluster.ConcurrentClients;
+import io.raftd.fixture.LiveNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Real nodes with the autopilot mend their cluster. No test runs a command that changes it. */
+class AutopilotIT {
+    @RegisterExtension
+    private final SupervisedCluster cluster = new SupervisedCluster();
+
+    private final long seed = Long.getLong("autopilot.seed", new Random().nextInt());
+    private final Random random = new Random(seed);
+
+    private enum Fault {
+        KILL,
+        WIPE,
+        DAMAGE,
+        MOVE
+    }
+
+    @Test
+    void newWipedMovedAndDamagedNodesBecomeVoters() throws IOException {
+        cluster.found(3);
+        LiveNode impostor = cluster.prepare("n4", "n5");
+        impostor.launch();
+        impostor.awaitEnd(2);
+        try (ConcurrentClients load =
+                new ConcurrentClients(cluster::client, cluster.directory(), 2, seed)) {
+            load.awaitMore(100);
+            cluster.prepare("n4", "n4");
+            cluster.wipe("n3");
+            cluster.relocate("n3", random);
+            awaitWhole();
+            cluster.damage("n1", random);
+            awaitWhole();
+            load.awaitMore(100);
+            load.finish();
+        }
+        assertThat(cluster.get("n1").data().resolve("damaged")).isNotEmptyDirectory();
+        assertThat(cluster.succeed("events", "--type", "autopilot", "-o", "wide")
+                        .out())
+                .contains(
+                        "made n4 a voter",
+                        "replaced the old disk of n3",
+                        "let n1 rebuild its log",
+                        "set the files of n1 aside");
+    }
+
+    @Test
+    void withAMajorityWipedTheDoctorLeadsToRecovery() throws IOException {
+        cluster.found(3);
+        cluster.wipe("n1");
+        cluster.wipe("n2");
+        cluster.supervise();
+        for (String id : List.of("n1", "n2")) {
+            await().atMost(ProcessCluster.BOUND)
+                    .until(() -> cluster.get(id)
+                            .stderr()
+                            .contains("waits for the cluster to have a leader"));
+        }
+        assertThat(cluster.ctl("doctor").out())
+                .contains("NO_QUORUM", "raftctl recover survey")
+                .doesNotContain("member replace");
+    }
+
+    /** {@code -Dautopilot.minutes=N} and {@code -Dautopilot.seed=N} choose another run. */
+    @Test
+    @Tag("gate")
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void fiveNodesMendThemselvesUnderLoad() throws IOException {
+        System.out.println("-Dautopilot.seed=" + seed);
+        cluster.found(5);
+        Instant end = Instant.now().plus(Duration.ofMinutes(Long.getLong("autopilot.minutes", 20)));
+        try (ConcurrentClients load =
+                new ConcurrentClients(cluster::client, cluster.directory(), 3, seed)) {
+            while (Instant.now().isBefore(end)) {
+                load.awaitMore(1000);
+                List<String> victims = new ArrayList<>(cluster.nodes());
+                Collections.shuffle(victims, random);
+                StringBuilder round = new StringBuilder();
+                for (String id : victims.subList(0, 1 + random.nextInt(2))) {
+                    round.append(strike(id)).append(' ').append(id).append(", ");
+                }
+                Instant struck = Instant.now();
+                boolean heldBack = awaitWhole();
+                System.out.println(round + "healthy after "
+                        + Duration.between(struck, Instant.now()).toSeconds() + " s"
+                        + (heldBack ? ", with a back-off" : ""));
+            }
+            load.finish();
+            System.out.println(load.answered() + " operations are linearizable");
+        }
+    }
+
+    private Set<Fault> strike(String id) throws IOException {
+        Set<Fault> faults = EnumSet.of(Fault.values()[random.nextInt(Fault.values().length)]);
+        if (random.nextInt(5) == 0) {
+            faults.add(Fault.MOVE);
+        }
+        for (Fault fault : faults) {
+            switch (fault) {
+                case KILL -> cluster.get(id).kill();
+                case WIPE -> cluster.wipe(id);
+                case DAMAGE -> cluster.damage(id, random);
+                case MOVE -> cluster.relocate(id, random);
+            }
+        }
+        return faults;
+    }
+
+    /** Waits for a minute after the end of any back-off. Returns whether there was one. */
+    private boolean awaitWhole() {
+        for (boolean heldBack = false; ; heldBack = true) {
+            JsonObject status = supervised(
+                    ProcessCluster.BOUND, each -> cluster.isWhole(each) || isHeldBack(each));
+            if (!isHeldBack(status)) {
+                return heldBack;
+            }
+            supervised(Duration.ofMinutes(30), each -> !isHeldBack(each));
+        }
+    }
+
+    private JsonObject supervised(Duration bound, Predicate<JsonObject> until) {
+        return await("seed " + seed)
+                .pollInterval(Duration.ofSeconds(1))
+                .atMost(bound)
+                .until(
+                        () -> {
+                            cluster.supervise();
+                            return cluster.status();
+                        },
+                        until);
+    }
+
+    private static boolean isHeldBack(JsonObject status) {
+        return status.get("alarms").toString().contains("KEEPS_FAILING");
+    }
+}
