@@ -314,14 +314,15 @@ class LauncherIT {
         }
     }
 
-    @Test
-    void concurrentLaunchersBuildOnce() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {CTL, DAEMON})
+    void concurrentLaunchersBuildOnce(String program) throws Exception {
         checkout.java("jvm/a", "17", PRINT_ARGS);
         var gate = checkout.gate();
         checkout.maven(BUILD.replace("mkdir", "read _ <../gate\nmkdir"));
         var all = new ArrayList<Checkout.Running>();
         for (int i = 0; i < 3; i++) {
-            all.add(checkout.start(CTL, "x"));
+            all.add(checkout.start(program, "x"));
         }
         await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
             assertThat(machine.resolve("maven-runs")).exists();
@@ -331,7 +332,7 @@ class LauncherIT {
         for (var running : all) {
             var outcome = running.outcome();
             assertThat(outcome.exit()).isZero();
-            assertThat(outcome.out()).endsWith("io.raftctl.Main\nx\n");
+            assertThat(outcome.out()).endsWith(".Main\nx\n");
         }
         assertThat(machine.resolve("maven-runs")).hasContent("-B -DskipChecks package");
     }
@@ -400,24 +401,6 @@ class LauncherIT {
         checkout.built();
         assertThat(checkout.run(CTL, "__complete", "members").out())
                 .endsWith("io.raftctl.Main\n__complete\nmembers\n");
-    }
-
-    @Test
-    void daemonWithoutTerminalBuildsOnlyOnRequest() throws Exception {
-        checkout.java("jvm/a", "17", PRINT_ARGS);
-        checkout.maven(BUILD);
-        assertRefused(checkout.run(DAEMON), "RAFTD_BUILD=1");
-        assertThat(machine.resolve("maven-runs")).doesNotExist();
-        assertThat(checkout.with("RAFTD_BUILD", 1).run(DAEMON).exit()).isZero();
-        assertThat(machine.resolve("maven-runs")).exists();
-    }
-
-    @Test
-    void daemonOnTerminalBuildsAutomatically() throws Exception {
-        checkout.java("jvm/a", "17", PRINT_ARGS);
-        checkout.maven(BUILD);
-        checkout.having("script").with("SHELL", "/bin/sh");
-        assertThat(onTerminal(DAEMON)).contains("building raftd", "io.raftd.Main");
     }
 
     private void assertRefused(Outcome outcome, String... reasons) {

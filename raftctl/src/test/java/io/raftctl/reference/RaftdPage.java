@@ -110,13 +110,6 @@ final class RaftdPage {
                                 + " `-Xmx2g` sets it to 2 GiB, and `-XX:+UseZGC` replaces the"
                                 + " default garbage collector.")
                 .item(
-                        Roff.bold("RAFTD_BUILD"),
-                        "This variable matters only if you run raftd from a source checkout"
-                                + " that has not been built. By default, the start script"
-                                + " builds the project if standard error is a terminal, and"
-                                + " fails if it is not. Set the variable to 1 to allow the"
-                                + " build without a terminal.")
-                .item(
                         Roff.bold("JAVA_HOME"),
                         "The Java installation to use. If the variable is unset or names a"
                                 + " version older than Java 17, raftd uses the Java runtime that"
