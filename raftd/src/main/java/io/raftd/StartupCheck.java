@@ -5,6 +5,7 @@ import io.raftd.config.ExitCode;
 import io.raftd.config.ExitException;
 import io.raftd.config.MemoryWarnings;
 import io.raftd.config.Setting;
+import io.raftd.config.TlsConfig;
 import io.raftd.files.FileProblem;
 import io.raftd.host.DataPathProblem;
 import io.raftd.host.PortProbe;
@@ -18,6 +19,7 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TlsStatus;
 import io.raftd.raft.model.Entry;
+import io.raftd.security.LocalClient;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DirectoryInspection;
 import io.raftd.storage.Identity;
@@ -80,6 +82,7 @@ final class StartupCheck {
                     .warnings()
                     .forEach(warning ->
                             err.println("raftd: warning: " + TerminalText.escape(warning)));
+            localClient(config.tls());
         }
         for (Status.Warning memory : MemoryWarnings.of(config)) {
             Advice advice = Advice.of(memory.getProblem(), memory.getNext());
@@ -107,6 +110,19 @@ final class StartupCheck {
     private void bad(ExitException error) {
         err.println(error.text());
         exitCode = exitCode == ExitCode.STOPPED ? error.code() : exitCode;
+    }
+
+    private void localClient(TlsConfig tls) {
+        LocalClient client = tls.localClient();
+        Advice problem = client.problem(
+                tls.certificate(), tls.policy(), config.address(true).host());
+        if (problem != null && client.isConfigured()) {
+            bad(ExitCode.USAGE, problem);
+        } else if (problem != null) {
+            err.println("raftd: warning: " + problem.text());
+        } else if (client.directory() != null) {
+            good("certificate in " + client.directory() + " for raftctl on this machine");
+        }
     }
 
     private void directory() {

@@ -72,6 +72,12 @@ public enum Setting {
             null,
             "Present the certificate in FILE to other nodes, and that of --cert only to clients."),
     PEER_KEY("FILE", null, "The private key of --peer-cert."),
+    LOCAL_TLS(
+            "DIR",
+            null,
+            "A client's ca.crt, tls.crt and tls.key, which raftctl on this machine uses instead"
+                    + " of the node's, as for backups and health checks. Set it if the node's"
+                    + " certificate is only for servers."),
     TLS_MIN_VERSION(
             "VERSION",
             "1.2",

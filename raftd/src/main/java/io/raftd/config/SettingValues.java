@@ -102,6 +102,10 @@ public final class SettingValues {
         return policy;
     }
 
+    boolean hasBackupDirectory() {
+        return backup.values().containsKey("dir");
+    }
+
     Duration backupInterval() {
         return backup.interval();
     }

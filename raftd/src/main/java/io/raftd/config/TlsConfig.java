@@ -2,6 +2,7 @@ package io.raftd.config;
 
 import io.raftd.protocol.Endpoint;
 import io.raftd.security.AccessPolicy;
+import io.raftd.security.LocalClient;
 import io.raftd.security.NodeCertificate;
 import io.raftd.security.NodeTls;
 import io.raftd.text.InvalidInputException;
@@ -22,9 +23,16 @@ import org.jspecify.annotations.Nullable;
  * @param certificate the node's certificate, already loaded and checked
  */
 public record TlsConfig(
-        NodeCertificate certificate, AccessPolicy policy, NodeTls.Accepted accepted) {
+        NodeCertificate certificate,
+        AccessPolicy policy,
+        NodeTls.Accepted accepted,
+        LocalClient localClient) {
     private static final List<Setting> NEED_TLS = List.of(
-            Setting.PEER_CACERT, Setting.PEER_CERT, Setting.PEER_KEY, Setting.TLS_MIN_VERSION);
+            Setting.PEER_CACERT,
+            Setting.PEER_CERT,
+            Setting.PEER_KEY,
+            Setting.LOCAL_TLS,
+            Setting.TLS_MIN_VERSION);
 
     /** Returns whether the settings turn TLS on. */
     static boolean isOn(SettingValues options) {
@@ -59,7 +67,9 @@ public record TlsConfig(
                     id,
                     address.host(),
                     options.isOn(Setting.ENFORCE_CA_CONSTRAINTS));
-            return new TlsConfig(certificate, options.policy(), accepted);
+            LocalClient localClient =
+                    new LocalClient(path(options, Setting.LOCAL_TLS), options.hasBackupDirectory());
+            return new TlsConfig(certificate, options.policy(), accepted, localClient);
         } catch (InvalidInputException e) {
             throw ExitException.usage(e);
         } catch (TlsException e) {
@@ -117,10 +127,14 @@ public record TlsConfig(
     }
 
     /**
-     * Returns the configured paths of the TLS directory and files. Each key of the map is the name
-     * of a setting, such as {@code cacert}.
+     * Returns the TLS directory and files for raftctl on this machine. Each key of the map is the
+     * name of a setting, such as {@code cacert}.
      */
     static Map<String, Path> paths(SettingValues options) {
+        Path local = path(options, Setting.LOCAL_TLS);
+        if (local != null) {
+            return Map.of(Setting.TLS.key(), local);
+        }
         Map<String, Path> paths = new TreeMap<>();
         for (Setting setting : List.of(Setting.TLS, Setting.CACERT, Setting.CERT, Setting.KEY)) {
             Path path = path(options, setting);

@@ -39,13 +39,7 @@ public final class NodeFile {
             endpoints.add(member.substring(member.indexOf('=') + 1));
         }
         endpoints.addAll(items("join"));
-        Map<String, String> tls = new HashMap<>();
-        for (String key : ClusterContext.TLS_KEYS) {
-            TomlValue value = root.get(key);
-            if (value != null) {
-                tls.put(key, Path.of(value.text()).toAbsolutePath().toString());
-            }
-        }
+        Map<String, String> tls = tls();
         return endpoints.isEmpty()
                 ? null
                 : new ClusterContext(
@@ -55,6 +49,26 @@ public final class NodeFile {
                         tls.isEmpty() ? Map.of("tls", "off") : tls,
                         null,
                         false);
+    }
+
+    /** Returns the files that the node has for raftctl, or else the node's own. */
+    private Map<String, String> tls() {
+        TomlValue local = root.get("local-tls");
+        if (local != null) {
+            return Map.of("tls", absolutePath(local));
+        }
+        Map<String, String> tls = new HashMap<>();
+        for (String key : ClusterContext.TLS_KEYS) {
+            TomlValue value = root.get(key);
+            if (value != null) {
+                tls.put(key, absolutePath(value));
+            }
+        }
+        return tls;
+    }
+
+    private static String absolutePath(TomlValue value) {
+        return Path.of(value.text()).toAbsolutePath().toString();
     }
 
     /**

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * node's cluster. The file is readable by all users, so it holds only addresses and file paths.
  *
  * @param seeds the addresses to list until the node knows the members
- * @param tls the paths of the node's TLS files. Each key of the map is the name of a setting.
+ * @param tls the paths of the TLS files for raftctl. Each key of the map is the name of a setting.
  */
 public record EndpointsFile(Path path, List<String> seeds, Map<String, Path> tls) {
     /**
