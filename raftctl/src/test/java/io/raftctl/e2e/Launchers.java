@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -38,14 +37,34 @@ public final class Launchers {
     /** Runs the raftctl of another checkout. */
     public static Ended raftctl(
             Path checkout, Map<String, String> environment, List<String> words) {
+        ProcessBuilder builder =
+                new ProcessBuilder(checkout.resolve("raftctl/bin/raftctl").toString());
+        builder.command().addAll(words);
+        return run(builder, environment);
+    }
+
+    /** Runs a shell script in a directory. Both launchers are on its PATH. */
+    static Ended script(Path directory, Map<String, String> environment, String script) {
+        String path = "PATH=$1/raftd/bin:$1/raftctl/bin:$PATH\n";
+        return run(
+                new ProcessBuilder("/bin/sh", "-c", path + script, "script", ROOT.toString())
+                        .directory(directory.toFile()),
+                environment);
+    }
+
+    private static Ended run(ProcessBuilder builder, Map<String, String> environment) {
+        builder.environment().putAll(environment);
+        builder.redirectInput(Path.of("/dev/null").toFile());
         try {
             Path out = Files.createTempFile("out", ".txt");
             Path err = Files.createTempFile("err", ".txt");
             try {
-                Process process = start(checkout, environment, words, out, err);
+                Process process = builder.redirectOutput(out.toFile())
+                        .redirectError(err.toFile())
+                        .start();
                 if (!process.waitFor(60, TimeUnit.SECONDS)) {
                     process.destroyForcibly();
-                    throw new AssertionError("raftctl " + words + " is still running after 60 s: "
+                    throw new AssertionError(builder.command() + " is still running after 60 s: "
                             + Files.readString(out) + Files.readString(err));
                 }
                 return new Ended(process.exitValue(), Files.readString(out), Files.readString(err));
@@ -66,18 +85,5 @@ public final class Launchers {
         environment.forEach(cli::with);
         Cli.Result result = cli.run(words.toArray(String[]::new));
         return new Ended(result.exit(), result.out(), result.err());
-    }
-
-    private static Process start(
-            Path checkout, Map<String, String> environment, List<String> words, Path out, Path err)
-            throws IOException {
-        List<String> command = new ArrayList<>();
-        command.add(checkout.resolve("raftctl/bin/raftctl").toString());
-        command.addAll(words);
-        ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().putAll(environment);
-        builder.redirectInput(Path.of("/dev/null").toFile());
-        builder.redirectOutput(out.toFile()).redirectError(err.toFile());
-        return builder.start();
     }
 }

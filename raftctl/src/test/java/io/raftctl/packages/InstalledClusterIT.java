@@ -254,11 +254,15 @@ class InstalledClusterIT {
 
     @Test
     @Order(7)
-    void wrongConfigurationIsNotRetried() throws Exception {
-        n3.run("echo nonsense >/etc/raftd/raftd.toml; ! systemctl restart raftd");
+    void startFailsAtOnceButIsRepeatedUntilTheAddressIsUp() throws Exception {
+        n3.run("""
+                sed -i '1i metrics-listen = "10.0.1.3:9102"' /etc/raftd/raftd.toml
+                ! systemctl restart raftd""");
+        assertThat(n3.run("journalctl -u raftd")).contains("cannot listen on 10.0.1.3:9102");
 
-        assertThat(n3.run("systemctl show -p SubState,ExecMainStatus raftd").lines())
-                .containsOnly("SubState=failed", "ExecMainStatus=2");
+        n3.run("ip address add 10.0.1.3/32 dev lo");
+
+        n3.eventually("systemctl is-active raftd");
     }
 
     @Test

@@ -27,9 +27,10 @@ final class RaftdPage {
         CommandPage.options(page, root.options().stream());
         operation(page);
         page.section("EXIT STATUS")
-                .paragraph("After exit status 2, 64, 65, 66 or 68, fix the cause before you"
+                .paragraph("After exit status 64, 65, 66 or 68, fix the cause before you"
                         + " restart the node, or it will fail again. See `raftctl help"
-                        + " recovery`.");
+                        + " recovery`. The same holds for status 2, unless an address, a name"
+                        + " or the right time was only late, as can happen at boot.");
         for (DaemonFacts.Exit exit : DaemonFacts.exits()) {
             page.item(Roff.bold(String.valueOf(exit.number())), exit.meaning() + ".");
         }
