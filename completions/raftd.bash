@@ -34,6 +34,7 @@ _raftd_takes() {
     *:--peer-cacert) values='@files' ;;
     *:--peer-cert) values='@files' ;;
     *:--peer-key) values='@files' ;;
+    *:--local-tls) values='@directories' ;;
     *:--tls-min-version) values='1.2 1.3' ;;
     *:--election-timeout) values='' ;;
     *:--heartbeat) values='' ;;
@@ -51,6 +52,7 @@ _raftd_takes() {
     *:--metrics-listen) values='' ;;
     *:--log-level) values='error warn info debug trace' ;;
     *:--log-format) values='text json' ;;
+    *:--log-file) values='@files' ;;
     *:--endpoints-file) values='@files' ;;
     *:--pid-file) values='@files' ;;
     *:--ready-file) values='@files' ;;
@@ -60,7 +62,7 @@ _raftd_takes() {
 
 # Sets $verbs, $options and $arguments for verb $1. $rest holds the values of any further arguments.
 _raftd_place() {
-    verbs='' options='-h --help -V --version --config --id --listen --advertise --data --bootstrap --join --autopilot --tls --cacert --cert --key --peer-cacert --peer-cert --peer-key --tls-min-version --enforce-ca-constraints --accept-plain --insecure --election-timeout --heartbeat --leader-priority --slow-write --segment-size --snapshot-log-size --snapshot-entries --keep-log --keep-log-size --max-request --max-state --history --etcd --metrics-listen --log-level --log-format --endpoints-file --pid-file --ready-file --enable-fault-injection' arguments=() rest=''
+    verbs='' options='-h --help -V --version --config --detach --id --listen --advertise --data --bootstrap --join --autopilot --tls --cacert --cert --key --peer-cacert --peer-cert --peer-key --local-tls --tls-min-version --enforce-ca-constraints --accept-plain --insecure --election-timeout --heartbeat --leader-priority --slow-write --segment-size --snapshot-log-size --snapshot-entries --keep-log --keep-log-size --max-request --max-state --history --etcd --metrics-listen --log-level --log-format --log-file --endpoints-file --pid-file --ready-file --enable-fault-injection' arguments=() rest=''
     case $1 in
     '')
         verbs='check'

@@ -8,12 +8,11 @@ import io.raftd.config.Flags;
 import io.raftd.config.SettingValues;
 import io.raftd.files.Build;
 import io.raftd.files.Installation;
-import io.raftd.logging.LogWriter;
+import io.raftd.host.Detachment;
 import io.raftd.node.port.StateTooLarge;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.text.Advice;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
+import java.nio.file.Path;
 import java.security.Security;
 import java.util.List;
 import java.util.Objects;
@@ -23,8 +22,6 @@ import org.slf4j.LoggerFactory;
 
 /** The entry point of raftd. It parses the arguments, runs the node and sets the exit code. */
 public final class Main {
-    private static final long FLUSH_MS = 400;
-
     private Main() {}
 
     /** Runs until the node stops, then exits the process. */
@@ -36,6 +33,9 @@ public final class Main {
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
         Installation.avoidSpawnHelper();
         Installation.openFiles();
+        if (Detachment.isAwaited()) {
+            Detachment.markStandardOutput();
+        }
         Runtime.getRuntime().halt(run(args).number());
     }
 
@@ -44,6 +44,7 @@ public final class Main {
         DaemonConfig config;
         Flags.Invocation invocation;
         SettingValues options;
+        Path logFile;
         List<Advice> warnings = List.of();
         try {
             invocation = new Flags(Build.describe(version)).parse(args);
@@ -54,24 +55,26 @@ public final class Main {
             options = options(invocation);
             warnings = options.warnings();
             config = DaemonConfig.of(options);
+            logFile = Diagnostics.logFile(config, invocation.detach());
             if (invocation.check()) {
                 warnings.forEach(Main::warn);
                 return new StartupCheck(config, System.out, System.err).run();
+            }
+            if (invocation.detach() != Detachment.isAwaited()) {
+                throw ExitException.usage(
+                        "--detach works only as an option of the launcher", "run bin/raftd");
             }
         } catch (ExitException e) {
             warnings.forEach(Main::warn);
             System.err.println(e.text());
             return e.code();
         }
-        LogWriter logs = LogWriter.install(
-                config.logging().format(),
-                config.logging().level(),
-                new FileOutputStream(FileDescriptor.err));
+        Diagnostics diagnostics = new Diagnostics(config, logFile, invocation.detach());
         warnings.forEach(warning -> LoggerFactory.getLogger(Main.class).warn("{}", warning));
         Supplier<SettingValues> reread =
                 () -> ConfigFile.STDIN.equals(invocation.config()) ? options : options(invocation);
-        ExitCode code = serve(config, new Service(config, version, options, reread));
-        logs.flush(FLUSH_MS);
+        ExitCode code = serve(config, new Service(config, version, options, reread, diagnostics));
+        diagnostics.flush();
         return code;
     }
 

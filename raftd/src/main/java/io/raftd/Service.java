@@ -70,6 +70,7 @@ final class Service {
     private final String version;
     private final SettingValues options;
     private final Supplier<SettingValues> reread;
+    private final Diagnostics diagnostics;
     private final CompletableFuture<ExitCode> exit = new CompletableFuture<>();
     private final Histogram fsyncs = new Histogram(TimeUnit.SECONDS.toNanos(10));
     private final DurationBuckets allFsyncs = new DurationBuckets();
@@ -99,11 +100,13 @@ final class Service {
             DaemonConfig config,
             String version,
             SettingValues options,
-            Supplier<SettingValues> reread) {
+            Supplier<SettingValues> reread,
+            Diagnostics diagnostics) {
         this.config = config;
         this.version = version;
         this.options = options;
         this.reread = reread;
+        this.diagnostics = diagnostics;
         this.faults = config.faultInjection() ? new InjectedFaults() : null;
         this.pages = new MonitoringPages(config.data(), DaemonThreads.named("raftd-http"));
         monitors.add(pages);
@@ -115,10 +118,11 @@ final class Service {
         Signals.handle("INT", () -> stop(ExitCode.INTERRUPTED));
         Signals.handle("HUP", this::reload);
         for (String signal : List.of("USR1", "USR2")) {
-            // logrotate sends these. The log goes to stderr, so there is no file to reopen.
+            // logrotate sends these. A log file that was moved is reopened by any message.
             Signals.handle(signal, () -> log.info("ignoring SIG{}", signal));
         }
         DiskFiles disk = openData();
+        diagnostics.openFile();
         DataFiles files =
                 faults == null ? disk : new SlowFiles(disk, faults.fsyncDelayMs(), this::fsynced);
         MarkerFile ready = new MarkerFile(config.markers().readyFile());
@@ -243,6 +247,7 @@ final class Service {
         monitors.forEach(monitor -> monitor.started(sampler));
         System.out.println(line);
         ready.write(line);
+        diagnostics.started();
     }
 
     private static ExitException notBound(Setting setting, Endpoint address, Throwable cause) {

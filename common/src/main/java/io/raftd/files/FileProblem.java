@@ -36,6 +36,12 @@ public final class FileProblem {
         return reason == null ? e.toString() : reason;
     }
 
+    /** Returns whether the disk or the user's quota is full. Java has only the text for that. */
+    public static boolean isDiskFull(IOException e) {
+        String reason = reason(e);
+        return reason.contains("No space left") || reason.contains("quota exceeded");
+    }
+
     /**
      * Returns the reason, for a message that already mentions the path {@code named}. If a
      * different file caused the failure, the result starts with that file's name.

@@ -87,6 +87,32 @@ class BusyboxIT {
     }
 
     @Test
+    void detachedNodeSurvivesTheSignalsOfItsCallersTerminal() throws Exception {
+        String address = "127.0.0.1:" + LoopbackPorts.free(1).get(0);
+        // The script leads a process group, as a terminal's job does.
+        Files.writeString(dir.resolve("job"), """
+                sh "$(command -v raftd)" --id n1 --listen %1$s --data n1 --bootstrap n1=%1$s \\
+                    --pid-file pid --detach || exit
+                trap '' HUP INT TSTP
+                kill -HUP 0; kill -INT 0; kill -TSTP 0
+                raftctl -e %1$s kv put key value --timeout 50s
+                kill -QUIT $(cat pid)
+                until grep -q 'Full thread dump' n1/raftd.log; do sleep 0.1; done
+                """.formatted(address));
+        environment.put(
+                "SETSID",
+                Launchers.script(dir, Map.of(), "command -v setsid").out().strip());
+        try {
+            Ended job = Launchers.script(dir, environment, "$SETSID -w sh job");
+            assertThat(job.exit()).as(job.err()).isZero();
+            assertThat(job.out()).startsWith("raftd ready ").endsWith("\n1\n");
+        } finally {
+            Launchers.script(
+                    dir, Map.of(), "kill $(cat pid); while [ -e pid ]; do sleep 0.1; done");
+        }
+    }
+
+    @Test
     void shellAndDashboardWorkOnATerminalOfUnknownType() {
         needs("tmux");
         startPlayground(1);

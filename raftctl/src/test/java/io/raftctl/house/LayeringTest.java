@@ -169,7 +169,7 @@ class LayeringTest {
                     CONFIG,
                     Set.of(LOGGING, SERVER, SECURITY, TLS, RAFT, NODE, FILES, PROTOCOL, UNITS)),
             Map.entry(LOGGING, Set.of()),
-            Map.entry(HOST, Set.of(CONFIG, STORAGE, TRANSPORT, TLS, FILES, PROTOCOL)),
+            Map.entry(HOST, Set.of(CONFIG, LOGGING, STORAGE, TRANSPORT, TLS, FILES, PROTOCOL)),
             Map.entry(DISK, Set.of(RAFT, NODE, METRICS, LOGGING)),
             Map.entry(TEXT, Set.of()),
             Map.entry(KEYS, Set.of()),

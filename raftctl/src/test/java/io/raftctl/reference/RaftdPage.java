@@ -21,7 +21,8 @@ final class RaftdPage {
                 .synopsis("raftd check --config FILE.toml [OPTIONS]");
         description(page);
         page.section("OPTIONS")
-                .paragraph("Every option except `--config`, `--help` and `--version` is also a"
+                .paragraph("Every option except `--config`, `--detach`, `--help` and"
+                        + " `--version` is also a"
                         + " key in `raftd.toml`(5). An option on the command line overrides"
                         + " the key in that file.");
         CommandPage.options(page, root.options().stream());
@@ -54,7 +55,8 @@ final class RaftdPage {
                 .paragraph("`raftd check` tests whether a node could start with the given "
                         + "options. It checks the configuration, the directory, the port, the"
                         + " clock and the disk. If it finds a problem, it exits with the same"
-                        + " status as a real start would.");
+                        + " status as a real start would. It also tests the certificate of"
+                        + " raftctl on this machine, and ignores `--detach`.");
     }
 
     private static void operation(Roff page) {
@@ -70,7 +72,15 @@ final class RaftdPage {
                         + " nodes. The value `waiting` means that the node was started with"
                         + " `--join` and has not been added yet. The value `member` means"
                         + " that the node belongs to a cluster.")
-                .paragraph("Log messages go to standard error.")
+                .paragraph(
+                        "Log messages go to standard error or to the `--log-file`. With that file,"
+                                + " standard error still gets the warnings of the start and the"
+                                + " error that ends the node. If the disk is full,"
+                                + " messages are dropped and counted.")
+                .paragraph("With `--detach`, the command returns when the node is ready."
+                        + " If it is interrupted before, it stops the node."
+                        + " What Java prints later, as in a crash, goes to the log file"
+                        + " too, through a shell that ends with the node.")
                 .paragraph("The node writes the `--pid-file` before it is ready, as soon as it"
                         + " has locked the data directory. You can therefore stop a node that"
                         + " is still starting.");
@@ -89,7 +99,8 @@ final class RaftdPage {
                                 + " other setting, restart the node.")
                 .item(
                         Roff.bold("SIGUSR1") + ", " + Roff.bold("SIGUSR2"),
-                        "Ignored. The node logs to stderr, so it has no log file to reopen.")
+                        "Ignored. A `--log-file` that was moved or deleted is created"
+                                + " again without a signal.")
                 .item(
                         Roff.bold("SIGKILL"),
                         "The node stops at once. No acknowledged write is lost.");
@@ -127,7 +138,7 @@ final class RaftdPage {
         page.section("FILES")
                 .paragraph("DIR is the data directory. At each start, raftd makes it "
                         + "accessible only to its owner. A new directory must be empty, "
-                        + "except for `lost+found`.")
+                        + "except for `lost+found` and `raftd.log`.")
                 .paragraph("Use local disks only. A network file system can lose file locks. "
                         + "Two processes could then use the same directory and vote as the "
                         + "same node.")
@@ -147,6 +158,7 @@ final class RaftdPage {
                         Roff.italic("DIR/identity"),
                         "The cluster id, the node id and the disk id. The disk id tells"
                                 + " data directories apart if they have the same node id.")
+                .item(Roff.italic("DIR/raftd.log"), "The messages of a node with `--detach`.")
                 .item(Roff.italic("DIR/hardstate"), "Two copies of the current term and vote.")
                 .item(
                         Roff.italic("DIR/commit"),

@@ -160,6 +160,10 @@ public final class ConfigFile {
     }
 
     private static InvalidInputException unknownKey(String key) {
+        if (Flags.DETACH.equals("--" + key)) {
+            return new InvalidInputException(
+                    "detach is not a setting of the file", "give --detach on the command line");
+        }
         Setting similar = Setting.similarTo(key);
         return new InvalidInputException(
                 "no setting '" + key + "'", similar == null ? "raftd --help" : similar.key());

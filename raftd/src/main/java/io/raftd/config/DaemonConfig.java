@@ -116,8 +116,9 @@ public record DaemonConfig(
     /** How far back the node's archive should reach, and its size limit. */
     public record KeepLog(Duration time, long maxBytes) {}
 
-    /** Which diagnostic messages the node writes, and in which format. */
-    public record Logging(Level level, LogFormat format) {}
+    /** Which diagnostic messages the node writes, in which format, and to which file, if any. */
+    public record Logging(
+            Level level, LogFormat format, @Nullable Path file) {}
 
     /** The optional files that exist only while the node runs. */
     public record Markers(@Nullable Path pidFile, @Nullable Path readyFile) {}
@@ -179,7 +180,8 @@ public record DaemonConfig(
                         size(options, Setting.KEEP_LOG_SIZE)),
                 new Logging(
                         level(options),
-                        options.choice(Setting.LOG_FORMAT, List.of(LogFormat.values()))),
+                        options.choice(Setting.LOG_FORMAT, List.of(LogFormat.values())),
+                        options.find(Setting.LOG_FILE, DaemonConfig::path)),
                 new Markers(
                         options.find(Setting.PID_FILE, DaemonConfig::path),
                         options.find(Setting.READY_FILE, DaemonConfig::path)),

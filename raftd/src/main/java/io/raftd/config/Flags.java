@@ -23,6 +23,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class Flags {
     private static final String CHECK = "check";
     private static final String CONFIG = "--config";
+    static final String DETACH = "--detach";
     private static final String[] EXAMPLES = {
         "",
         "Examples:",
@@ -30,6 +31,7 @@ public final class Flags {
         "        --bootstrap n1=127.0.0.1:7001,n2=127.0.0.1:7002,n3=127.0.0.1:7003",
         "  raftd --id n4 --listen 127.0.0.1:7004 --data n4 --join 127.0.0.1:7001",
         "  raftd --config /etc/raftd.toml",
+        "  raftd --config /etc/raftd.toml --detach --pid-file raftd.pid",
         "  raftd check --config /etc/raftd.toml"
     };
 
@@ -43,6 +45,7 @@ public final class Flags {
     public record Invocation(
             @Nullable String text,
             boolean check,
+            boolean detach,
             Map<Setting, String> flags,
             @Nullable Path config) {}
 
@@ -77,6 +80,12 @@ public final class Flags {
                                 + "If FILE is '-', it is read from stdin. The file's"
                                 + " keys are the names of these options. Options and "
                                 + SettingValues.LOG_LEVEL_VARIABLE + " override the file.")
+                        .build())
+                .addOption(OptionSpec.builder(DETACH)
+                        .arity("0")
+                        .type(boolean.class)
+                        .description("Run the node in the background. Return when it is ready, or"
+                                + " fail with its message and exit code.")
                         .build());
         for (Setting setting : Setting.values()) {
             spec.addOption(option(setting));
@@ -133,7 +142,12 @@ public final class Flags {
         } else if (parsed.isVersionHelpRequested() || own.isVersionHelpRequested()) {
             text = String.join("\n", own.commandSpec().version()) + "\n";
         }
-        return new Invocation(text, check, flags, config == null ? null : file(config));
+        return new Invocation(
+                text,
+                check,
+                value(parsed, DETACH) != null,
+                flags,
+                config == null ? null : file(config));
     }
 
     /**
@@ -180,10 +194,13 @@ public final class Flags {
         if (word.endsWith(".toml")) {
             return ExitException.usage(problem, CONFIG + " " + word);
         }
+        if (List.of("-d", "--daemon", "--daemonize", "--background").contains(word)) {
+            return ExitException.usage(problem, DETACH);
+        }
         Setting setting = Setting.similarTo(word);
         String similar = setting != null
                 ? setting.flag()
-                : Spelling.closest(word, List.of(CHECK, CONFIG, "--help", "--version"));
+                : Spelling.closest(word, List.of(CHECK, CONFIG, DETACH, "--help", "--version"));
         if (similar != null && !similar.equals(word)) {
             return ExitException.usage(problem, similar);
         }

@@ -185,7 +185,13 @@ public enum Setting {
             "info",
             "One of error, warn, info, debug or trace. The node reloads this"
                     + " setting on SIGHUP."),
-    LOG_FORMAT("FORMAT", "text", "The format of the messages on stderr: text or json."),
+    LOG_FORMAT("FORMAT", "text", "The format of the messages: text or json."),
+    LOG_FILE(
+            "FILE",
+            null,
+            "Append the messages to this file instead of stderr. At 8MiB it replaces FILE.old,"
+                    + " and a new file begins. With --detach, the default is raftd.log in the"
+                    + " data directory."),
     ENDPOINTS_FILE(
             "FILE",
             null,
@@ -215,6 +221,7 @@ public enum Setting {
             Map.entry("initial-cluster", BOOTSTRAP),
             Map.entry("retry-join", JOIN),
             Map.entry("listen-metrics-urls", METRICS_LISTEN),
+            Map.entry("log-outputs", LOG_FILE),
             Map.entry("snapshot-count", SNAPSHOT_ENTRIES),
             Map.entry("quota-backend-bytes", MAX_STATE),
             Map.entry("trusted-ca-file", CACERT),

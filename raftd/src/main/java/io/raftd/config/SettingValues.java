@@ -57,6 +57,7 @@ public final class SettingValues {
                 options.warnIfIgnored(environment, "RAFTD_" + setting.name(), setting.flag());
             }
         }
+        options.warnIfIgnored(environment, "RAFTD_DETACH", Flags.DETACH);
         if (file == null) {
             options.warnIfIgnored(environment, "RAFTD_CONFIG", "--config");
         }

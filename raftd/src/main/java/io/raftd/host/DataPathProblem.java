@@ -2,6 +2,7 @@ package io.raftd.host;
 
 import io.raftd.config.DaemonConfig;
 import io.raftd.files.FileProblem;
+import io.raftd.logging.LogFile;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.text.Advice;
 import java.io.IOException;
@@ -89,12 +90,17 @@ public final class DataPathProblem {
 
     /**
      * Returns the problem if {@code --data} holds unrelated files instead of a node's data.
-     * Otherwise returns null. The files named by {@code --pid-file} and {@code --ready-file} do not
-     * count as unrelated.
+     * Otherwise returns null. The pid file, the ready file and the log files do not count as
+     * unrelated.
      */
     public static @Nullable Advice foreign(DaemonConfig config) throws IOException {
         Path data = config.data().toAbsolutePath();
-        Set<String> own = Stream.of(config.markers().pidFile(), config.markers().readyFile())
+        Path log = config.logging().file();
+        Set<String> own = Stream.of(
+                        config.markers().pidFile(),
+                        config.markers().readyFile(),
+                        log,
+                        log == null ? null : Path.of(log + LogFile.OLD))
                 .filter(Objects::nonNull)
                 .map(Path::toAbsolutePath)
                 .filter(file -> data.equals(file.getParent()))

@@ -13,27 +13,32 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
  * Writes the daemon's diagnostic log on a separate thread, so that callers never wait for a
- * terminal or a pipe. Lines wait in a bounded queue. If the queue is full, new lines are dropped
- * and counted. I/O errors are ignored, because a closed stderr must not stop the node.
+ * terminal, a pipe or a disk. Lines wait in a bounded queue. If the queue is full or a write fails,
+ * lines are dropped and counted, because a closed stderr or a full disk must not stop the node.
  */
 public final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
     private static final int QUEUED = 4096;
     private static final String OWN = "io.raftd";
 
     private final LogFormat format;
-    private final OutputStream out;
+    private final OutputStream stderr;
     private final BlockingQueue<Runnable> queue = new ArrayBlockingQueue<>(QUEUED);
     private final AtomicLong dropped = new AtomicLong();
 
-    private LogWriter(LogFormat format, OutputStream out) {
+    private volatile OutputStream out;
+    private volatile @Nullable Thread echoed;
+
+    private LogWriter(LogFormat format, OutputStream stderr) {
         this.format = format;
-        this.out = out;
+        this.stderr = stderr;
+        out = stderr;
     }
 
     /**
@@ -58,10 +63,26 @@ public final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
         context.getLogger(OWN).setLevel(ch.qos.logback.classic.Level.convertAnSLF4JLevel(level));
     }
 
+    /**
+     * Sends further messages to a file. The warnings and errors of the calling thread still go to
+     * stderr too, until {@link #stopEcho}.
+     */
+    public void writeTo(OutputStream file) {
+        echoed = Thread.currentThread();
+        out = file;
+    }
+
+    public void stopEcho() {
+        echoed = null;
+    }
+
     @Override
     protected void append(ILoggingEvent event) {
         event.prepareForDeferredProcessing();
-        if (!queue.offer(() -> write(format.line(event)))) {
+        OutputStream to = out;
+        boolean echo = Thread.currentThread().equals(echoed)
+                && event.getLevel().isGreaterOrEqual(ch.qos.logback.classic.Level.WARN);
+        if (!queue.offer(() -> write(format.line(event), to, echo))) {
             dropped.incrementAndGet();
         }
     }
@@ -79,9 +100,9 @@ public final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
         try {
             while (true) {
                 queue.take().run();
-                long lost = dropped.getAndSet(0);
-                if (lost > 0) {
-                    write(format.line(dropped(lost)));
+                long lost = dropped.get();
+                if (lost > 0 && write(format.line(dropped(lost)), out)) {
+                    dropped.addAndGet(-lost);
                 }
             }
         } catch (InterruptedException e) {
@@ -89,9 +110,10 @@ public final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
         }
     }
 
-    private static ILoggingEvent dropped(long lines) {
+    private ILoggingEvent dropped(long lines) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
-        String message = "... " + lines + " lines dropped here, because stderr was too slow";
+        String message = "... " + lines + " lines dropped here, because "
+                + (out == stderr ? "stderr was too slow" : "the disk was too slow or full");
         return new LoggingEvent(
                 LogWriter.class.getName(),
                 context.getLogger(LogWriter.class),
@@ -101,12 +123,23 @@ public final class LogWriter extends UnsynchronizedAppenderBase<ILoggingEvent> {
                 null);
     }
 
-    private void write(String line) {
+    private void write(String line, OutputStream to, boolean echo) {
+        if (echo) {
+            write(line, stderr);
+        }
+        if (!write(line, to)) {
+            dropped.incrementAndGet();
+        }
+    }
+
+    /** Returns whether the line was written. */
+    private static boolean write(String line, OutputStream out) {
         try {
             out.write(line.getBytes(UTF_8));
             out.flush();
+            return true;
         } catch (IOException e) {
-            dropped.set(0);
+            return false;
         }
     }
 }

@@ -1,6 +1,6 @@
 /**
  * The daemon's diagnostic messages, written by a thread of their own so that the event loop never
- * waits for stderr.
+ * waits for stderr or a file.
  */
 @NullMarked
 package io.raftd.logging;

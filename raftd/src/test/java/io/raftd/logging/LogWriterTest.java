@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -101,6 +102,20 @@ class LogWriterTest {
                 .as("every log line is a JSON object")
                 .allMatch(l -> l.matches("\\{.*}"));
         assertThat(shown + Long.parseLong(lost)).isEqualTo(10_000);
+    }
+
+    @Test
+    void stderrGetsOnlyTheWarningsOfTheThreadThatChoseTheFile() throws InterruptedException {
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        LogWriter writer = LogWriter.install(LogFormat.TEXT, Level.INFO, out);
+        writer.writeTo(file);
+        log.info("a note");
+        log.warn("of the start");
+        CompletableFuture.runAsync(() -> log.warn("of another thread")).join();
+        writer.stopEcho();
+        log.error("after the start");
+        assertThat(written(writer)).hasLineCount(1).contains("of the start");
+        assertThat(file.toString(UTF_8)).hasLineCount(4);
     }
 
     @Test

@@ -22,6 +22,9 @@ public final class DirectoryLayout {
     /** The directory of the log and the snapshots that the autopilot last set aside. */
     public static final String DAMAGED = "damaged";
 
+    /** The diagnostic messages of a detached node. */
+    public static final String MESSAGES = "raftd.log";
+
     private static final Pattern SEGMENT = Pattern.compile("(\\d{20})\\.log");
 
     /** A node creates this file when it first starts. */
@@ -59,12 +62,13 @@ public final class DirectoryLayout {
 
     /**
      * Returns the sorted names in a directory. Omits hidden files and {@code lost+found}, because
-     * the system and its tools can create them anywhere.
+     * the system and its tools can create them anywhere, and the messages, which are no data.
      */
     public static List<String> names(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.map(p -> p.getFileName().toString())
                     .filter(name -> !name.startsWith(".") && !name.equals("lost+found"))
+                    .filter(name -> !name.startsWith(MESSAGES))
                     .sorted()
                     .toList();
         }

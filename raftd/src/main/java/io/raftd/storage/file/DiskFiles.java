@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.raftd.files.FileProblem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -230,10 +231,7 @@ public final class DiskFiles implements DataFiles {
         try {
             action.run();
         } catch (IOException e) {
-            String message = String.valueOf(e.getMessage());
-            boolean full = message.contains("No space left")
-                    || message.contains("quota exceeded")
-                    || freeBytes() < bytes;
+            boolean full = FileProblem.isDiskFull(e) || freeBytes() < bytes;
             throw full ? new NoSpaceException(file, e) : e;
         }
     }

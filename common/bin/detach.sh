@@ -1,0 +1,69 @@
+# shellcheck shell=sh
+# Implements raftd --detach. Source it after launch.sh.
+#
+# A JVM can neither fork nor redirect its own output, so the node starts in the background with
+# both streams on a pipe. The launcher reads that until the node is ready. io.raftd.host.Detachment
+# writes the marked lines:
+#   out> TEXT   a line for standard output; an unmarked line is for standard error
+#   log> FILE   the node is ready, and writes its messages to FILE
+# Then a shell takes the pipe over, and ends with the node. It gets only what the JVM itself prints,
+# such as its last words in a crash, and opens FILE for each line, because the node rotates it.
+
+# shellcheck disable=SC2016 # the other shell expands it
+append_to_log='exec >/dev/null 2>&1
+while IFS= read -r line || [ -n "$line" ]; do printf "%s\n" "$line" >>"$1"; done'
+
+# Replaces a background shell with a command that the terminal cannot stop. Such a shell already
+# ignores SIGINT and SIGQUIT. Its standard input is /dev/null, so the real one comes as number 9.
+leave_terminal() {
+    trap '' TSTP
+    exec <&9 9<&-
+    ! command -v setsid >/dev/null || exec setsid "$@"
+    exec "$@"
+}
+
+# Stops the starting node, and then lets the signal $1 end the launcher.
+cancel() {
+    kill "$!" 2>/dev/null
+    cat >/dev/null
+    wait "$!"
+    trap - "$1"
+    kill -s "$1" $$
+}
+
+# Runs the node's command. Exits with 0 when the node is ready, or else with the node's code.
+detach() {
+    { scratch=$(mktemp -d) && mkfifo "$scratch/pipe"; } ||
+        refuse "--detach cannot create a pipe in ${TMPDIR:-/tmp}" "set TMPDIR to a writable directory"
+    # Opening the pipe for both directions first keeps the other two opens from blocking.
+    # shellcheck disable=SC2094
+    exec 9<&0 <>"$scratch/pipe" 8>"$scratch/pipe" <"$scratch/pipe"
+    rm -r "$scratch"
+    leave_terminal "$@" >&8 2>&8 8>&- &
+    trap 'cancel HUP' HUP
+    trap 'cancel INT' INT
+    trap 'cancel QUIT' QUIT
+    trap 'cancel TERM' TERM
+    trap '' PIPE
+    exec 8>&- 9<&-
+
+    answered=
+    while IFS= read -r line || [ -n "$line" ]; do
+        case $line in
+        'out> '*) answered=1 && printf '%s\n' "${line#out> }" 2>/dev/null ;;
+        'log> '*)
+            trap '' HUP INT QUIT TERM
+            file=$(printf %b "${line#log> }")
+            exec 9<&0
+            # This returns when the shell has left the terminal, and so closes its output.
+            : "$(leave_terminal /bin/sh -c "$append_to_log" raftd-output "$file" &)"
+            exit 0
+            ;;
+        *) printf '%s\n' "$line" >&2 ;;
+        esac
+    done
+    wait "$!" || exit
+    # --help and check end with 0 too, but a node that is stopped prints nothing.
+    [ -n "$answered" ] || { say "the node was stopped before it was ready" && exit 1; }
+    exit 0
+}
