@@ -871,7 +871,7 @@ function __raftctl_options
             printf '%s\t%s\n' --stale 'do not ask a quorum; the file may lack the latest writes'
             printf '%s\t%s\n' --data-dir 'read from the data directory of a stopped node'
             printf '%s\t%s\n' --before 'save the keys as they were just before this entry of \'raftctl log show\''
-            printf '%s\t%s\n' --at 'save the keys as they were at this time (UTC), such as 10:41, -15m or 2026-01-31T12:00:00Z'
+            printf '%s\t%s\n' --at 'save the keys as they were at this time of the leader\'s clock, such as 10:41 (UTC), 19:41+09:00, -15m or 2026-01-31T12:00:00Z'
             printf '%s\t%s\n' --overwrite 'replace FILE if it exists'
             printf '%s\t%s\n' --stall-timeout 'fail after this long without progress (default 30s); the total time is unlimited unless you give --timeout'
         case 'snapshot restore'

@@ -35,7 +35,7 @@ public final class Times {
             Pattern.compile("(?<date>TODAY|YESTERDAY|(?:\\d{4}-)?\\d\\d-\\d\\d)?"
                     + "(?:(?:^|[T ])(?<clock>\\d\\d?:\\d\\d(?::\\d\\d(?:[.,]\\d{0,9})?)?)"
                     + " ?(?<offset>[-+]\\d\\d(?::?\\d\\d){0,2})?)?"
-                    + "(?: ?(?:Z|UTC|GMT))?");
+                    + "(?<utc> ?(?:Z|UTC|GMT))?");
 
     private static final int LEAP_CYCLE = 4;
 
@@ -75,6 +75,18 @@ public final class Times {
                 ? occurrences(text, from).ceiling(from)
                 : null;
         return time != null ? time : parse(text, now);
+    }
+
+    /**
+     * Returns the text with this offset added, or null if the text has a zone already or is no date
+     * or time of day.
+     */
+    public static @Nullable String withOffset(String text, ZoneOffset offset) {
+        Matcher parts = CALENDAR.matcher(normalize(text));
+        if (!parts.matches() || parts.group("offset") != null || parts.group("utc") != null) {
+            return null;
+        }
+        return TypedText.strip(text) + (parts.group("clock") == null ? "T00:00" : "") + offset;
     }
 
     /**

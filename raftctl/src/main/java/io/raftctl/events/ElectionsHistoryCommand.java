@@ -54,7 +54,7 @@ final class ElectionsHistoryCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         long nowMs = globals().machine().currentTimeMillis();
-        TimeRangeOptions.Span span = timeRange.span(nowMs);
+        TimeRangeOptions.Span span = timeRange.span(globals(), nowMs);
         boolean json = globals().format().isJson();
         try (Journals journals = source.open(globals())) {
             List<NodeEvent> events = source.first(globals(), journals.next()).found();

@@ -48,7 +48,7 @@ final class ElectionsWatchCommand extends Verb implements Callable<Integer> {
             throw Failure.usage("elections watch cannot be used with " + option)
                     .withNext(Step.of("use " + option + " with").command("elections", "history"));
         }
-        TimeRangeOptions.Span span = timeRange.span(System.currentTimeMillis());
+        TimeRangeOptions.Span span = timeRange.span(globals(), System.currentTimeMillis());
         if (globals().format().isJson()) {
             printEvents(span);
         } else {

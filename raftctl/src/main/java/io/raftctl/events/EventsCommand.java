@@ -62,7 +62,7 @@ public final class EventsCommand extends Verb implements Callable<Integer> {
     @Override
     public Integer call() {
         checkOptions();
-        TimeRangeOptions.Span span = timeRange.span(System.currentTimeMillis());
+        TimeRangeOptions.Span span = timeRange.span(globals(), System.currentTimeMillis());
         Predicate<NodeEvent> shown = event ->
                 span.has(event.timeMs()) && (types.isEmpty() || types.contains(event.type()));
         try (Journals journals = source.open(globals())) {

@@ -1,7 +1,9 @@
 package io.raftctl.events;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
+import io.raftctl.cli.TypedTime;
 import io.raftd.text.InvalidInputException;
 import io.raftd.units.Times;
 import java.time.Instant;
@@ -45,7 +47,7 @@ final class TimeRangeOptions {
      * Returns the requested range. Relative times such as {@code 10m} count back from
      * {@code nowMs}.
      */
-    Span span(long nowMs) {
+    Span span(Globals globals, long nowMs) {
         Instant now = Instant.ofEpochMilli(nowMs);
         long from = since == null
                 ? Long.MIN_VALUE
@@ -54,6 +56,9 @@ final class TimeRangeOptions {
         if (from > to) {
             throw Failure.usage("--since '" + since + "' is later than --until '" + until + "'")
                     .withNext("swap the two values");
+        }
+        if (since != null) {
+            new TypedTime("--since", since).warnOfZone(globals, nowMs);
         }
         return new Span(from, to);
     }

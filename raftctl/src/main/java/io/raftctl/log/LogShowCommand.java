@@ -1,9 +1,13 @@
 package io.raftctl.log;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.Syntax;
+import io.raftctl.cli.TypedTime;
 import io.raftctl.cli.Verb;
+import io.raftctl.cluster.ClusterLog;
 import io.raftctl.offline.LogEntry;
+import io.raftctl.offline.LogTimes;
 import io.raftctl.offline.RecordDecoder;
 import io.raftctl.offline.StoppedArchive;
 import io.raftctl.offline.StoppedNode;
@@ -13,19 +17,18 @@ import io.raftctl.output.Listing;
 import io.raftctl.output.OutputFormat;
 import io.raftctl.output.Text;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.protocol.wire.LogStatsResult;
-import io.raftd.text.InvalidInputException;
+import io.raftd.text.Phrases;
 import io.raftd.text.Step;
-import io.raftd.units.Times;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
+import java.util.SortedSet;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -109,10 +112,13 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
     private @Nullable Long from;
     private @Nullable Long to;
     private @Nullable Integer last;
-    private @Nullable String since;
-    private long sinceMs = Long.MIN_VALUE;
+    private @Nullable String sinceText;
+    private @Nullable TypedTime since;
     private byte @Nullable [] prefix;
     private boolean follow;
+
+    /** Supplies the entries before a running node's log, if the options ask for them. */
+    private @Nullable ClusterLog older;
 
     @Override
     public void describe(Syntax syntax) {
@@ -121,8 +127,11 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 "The oldest entry comes first. The column WHAT summarizes each entry."
                         + " -o wide shows that column in full and adds the time of each entry.",
                 "For a stopped node, the column COMMITTED shows '-', which means unknown.",
-                "--from, --to, --since and --prefix also search the older entries that the node"
-                        + " keeps because of raftd's --keep-log.");
+                "--from, --to, --since and --prefix also search the older entries that nodes keep"
+                        + " because of raftd's --keep-log. Unless you name a node, they come from"
+                        + " whichever node still has them.",
+                "--since goes by the leader's clock. If that clock was changed, the list starts at"
+                        + " the earliest entry that may be meant.");
         source.describe(syntax);
         syntax.option("--from")
                 .label("INDEX")
@@ -139,7 +148,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         syntax.option("--since")
                 .label("TIME")
                 .about("start at this time (UTC), such as 10:41, or 15m for 15 minutes ago")
-                .takes(String.class, value -> since = value);
+                .takes(String.class, value -> sinceText = value);
         syntax.option("--prefix")
                 .label("PREFIX")
                 .about("show only the entries that may change a key with this prefix; the end of a"
@@ -193,13 +202,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
             throw Failure.usage("--follow cannot be used with --to or --data-dir")
                     .withNext("omit --follow");
         }
-        if (since != null) {
-            try {
-                sinceMs = Times.parseStart(since, Instant.now()).toEpochMilli();
-            } catch (InvalidInputException e) {
-                throw e.at("--since");
-            }
-        }
+        since = sinceText == null ? null : new TypedTime("--since", sinceText);
         if (follow && globals().format() == OutputFormat.JSON) {
             throw Failure.usage("--follow cannot be used with -o json").withNext("-o jsonl");
         }
@@ -225,15 +228,20 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
     private void showRunning(RemoteLog log) {
         LogStatsResult stats = log.stats();
         long oldest = stats.getFirstIndex();
-        if (looksBack() && begin() < oldest) {
-            ArchiveListed reach = log.reach();
-            oldest = reach == null ? oldest : Math.min(oldest, reach.getFirstIndex());
+        String furthest = log.node();
+        if (since != null || looksBack() && begin() < oldest) {
+            older = source.withOlderEntries(globals(), log);
+            if (older.firstIndex() < oldest) {
+                oldest = older.firstIndex();
+                furthest = older.furthest().node();
+            }
         }
         long end = follow ? stats.getCommitIndex() : Math.min(stats.getLastIndex(), end());
         long first = Math.max(
                 oldest, last == null || prefix != null ? begin() : stats.getLastIndex() - last + 1);
         if (since != null) {
-            first = firstSince(log, first, end, stats);
+            LogTimes times = times(log, first, stats);
+            first = firstSince(since, source.nowMs(globals(), log), times, first);
         }
         Rows rows = new Rows(prefix == null ? null : last);
         long next = print(log, rows, first, end, stats);
@@ -246,25 +254,31 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         }
         rows.listing.end();
         if (since == null || first == oldest) {
-            sayWhereItBegins(log.node(), oldest);
+            sayWhereItBegins(furthest, oldest);
         }
     }
 
-    /** Finds the first entry that is not older than {@code --since}, by binary search. */
-    private long firstSince(RemoteLog log, long first, long end, LogStatsResult stats) {
-        long low = first;
-        for (long high = end + 1; low < high; ) {
-            long middle = (low + high) >>> 1;
-            if (RecordDecoder.read(records(log, middle, 1, stats), middle)
-                            .get(0)
-                            .timeMs()
-                    < sinceMs) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
+    private LogTimes times(RemoteLog log, long first, LogStatsResult stats) {
+        try (ProgressReporter progress = globals().progress()) {
+            return new LogTimes(
+                    (index, maxBytes) -> records(log, index, maxBytes, stats),
+                    first,
+                    follow ? stats.getCommitIndex() : stats.getLastIndex(),
+                    Objects.requireNonNull(older).clockRuns(progress),
+                    progress::show);
         }
-        return low;
+    }
+
+    /** Returns the earliest entry from {@code first} on that may be as new as {@code start}. */
+    private long firstSince(TypedTime start, long nowMs, LogTimes times, long first) {
+        start.warnOfZone(globals(), nowMs);
+        SortedSet<Long> places = times.firstAfter(start.timeMs(nowMs) - 1);
+        if (places.size() > 1) {
+            globals()
+                    .say("The leader's clock was changed, so " + start + " may begin at index "
+                            + Phrases.or(places) + "; this list begins at the first");
+        }
+        return places.first() == times.firstIndex() ? first : places.first();
     }
 
     /**
@@ -285,8 +299,11 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         return next;
     }
 
-    private static byte[] records(RemoteLog log, long from, int maxBytes, LogStatsResult stats) {
-        byte[] records = log.records(from, maxBytes, from < stats.getFirstIndex());
+    private byte[] records(RemoteLog log, long from, int maxBytes, LogStatsResult stats) {
+        if (older != null && from < stats.getFirstIndex()) {
+            return older.records(from, maxBytes);
+        }
+        byte[] records = log.records(from, maxBytes);
         if (records.length == 0) {
             throw new Failure(ErrorCode.FAILED, log.node() + " no longer has entry " + from)
                     .withNext(Step.run("log", "stats", "--node", log.node()));
@@ -304,10 +321,10 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
 
     private int showStopped(Path directory) {
         Rows rows = new Rows(last);
-        boolean[] sawOlder = {false};
+        Start start =
+                since == null ? new Start(begin(), Long.MAX_VALUE, 0) : start(directory, since);
         Consumer<LogEntry> show = entry -> {
-            sawOlder[0] |= entry.timeMs() < sinceMs;
-            if (entry.index() >= begin() && entry.index() <= end() && entry.timeMs() >= sinceMs) {
+            if (start.includes(entry) && entry.index() <= end()) {
                 rows.add(new Row(entry, null));
             }
             if (rows.waiting.size() >= BATCH) {
@@ -315,23 +332,44 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
             }
         };
         long oldest = looksBack() && StoppedArchive.exists(directory)
-                ? showArchived(directory, show)
+                ? showArchived(directory, start.index, show)
                 : Long.MAX_VALUE;
         StoppedNode.Contents contents = StoppedNode.read(directory, prefix, show);
         rows.flush();
         rows.listing.end();
-        if (!sawOlder[0]) {
+        if (start.index == begin()) {
             sayWhereItBegins(contents.node(), Math.min(oldest, contents.firstIndex()));
         }
         DefectReport.check(globals(), contents);
         return 0;
     }
 
+    /**
+     * Where the list of a stopped node begins. Only its committed entries are searched. If they all
+     * precede {@code timeMs}, each later one counts by its own time.
+     */
+    private record Start(long index, long committed, long timeMs) {
+        boolean includes(LogEntry entry) {
+            return entry.index() >= index && (index <= committed || entry.timeMs() >= timeMs);
+        }
+    }
+
+    private Start start(Path directory, TypedTime time) {
+        long nowMs = System.currentTimeMillis();
+        try (StoppedArchive archive = StoppedArchive.open(directory);
+                ProgressReporter progress = globals().progress()) {
+            return new Start(
+                    firstSince(time, nowMs, archive.times(begin(), progress::show), begin()),
+                    archive.reach().getLastIndex(),
+                    time.timeMs(nowMs));
+        }
+    }
+
     /** Passes on the entries that precede a stopped node's log, and returns the oldest index. */
-    private long showArchived(Path directory, Consumer<LogEntry> show) {
+    private long showArchived(Path directory, long first, Consumer<LogEntry> show) {
         try (StoppedArchive archive = StoppedArchive.open(directory)) {
             long oldest = archive.reach().getFirstIndex();
-            for (long next = Math.max(oldest, begin());
+            for (long next = Math.max(oldest, first);
                     next < archive.logStart() && next <= end(); ) {
                 next = RecordDecoder.read(archive.records(next), next, prefix, show);
             }

@@ -3,10 +3,11 @@ package io.raftctl.log;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.NodeArgument;
 import io.raftctl.cli.Syntax;
+import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.view.ClusterView;
-import io.raftd.client.view.NodeView;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class LogSourceOptions {
     private final NodeArgument node = new NodeArgument();
     private @Nullable Path directory;
+    private @Nullable ClusterView view;
 
     void describe(Syntax syntax) {
         node.describe(syntax, "the leader");
@@ -41,19 +43,27 @@ final class LogSourceOptions {
     RemoteLog open(Globals globals) {
         String name = node.name();
         ClusterProbe probe = new ClusterProbe(globals, globals.timeout(Globals.REQUEST_TIMEOUT));
-        return new RemoteLog(probe, name == null ? choose(globals, probe) : name);
+        return new RemoteLog(
+                probe, name == null ? ClusterLog.nodes(view(globals, probe)).get(0) : name);
     }
 
-    private static String choose(Globals globals, ClusterProbe probe) {
-        ClusterView view =
-                probe.view(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
-        NodeView leader = view.leaderNode();
-        return leader != null
-                ? leader.name()
-                : view.nodes().stream()
-                        .filter(NodeView::isReachable)
-                        .map(NodeView::name)
-                        .findFirst()
-                        .orElseThrow();
+    /** Returns the entries of all nodes, or only those of the node that the user has named. */
+    ClusterLog withOlderEntries(Globals globals, RemoteLog log) {
+        List<String> nodes = node.name() == null
+                ? ClusterLog.nodes(view(globals, log.probe()))
+                : List.of(log.node());
+        return new ClusterLog(globals, log.probe(), nodes);
+    }
+
+    /** Returns the time by the leader's clock. */
+    long nowMs(Globals globals, RemoteLog log) {
+        return ClusterLog.nowMs(view(globals, log.probe()));
+    }
+
+    private ClusterView view(Globals globals, ClusterProbe probe) {
+        if (view == null) {
+            view = probe.view(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
+        }
+        return view;
     }
 }

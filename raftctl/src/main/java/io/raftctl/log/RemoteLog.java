@@ -7,8 +7,6 @@ import io.raftctl.offline.RecordDecoder;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.protocol.wire.ArchiveListed;
-import io.raftd.protocol.wire.ArchiveRead;
 import io.raftd.protocol.wire.LogRead;
 import io.raftd.protocol.wire.LogStats;
 import io.raftd.protocol.wire.LogStatsResult;
@@ -45,6 +43,10 @@ final class RemoteLog implements Closeable {
         return node;
     }
 
+    ClusterProbe probe() {
+        return probe;
+    }
+
     LogStatsResult stats() {
         return ask(Request.newBuilder().setLogStats(LogStats.getDefaultInstance()))
                 .response()
@@ -61,31 +63,13 @@ final class RemoteLog implements Closeable {
      * exceeds that limit.
      */
     List<LogEntry> read(long from, int maxBytes) {
-        return RecordDecoder.read(records(from, maxBytes, false), from);
+        return RecordDecoder.read(records(from, maxBytes), from);
     }
 
-    /** Returns what the node's archive adds to its log, or null if its version has no archive. */
-    @Nullable
-    ArchiveListed reach() {
-        Request request = Request.newBuilder()
-                .setArchiveRead(ArchiveRead.getDefaultInstance())
-                .build();
-        Outcome outcome = probe.client().ask(node, request);
-        return outcome.code() == ErrorCode.INVALID
-                ? null
-                : Failure.check(outcome).response().getArchive();
-    }
-
-    /** Reads one page of records from the log, or from the archive. */
-    byte[] records(long from, int maxBytes, boolean archived) {
+    /** Reads one page of records. */
+    byte[] records(long from, int maxBytes) {
         LogRead read = LogRead.newBuilder().setFrom(from).setMaxBytes(maxBytes).build();
-        if (!archived) {
-            return ask(Request.newBuilder().setLogRead(read)).body().toByteArray();
-        }
-        Request request = Request.newBuilder()
-                .setArchiveRead(ArchiveRead.newBuilder().setLog(read))
-                .build();
-        return Failure.check(probe.client().ask(node, request)).body().toByteArray();
+        return ask(Request.newBuilder().setLogRead(read)).body().toByteArray();
     }
 
     /** Asks the node to verify a part of its log, starting at {@code from}. */

@@ -98,14 +98,11 @@ public final class Replay {
         }
     }
 
-    /**
-     * Applies the entries up to {@code lastIndex}, but stops before the first entry that was
-     * created after {@code untilMs}. {@code progress} gets the index reached.
-     */
-    public void advance(long lastIndex, long untilMs, LongConsumer progress) {
+    /** Applies the entries up to {@code lastIndex}. {@code progress} gets the index reached. */
+    public void advance(long lastIndex, LongConsumer progress) {
         while (index() < lastIndex) {
             for (Entry entry : RecordDecoder.entries(source.records(index() + 1), index() + 1)) {
-                if (entry.index() > lastIndex || entry.wallTimeMs() > untilMs) {
+                if (entry.index() > lastIndex) {
                     return;
                 }
                 apply(entry);

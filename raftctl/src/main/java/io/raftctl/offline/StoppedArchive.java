@@ -14,6 +14,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -108,13 +109,28 @@ public final class StoppedArchive implements ArchiveSource, Closeable {
 
     @Override
     public byte[] records(long from) {
+        return records(from, PAGE_BYTES);
+    }
+
+    private byte[] records(long from, int maxBytes) {
         ByteArrayOutputStream records = new ByteArrayOutputStream();
         long last = replica.committedIndex();
         for (Entry entry : StoppedDirectory.translated(
-                directory, () -> archive.entries(from, last, PAGE_BYTES))) {
+                directory, () -> archive.entries(from, last, maxBytes))) {
             records.write(entry.buffer(), entry.offset(), entry.length());
         }
         return records.toByteArray();
+    }
+
+    /** Reads the times of all committed entries from index {@code from} on. */
+    public LogTimes times(long from, LogTimes.Progress progress) {
+        ArchiveListed reach = reach();
+        return new LogTimes(
+                this::records,
+                Math.max(from, reach.getFirstIndex()),
+                reach.getLastIndex(),
+                List.of(),
+                progress);
     }
 
     @Override

@@ -1,23 +1,28 @@
 package io.raftctl.snapshot;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
+import io.raftctl.cli.TypedTime;
+import io.raftctl.offline.LogTimes;
 import io.raftctl.output.Text;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ArchiveListed;
 import io.raftd.protocol.wire.SnapshotInfo;
-import io.raftd.text.InvalidInputException;
 import io.raftd.text.Step;
-import io.raftd.units.Times;
-import java.time.Instant;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The options {@code --before} and {@code --at}, which name the moment that a backup shows. */
 final class Moment {
+    private static final int MAX_READINGS = 10;
+
     private @Nullable Long before;
-    private @Nullable String at;
-    private long untilMs = Long.MAX_VALUE;
+    private @Nullable String atText;
+    private @Nullable TypedTime at;
+    private long atMs;
 
     void describe(Syntax syntax) {
         syntax.option("--before")
@@ -26,14 +31,14 @@ final class Moment {
                 .takes(Long.class, value -> before = value);
         syntax.option("--at")
                 .label("TIME")
-                .about("save the keys as they were at this time (UTC), such as 10:41, -15m or"
-                        + " 2026-01-31T12:00:00Z")
-                .takes(String.class, value -> at = value);
+                .about("save the keys as they were at this time of the leader's clock, such as"
+                        + " 10:41 (UTC), 19:41+09:00, -15m or 2026-01-31T12:00:00Z")
+                .takes(String.class, value -> atText = value);
     }
 
     /** Checks the options. Call this before any other method. */
-    void check(Instant now) {
-        if (before != null && at != null) {
+    void check() {
+        if (before != null && atText != null) {
             throw Failure.usage("--before and --at both name a moment")
                     .withNext("omit one of them");
         }
@@ -42,73 +47,83 @@ final class Moment {
                     .withNext(Step.of("find the index with:")
                             .command("log", "show", "--since", "15m"));
         }
-        if (at != null) {
-            try {
-                untilMs = Times.parseStart(at, now).toEpochMilli();
-            } catch (InvalidInputException e) {
-                throw e.at("--at");
-            }
-            if (untilMs > now.toEpochMilli()) {
-                throw Failure.usage("--at '" + at + "' is in the future")
-                        .withNext("times are UTC unless they have an offset; it is now "
-                                + clock(now.toEpochMilli()));
-            }
-        }
+        at = atText == null ? null : new TypedTime("--at", atText);
     }
 
     boolean isPast() {
         return before != null || at != null;
     }
 
-    long untilMs() {
-        return untilMs;
-    }
-
-    /** Returns the last entry that may count. Fails if the node lacks it. */
-    long lastIndex(String node, ArchiveListed reach) {
-        if (before != null && before - 1 > reach.getLastIndex()) {
-            throw new Failure(
-                            ErrorCode.NOT_FOUND,
-                            node + " knows of committed entries only up to index "
-                                    + reach.getLastIndex() + ", not " + (before - 1))
-                    .withNext(Step.of("check the index with:")
-                            .command("log", "show", "--last", "10"));
+    /** Settles what {@code --at} means, given the time by the leader's clock. */
+    void setNow(Globals globals, long nowMs) {
+        if (at == null) {
+            return;
         }
-        return before == null ? reach.getLastIndex() : before - 1;
-    }
-
-    /** Returns the newest base that is not after this moment, or null if there is none. */
-    @Nullable
-    SnapshotInfo base(ArchiveListed reach) {
-        SnapshotInfo newest = null;
-        for (SnapshotInfo base : reach.getBasesList()) {
-            if (base.getWallTimeMs() <= untilMs && (before == null || base.getIndex() < before)) {
-                newest = base;
-            }
+        atMs = at.timeMs(nowMs);
+        if (atMs > nowMs) {
+            Failure future = Failure.usage(at + " is in the future")
+                    .withNext(
+                            "times are UTC unless they have an offset; it is now " + clock(nowMs));
+            String local = at.localAdvice(globals, nowMs);
+            throw local == null ? future : future.then(Step.of(local));
         }
-        return newest;
+        at.sayMoment(globals, nowMs);
     }
 
     /**
-     * Returns the failure for a moment without a {@link #base}. It offers the earliest moment, but
-     * does not take it, because that one may already include the mistake.
+     * Returns the index of the last entry up to this moment.
+     *
+     * @param node the node that reaches back furthest, whose reach is {@code reach}
+     * @param lastIndex the newest committed entry
      */
-    Failure outOfReach(String node, ArchiveListed reach) {
-        if (reach.getBasesCount() == 0) {
-            return new Failure(ErrorCode.NOT_FOUND, node + " has no state to start from")
-                    .withNext("save from another node");
+    long index(String node, ArchiveListed reach, long lastIndex, Supplier<LogTimes> times) {
+        if (at != null) {
+            return indexAt(node, reach, lastIndex, times.get());
         }
-        SnapshotInfo earliest = reach.getBases(0);
-        long index = Math.max(1, earliest.getIndex());
+        if (before != null && before - 1 > lastIndex) {
+            throw new Failure(
+                            ErrorCode.NOT_FOUND,
+                            node + " knows of committed entries only up to index " + lastIndex
+                                    + ", not " + (before - 1))
+                    .withNext(Step.of("check the index with:")
+                            .command("log", "show", "--last", "10"));
+        }
+        return before == null ? lastIndex : before - 1;
+    }
+
+    private long indexAt(String node, ArchiveListed reach, long lastIndex, LogTimes times) {
+        SortedSet<Long> places = times.firstAfter(atMs);
+        if (places.size() > 1) {
+            throw ambiguous(places, lastIndex, times);
+        }
+        long index = places.first() - 1;
+        SnapshotInfo base = PastState.base(reach, index);
+        // Of an entry before those that were searched, only a snapshot can tell the time.
+        boolean known = index >= times.firstIndex()
+                || base != null && base.getIndex() == index && base.getWallTimeMs() <= atMs;
+        if (base == null || !known) {
+            throw PastState.outOfReach(clock(atMs), node, reach);
+        }
+        return Math.min(index, lastIndex);
+    }
+
+    private Failure ambiguous(SortedSet<Long> places, long lastIndex, LogTimes times) {
+        List<String> readings = places.stream()
+                .limit(MAX_READINGS)
+                .map(index -> "it may be --before " + index + ", "
+                        + (index > lastIndex
+                                ? "the end of the log"
+                                : "an entry of " + clock(times.timeMs(index))))
+                .toList();
         return new Failure(
-                        ErrorCode.NOT_FOUND,
-                        (before == null ? clock(untilMs) : "index " + (before - 1))
-                                + " is out of reach")
-                .withDetails(List.of(node + " reaches back to index " + index + " ("
-                        + clock(earliest.getWallTimeMs()) + ")"))
+                        ErrorCode.REFUSED,
+                        "the leader's clock was changed, so " + clock(atMs) + " has "
+                                + places.size() + " places in the log")
+                .withDetails(readings)
                 .withNext(
-                        "for that earliest moment, give --before " + (index + 1),
-                        "or use an older backup; raftd's --keep-log sets the reach");
+                        Step.of("find the mistake with:")
+                                .command("log", "show", "--from", places.first(), "-o", "wide"),
+                        Step.of("then give --before INDEX in place of --at"));
     }
 
     static String clock(long timeMs) {

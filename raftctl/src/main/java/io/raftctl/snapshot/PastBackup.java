@@ -4,21 +4,20 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.OutputFiles;
 import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
-import io.raftctl.offline.ArchiveSource;
 import io.raftctl.offline.DamageException;
+import io.raftctl.offline.LogTimes;
 import io.raftctl.offline.Replay;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.offline.StoppedArchive;
 import io.raftd.files.AtomicFile;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ArchiveListed;
-import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.text.Phrases;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +40,13 @@ record PastBackup(
                                 "or, for the intact part only, add --before "
                                         + (reach.getLastIndex() + 1));
             }
-            long index = save(source, source.cluster(), reach);
+            moment.setNow(globals, System.currentTimeMillis());
+            long index = moment.index(source.node(), reach, reach.getLastIndex(), () -> {
+                try (ProgressReporter progress = globals.progress()) {
+                    return source.times(1, progress::show);
+                }
+            });
+            save(() -> PastState.replay(globals, source, source.cluster(), index));
             if (index == reach.getLastIndex() && damage != null) {
                 globals.say(damage.getMessage() + "; the backup has only the intact part");
             }
@@ -54,61 +59,48 @@ record PastBackup(
     }
 
     /**
-     * Replays the log of the first candidate that reaches back far enough.
+     * Replays the log of the first of the nodes that reaches back far enough.
      *
-     * @param commit the index that the node must have committed first
+     * @param commit an index that is known to be committed
      */
     void fromRunning(
-            ClusterProbe probe,
-            UUID cluster,
-            List<String> candidates,
-            long commit,
-            TransferDeadline deadline) {
-        RemoteSnapshots node = choose(probe, candidates, deadline);
-        RemoteArchive source = new RemoteArchive(node);
-        try (ProgressReporter progress = globals.progress()) {
-            node.awaitApplied(commit, progress);
-        }
-        ArchiveListed reach = source.reach();
-        while (reach.getLastIndex() < commit) {
-            globals.pause(Duration.ofMillis(50));
-            deadline.check(new Failure(
-                    ErrorCode.WAIT_TIMED_OUT, node.node() + " has not stored entry " + commit));
-            reach = source.reach();
-        }
-        save(source, cluster, reach);
+            ClusterProbe probe, List<String> nodes, long commit, TransferDeadline deadline) {
+        ClusterLog log = reaching(commit, probe, nodes, deadline);
+        ClusterLog.Reach furthest = PastState.furthest(log);
+        long index = moment.index(furthest.node(), furthest.listed(), log.lastIndex(), () -> {
+            try (ProgressReporter progress = globals.progress()) {
+                return new LogTimes(
+                        log::records,
+                        log.firstIndex(),
+                        log.lastIndex(),
+                        log.clockRuns(progress),
+                        progress::show);
+            }
+        });
+        deadline.recordProgress();
+        save(() -> PastState.at(globals, probe, log, index, deadline));
     }
 
-    /** If no node reaches the moment, returns the one that comes closest. */
-    private RemoteSnapshots choose(
-            ClusterProbe probe, List<String> candidates, TransferDeadline deadline) {
-        RemoteSnapshots closest = new RemoteSnapshots(probe, candidates.get(0), deadline);
-        long earliest = Long.MAX_VALUE;
-        for (String candidate : candidates) {
-            RemoteSnapshots node = new RemoteSnapshots(probe, candidate, deadline);
-            ArchiveListed reach = new RemoteArchive(node).tryReach();
-            if (reach != null && moment.base(reach) != null) {
-                return node;
+    /** Waits until one of the nodes has the entry at index {@code commit}. */
+    private ClusterLog reaching(
+            long commit, ClusterProbe probe, List<String> nodes, TransferDeadline deadline) {
+        for (long known = 0; ; ) {
+            ClusterLog log = new ClusterLog(globals, probe, nodes);
+            if (log.lastIndex() >= commit) {
+                return log;
             }
-            if (reach != null
-                    && reach.getBasesCount() > 0
-                    && reach.getBases(0).getIndex() < earliest) {
-                closest = node;
-                earliest = reach.getBases(0).getIndex();
+            if (log.lastIndex() > known) {
+                deadline.recordProgress();
             }
+            known = log.lastIndex();
+            deadline.awaitRetry(new Failure(
+                    ErrorCode.WAIT_TIMED_OUT, nodes.get(0) + " has not stored entry " + commit));
         }
-        return closest;
     }
 
-    /** Returns the index of the backup. */
-    private long save(ArchiveSource source, UUID cluster, ArchiveListed reach) {
-        long lastIndex = moment.lastIndex(source.node(), reach);
-        SnapshotInfo base = moment.base(reach);
-        if (base == null) {
-            throw moment.outOfReach(source.node(), reach);
-        }
+    private void save(Supplier<Replay> replay) {
         try {
-            return write(replay(source, cluster, base, lastIndex));
+            write(replay.get());
         } catch (OutOfMemoryError e) {
             throw new Failure(
                             ErrorCode.FAILED,
@@ -117,29 +109,12 @@ record PastBackup(
         }
     }
 
-    private Replay replay(ArchiveSource source, UUID cluster, SnapshotInfo base, long lastIndex) {
-        Replay replay = new Replay(source, cluster);
-        try (ProgressReporter progress = globals.progress()) {
-            TransferMeter meter =
-                    new TransferMeter(progress, "Reading the snapshot of " + source.node());
-            replay.load(base, bytes -> meter.show(bytes, base.getBytes()));
-            replay.advance(lastIndex, moment.untilMs(), index -> {
-                Failure.checkInterrupted();
-                progress.show(
-                        index - base.getIndex(),
-                        lastIndex - base.getIndex(),
-                        "Replaying entry " + (index + 1));
-            });
-        }
-        return replay;
-    }
-
-    private long write(Replay replay) {
+    private void write(Replay replay) {
         if (target == null) {
             Replay.Written written = replay.writeTo(globals.output()::write);
             globals.output().flush();
             globals.say("Saved to stdout: " + Phrases.size(written.bytes()) + asOf(written));
-            return written.index();
+            return;
         }
         try (AtomicFile out = OutputFiles.create(target)) {
             Replay.Written written = replay.writeTo(out::write);
@@ -151,7 +126,6 @@ record PastBackup(
                             "Saved " + name + ": " + Phrases.size(written.bytes()) + ", "
                                     + Phrases.count(contents.keys(), "key") + asOf(written),
                             new SnapshotDocument(name.toString(), contents)::json);
-            return written.index();
         }
     }
 

@@ -3,6 +3,7 @@ package io.raftctl.snapshot;
 import com.google.protobuf.ByteString;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.ProgressReporter;
 import io.raftctl.offline.ArchiveSource;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.ErrorCode;
@@ -46,13 +47,28 @@ final class RemoteArchive implements ArchiveSource {
     public ArchiveListed reach() {
         ArchiveListed reach = tryReach();
         if (reach == null) {
-            throw new Failure(
-                            ErrorCode.REFUSED,
-                            node() + " runs a raftd that is too old to go back in time")
-                    .withNext("stop " + node()
-                            + ", and on its host add --data-dir DIR to this command");
+            throw tooOld(node());
         }
         return reach;
+    }
+
+    static Failure tooOld(String node) {
+        return new Failure(
+                        ErrorCode.REFUSED,
+                        node + " runs a raftd that is too old to go back in time")
+                .withNext("stop " + node + ", and on its host add --data-dir DIR to this command");
+    }
+
+    /** Waits until the node can serve the entry at this index. */
+    void awaitStored(long index, ProgressReporter progress) {
+        node.awaitApplied(index, progress);
+        node.deadline().recordProgress();
+        Request.Builder list = Request.newBuilder().setArchiveRead(ArchiveRead.newBuilder());
+        while (node.ask(list).response().getArchive().getLastIndex() < index) {
+            node.deadline()
+                    .awaitRetry(new Failure(
+                            ErrorCode.WAIT_TIMED_OUT, node() + " has not stored entry " + index));
+        }
     }
 
     @Override

@@ -48,6 +48,10 @@ final class RemoteSnapshots {
         return node;
     }
 
+    TransferDeadline deadline() {
+        return deadline;
+    }
+
     /** Returns the name of this node's snapshot, for messages. */
     String name() {
         return "the snapshot of " + node;
@@ -130,7 +134,7 @@ final class RemoteSnapshots {
         return ask(request);
     }
 
-    private Outcome ask(Request.Builder request) {
+    Outcome ask(Request.Builder request) {
         return ask(request, () -> {});
     }
 

@@ -8,6 +8,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.cli.config.NodeFile;
+import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.InputFile;
@@ -79,6 +80,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                         + " replays the log of a node for this, which needs the role admin and"
                         + " about as much memory as the node. 'raftctl snapshot list' shows how"
                         + " far back the nodes reach.",
+                "Exit code 6: a clock was changed, and the time has several places in the log.",
                 "Exit code 7: that moment is out of reach.");
         syntax.optionalParameter("FILE")
                 .about("file to write, DIR/ for a directory, or - for stdout")
@@ -175,7 +177,7 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        moment.check(Instant.now());
+        moment.check();
         Path file = checkedDestination();
         Path target = toDirectory
                 ? file
@@ -203,12 +205,8 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                         .withNext(RemoteSnapshots.ANOTHER_NODE);
             }
             if (moment.isPast()) {
-                past.fromRunning(
-                        probe,
-                        Objects.requireNonNull(view.clusterId()),
-                        candidates(view, source),
-                        commit,
-                        deadline);
+                moment.setNow(globals(), ClusterLog.nowMs(view));
+                past.fromRunning(probe, candidates(view, source), commit, deadline);
                 return 0;
             }
             RemoteSnapshots snapshots = new RemoteSnapshots(probe, source.name(), deadline);

@@ -44,6 +44,11 @@ final class TransferDeadline {
         stall = Deadline.after(stallTimeout);
     }
 
+    /** Returns whether the overall timeout has expired. */
+    boolean isOver() {
+        return overall.isOver();
+    }
+
     /** Returns the timeout for the next request. It may slightly exceed the time left. */
     Duration requestTimeout() {
         return overall.left(MIN_REQUEST, stall.left(MIN_REQUEST, MAX_REQUEST));

@@ -19,7 +19,7 @@ public final class Cli {
     public static final CommandRunner RUNNER = new CommandRunner(Raftctl::new);
 
     private final Map<String, String> environment =
-            new HashMap<>(Map.of("RAFTCTL_NODE_FILES", "/dev/null"));
+            new HashMap<>(Map.of("RAFTCTL_NODE_FILES", "/dev/null", "TZ", "UTC"));
     private Supplier<InputStream> in = InputStream::nullInputStream;
 
     /** The exit code and output of a command. {@code bytes} is the undecoded standard output. */

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.cli.FakeNode.Behaviour;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.MemberInfo;
 import io.raftd.protocol.wire.PeerStatus;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -27,8 +29,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * override the response to any request type.
  */
 public final class FakeCluster implements Closeable {
-    private static final ByteString CLUSTER = ByteString.copyFromUtf8("the cluster's id");
-
     private static final long LAST = 120;
 
     private final List<FakeNode> nodes = new CopyOnWriteArrayList<>();
@@ -36,6 +36,7 @@ public final class FakeCluster implements Closeable {
     private final List<ChangeMembers> changes = new CopyOnWriteArrayList<>();
     private final Map<ByteString, Long> lags = new ConcurrentHashMap<>();
     private final Map<Request.OpCase, Behaviour> behaviours = new ConcurrentHashMap<>();
+    private volatile ByteString clusterId = ByteString.copyFromUtf8("the cluster's id");
     private volatile String leader = "n1";
     private String timeout = "20s";
 
@@ -127,6 +128,11 @@ public final class FakeCluster implements Closeable {
         return this;
     }
 
+    /** Changes the cluster's id. */
+    public void named(UUID cluster) {
+        clusterId = Uuids.bytes(cluster);
+    }
+
     public FakeCluster leader(String id) {
         leader = id;
         return this;
@@ -146,7 +152,7 @@ public final class FakeCluster implements Closeable {
                 .setNode(node.id())
                 .setDisk(node.disk())
                 .setAddress(node.address())
-                .setCluster(CLUSTER)
+                .setCluster(clusterId)
                 .setState("member")
                 .setRole(leads ? "leader" : members.isVoter(node.info()) ? "follower" : "learner")
                 .setTerm(7)
@@ -199,7 +205,7 @@ public final class FakeCluster implements Closeable {
         if (!members.has(node.info())) {
             return welcome.build();
         }
-        welcome.setCluster(CLUSTER);
+        welcome.setCluster(clusterId);
         for (MemberInfo member : members.all()) {
             welcome.addMembers(member);
             if (member.getNode().equals(leader)) {

@@ -31,7 +31,13 @@ public final class SampleLog {
     private static final byte NOOP = 1;
     private static final byte COMMAND = 3;
 
+    /** The wall time of the entries after the first, until time {@link #passes}. */
+    public static final long START_MS = 1_700_000_000_456L;
+
     private final List<Entry> entries = new ArrayList<>();
+    private long term = 1;
+    private long clusterTimeMs = 5;
+    private long wallTimeMs = START_MS;
 
     /** Creates the log of a cluster whose only voter is n1, with the given disk id. */
     public SampleLog(UUID disk) {
@@ -56,6 +62,40 @@ public final class SampleLog {
             command(new Command.Put(bytes("key-" + entries.size()), new byte[valueBytes]));
         }
         return this;
+    }
+
+    /** Appends a number of writes, each a minute after the entry before it. */
+    public SampleLog minutes(int count) {
+        for (int i = 0; i < count; i++) {
+            passes(60_000).fill(lastIndex() + 1, 1);
+        }
+        return this;
+    }
+
+    public SampleLog passes(long ms) {
+        clusterTimeMs += ms;
+        wallTimeMs += ms;
+        return this;
+    }
+
+    /** Sets the leader's clock forward, or back if {@code ms} is negative. */
+    public SampleLog clockStep(long ms) {
+        wallTimeMs += ms;
+        return this;
+    }
+
+    public SampleLog nextTerm() {
+        term++;
+        return this;
+    }
+
+    public long lastIndex() {
+        return entries.size();
+    }
+
+    /** Returns what the leader's clock shows now. */
+    public long nowMs() {
+        return wallTimeMs;
     }
 
     /** Appends a new leader's no-op entry with the given encoded election result. */
@@ -87,9 +127,9 @@ public final class SampleLog {
                 .put(type)
                 .putShort((short) 0)
                 .putLong(last.index() + 1)
-                .putLong(1)
-                .putLong(5)
-                .putLong(1_700_000_000_456L)
+                .putLong(term)
+                .putLong(clusterTimeMs)
+                .putLong(wallTimeMs)
                 .put(payload);
         CRC32C crc = new CRC32C();
         crc.update(record.array(), 0, 4);
@@ -103,8 +143,14 @@ public final class SampleLog {
      * them.
      */
     public byte[] records(long from) {
+        return records(from, Integer.MAX_VALUE);
+    }
+
+    /** Stops with the entry that reaches {@code maxBytes}. */
+    public byte[] records(long from, int maxBytes) {
         ByteArrayOutputStream records = new ByteArrayOutputStream();
-        for (Entry e : entries.subList((int) from - 1, entries.size())) {
+        for (int i = (int) from - 1; i < entries.size() && records.size() < maxBytes; i++) {
+            Entry e = entries.get(i);
             records.write(e.buffer(), e.offset(), e.length());
         }
         return records.toByteArray();

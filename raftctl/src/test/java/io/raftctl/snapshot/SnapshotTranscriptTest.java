@@ -8,6 +8,7 @@ import io.raftctl.cli.FakeNode.Answer;
 import io.raftctl.cli.GoldenTranscript;
 import io.raftctl.offline.SampleLog;
 import io.raftctl.offline.SampleSnapshot;
+import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.SnapshotSent;
@@ -30,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the output of {@code raftctl snapshot} with golden transcripts. */
 class SnapshotTranscriptTest {
-    private static final SampleSnapshot SAMPLE =
-            SampleSnapshot.of(new SampleLog(new UUID(3, 3)).fill(120, 10_000));
+    private static final SampleLog LOG = new SampleLog(new UUID(3, 3)).fill(120, 10_000);
+    private static final SampleSnapshot SAMPLE = SampleSnapshot.of(LOG);
 
     private final FakeCluster cluster = new FakeCluster();
     private final FakeSnapshots snapshots = new FakeSnapshots(cluster, SAMPLE);
@@ -106,7 +107,7 @@ class SnapshotTranscriptTest {
             sample.state().transferTo(ofAnotherCluster);
             ofAnotherCluster.end();
         }
-        transcript.replacing("it is now .*", "it is now 10:41:07Z");
+        transcript.replacing("it is now .*", "it is now 10:41:07Z").replacing("\\w+ ago", "9d ago");
         run(
                 cli(),
                 "snapshot save ~/b.snap --before 1",
@@ -120,6 +121,10 @@ class SnapshotTranscriptTest {
                 "snapshot restore ~/backups --yes",
                 "snapshot restore ~/backups/a.snap --prefix= --yes");
         transcript.comment("the nodes are too old");
+        cluster.on(
+                OpCase.LOG_STATS,
+                (node, request, body) -> Answer.of(Response.newBuilder()
+                        .setLogStats(LogStatsResult.newBuilder().setCommitIndex(120))));
         run(cli(), "snapshot save ~/b.snap --before 100 --node n2");
         transcript.comment("they reach from index 50 to 120");
         cluster.on(OpCase.ARCHIVE_READ, (node, request, body) -> {
@@ -128,7 +133,8 @@ class SnapshotTranscriptTest {
                     .setFirstIndex(40)
                     .setLastIndex(120)
                     .addBases(SAMPLE.info().toBuilder().setIndex(50));
-            return Answer.of(reach);
+            long from = request.getArchiveRead().getLog().getFrom();
+            return from == 0 ? Answer.of(reach) : new Answer(reach, LOG.records(from));
         });
         run(
                 cli(),

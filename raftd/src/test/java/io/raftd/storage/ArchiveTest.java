@@ -5,11 +5,13 @@ import static io.raftd.storage.TestRecords.GENESIS;
 import static io.raftd.storage.TestRecords.last;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.raftd.acceptance.Case;
 import io.raftd.node.port.Archive;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Entry;
+import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.HardState;
 import io.raftd.storage.archive.Retention;
 import io.raftd.storage.file.DiskFiles;
@@ -110,10 +112,7 @@ class ArchiveTest {
 
     @Test
     void damageFailsTheReadButNotTheNode() throws IOException {
-        Path segment = archived().get(1);
-        byte[] bytes = Files.readAllBytes(segment);
-        bytes[5000] ^= 1;
-        Files.write(segment, bytes);
+        Path segment = damageASegment();
         long first = Long.parseLong(segment.getFileName().toString().substring(0, 20));
         assertThatThrownBy(() -> archive.entries(first, 61, 0)).isInstanceOf(StorageFailure.class);
 
@@ -123,6 +122,37 @@ class ArchiveTest {
         storage = again.storage();
         assertThat(again.notes()).isEmpty();
         assertThat(again.recovered().log().lastIndex()).isEqualTo(62);
+    }
+
+    @Test
+    void listsWhereTheClockWasSetAndContinuesAsTheLogGrows() throws IOException {
+        assertThat(archive.clockRuns(archive.reach(61)))
+                .extracting(Archive.ClockRun::firstIndex, Archive.ClockRun::lastIndex)
+                .containsExactly(tuple(1L, 61L));
+        Entry last = last(log);
+        Entry.Place earlier =
+                new Entry.Place(62, 1, last.crc(), last.clusterTimeMs(), last.wallTimeMs() - 5);
+        storage.persist(
+                TestRecords.write(List.of(Entry.encode(EntryType.NOOP, earlier, new byte[0]))));
+        assertThat(archive.clockRuns(archive.reach(61))).hasSize(1);
+        assertThat(archive.clockRuns(archive.reach(62)))
+                .extracting(Archive.ClockRun::lastIndex, Archive.ClockRun::stepMs)
+                .containsExactly(tuple(61L, 0L), tuple(62L, -5L));
+    }
+
+    @Test
+    void theClockRunsBeginAfterADamagedSegment() throws IOException {
+        long next = Long.parseLong(damageASegment().getFileName().toString().substring(21, 41)) + 1;
+        assertThat(archive.clockRuns(archive.reach(61)))
+                .extracting(Archive.ClockRun::firstIndex, Archive.ClockRun::lastIndex)
+                .containsExactly(tuple(next, 61L));
+    }
+
+    private Path damageASegment() throws IOException {
+        Path segment = archived().get(1);
+        byte[] bytes = Files.readAllBytes(segment);
+        bytes[5000] ^= 1;
+        return Files.write(segment, bytes);
     }
 
     @Test

@@ -29,6 +29,14 @@ public interface Archive {
      */
     record Reach(List<Base> bases, long firstIndex, long lastIndex) {}
 
+    /**
+     * Consecutive entries during which the leader's wall clock was not set, so that their times
+     * rise.
+     *
+     * @param stepMs how far the clock was set forward before the first entry; negative if back
+     */
+    record ClockRun(long firstIndex, long lastIndex, long firstMs, long lastMs, long stepMs) {}
+
     /** Returns the reach, given the last index that is both committed and durable. */
     Reach reach(long committed) throws IOException;
 
@@ -40,6 +48,12 @@ public interface Archive {
      * committed and durable.
      */
     List<Entry> entries(long from, long to, int maxBytes) throws IOException;
+
+    /**
+     * Returns the runs of the entries in reach, oldest first. A call reads a limited piece of the
+     * log, and the next one continues there, so the runs may end early.
+     */
+    List<ClockRun> clockRuns(Reach reach) throws IOException;
 
     /** Deletes the files that are too old, or for which there is no room. */
     void prune(long wallTimeMs) throws IOException;

@@ -96,9 +96,7 @@ public final class ArchiveRequests {
             return switch (wire.getPartCase()) {
                 case SNAPSHOT -> snapshot(wire.getSnapshot());
                 case LOG -> records(wire.getLog(), committed);
-                case PART_NOT_SET ->
-                    ClientResponse.of(
-                            Response.newBuilder().setArchive(wire(archive.reach(committed))));
+                case PART_NOT_SET -> list(wire.getClockRuns(), committed);
             };
         } catch (NoSuchFileException e) {
             return ClientResponse.failed(
@@ -129,7 +127,8 @@ public final class ArchiveRequests {
                 archive.entries(read.getFrom(), committed, maxBytes), committed);
     }
 
-    private static ArchiveListed wire(Archive.Reach reach) {
+    private ClientResponse list(boolean withRuns, long committed) throws IOException {
+        Archive.Reach reach = archive.reach(committed);
         ArchiveListed.Builder listed = ArchiveListed.newBuilder()
                 .setFirstIndex(reach.firstIndex())
                 .setLastIndex(reach.lastIndex());
@@ -140,6 +139,16 @@ public final class ArchiveRequests {
                     .setBytes(base.bytes())
                     .setWallTimeMs(base.wallTimeMs());
         }
-        return listed.build();
+        if (withRuns) {
+            for (Archive.ClockRun run : archive.clockRuns(reach)) {
+                listed.addClockRunsBuilder()
+                        .setFirstIndex(run.firstIndex())
+                        .setLastIndex(run.lastIndex())
+                        .setFirstMs(run.firstMs())
+                        .setLastMs(run.lastMs())
+                        .setStepMs(run.stepMs());
+            }
+        }
+        return ClientResponse.of(Response.newBuilder().setArchive(listed));
     }
 }

@@ -21,11 +21,24 @@ public final class ArchiveDirectory implements Archive {
     /** How often a call starts over because a file has moved into the archive meanwhile. */
     private static final int ATTEMPTS = 3;
 
+    /** How many pages of the log one call of {@link #clockRuns} reads. */
+    private static final int SCAN_PAGES = 128;
+
+    private static final int SCAN_PAGE_BYTES = 256 << 10;
+
+    /** Limits the memory for a clock that is set all the time. Clients read the rest themselves. */
+    private static final int MAX_RUNS = 1000;
+
     private final DataFiles directory;
     private final Retention retention;
     private final BooleanSupplier lacksRoom;
     private final SegmentReader segments = new SegmentReader();
     private final InventoryReader inventories = new InventoryReader(segments);
+
+    /** Committed entries never change, so each is read only once for these runs. */
+    private final ClockRuns runs = new ClockRuns();
+
+    private long nextToScan;
 
     /**
      * Uses a directory that the caller keeps open.
@@ -97,12 +110,43 @@ public final class ArchiveDirectory implements Archive {
 
     private List<Entry> read(DataFiles files, Inventory found, long from, long to, int maxBytes)
             throws NoSuchFileException {
-        LogFile segment = found.segments().stream()
-                .filter(each -> each.firstIndex() <= from && from <= Math.min(to, each.lastIndex()))
-                .findFirst()
-                .orElseThrow(() -> new NoSuchFileException("entry " + from));
+        if (from > to) {
+            throw new NoSuchFileException("entry " + from);
+        }
+        LogFile segment = found.segment(from);
         return segments.read(
                 files, segment.file(), from, Math.min(to, segment.lastIndex()), maxBytes);
+    }
+
+    @Override
+    public List<ClockRun> clockRuns(Reach reach) throws IOException {
+        runs.dropBefore(reach.firstIndex());
+        nextToScan = Math.max(nextToScan, reach.firstIndex());
+        return with((files, found) -> {
+            for (int page = 0; page < SCAN_PAGES && canScan(reach); page++) {
+                scanPage(files, found, reach.lastIndex());
+            }
+            return runs.toList();
+        });
+    }
+
+    private boolean canScan(Reach reach) {
+        return nextToScan <= reach.lastIndex() && runs.toList().size() < MAX_RUNS;
+    }
+
+    private void scanPage(DataFiles files, Inventory found, long lastIndex) throws IOException {
+        try {
+            read(files, found, nextToScan, lastIndex, SCAN_PAGE_BYTES).forEach(runs::add);
+            nextToScan = runs.lastIndex() + 1;
+        } catch (StorageFailure e) {
+            LogFile damaged = found.segment(nextToScan);
+            if (e.kind() != StorageFailure.Kind.CORRUPT || damaged.archivedBytes() == 0) {
+                throw e;
+            }
+            // Damage in the archive must not keep anybody from searching the entries after it.
+            nextToScan = damaged.lastIndex() + 1;
+            runs.dropBefore(nextToScan);
+        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.raftd.storage.archive;
 
 import io.raftd.node.port.Archive;
 
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 
 /**
@@ -28,6 +29,14 @@ record Inventory(List<LogFile> segments, List<StateFile> snapshots, List<String>
         long timeMs() {
             return base.wallTimeMs();
         }
+    }
+
+    /** Returns the segment that has, or is to get, the entry at this index. */
+    LogFile segment(long index) throws NoSuchFileException {
+        return segments.stream()
+                .filter(each -> each.firstIndex <= index && index <= each.lastIndex)
+                .findFirst()
+                .orElseThrow(() -> new NoSuchFileException("entry " + index));
     }
 
     /** Returns the size of the archived segments that end in {@code (after, upTo]}. */

@@ -1,0 +1,40 @@
+package io.raftctl.snapshot;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.offline.DamageException;
+import io.raftd.protocol.ErrorCode;
+
+import java.util.List;
+import java.util.function.Function;
+
+/** Tries one node after the other, for work that any of them can do. */
+final class NodeAttempts {
+    private NodeAttempts() {}
+
+    /**
+     * Returns the result of the first node that does not fail, or throws the last node's failure.
+     * Only a {@link Failure} or a {@link DamageException} counts as the node's fault.
+     */
+    static <T> T first(
+            Globals globals,
+            List<String> nodes,
+            TransferDeadline deadline,
+            Function<String, T> attempt) {
+        for (int i = 0; ; i++) {
+            try {
+                return attempt.apply(nodes.get(i));
+            } catch (Failure | DamageException e) {
+                Failure.checkInterrupted();
+                Failure failure = Failure.of(e);
+                if (i + 1 == nodes.size()
+                        || deadline.isOver()
+                        || failure.code() == ErrorCode.DENIED) {
+                    throw e;
+                }
+                globals.say(failure.reason() + "; trying " + nodes.get(i + 1));
+                deadline.recordProgress();
+            }
+        }
+    }
+}

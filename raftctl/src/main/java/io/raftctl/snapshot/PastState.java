@@ -1,0 +1,116 @@
+package io.raftctl.snapshot;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cluster.ClusterLog;
+import io.raftctl.cluster.ClusterLog.Reach;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.offline.ArchiveSource;
+import io.raftctl.offline.Replay;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.ArchiveListed;
+import io.raftd.protocol.wire.SnapshotInfo;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Rebuilds the state as of an earlier index in this process, from a node that reaches it. */
+public final class PastState {
+    private PastState() {}
+
+    /**
+     * Returns the state after the committed entry at {@code index}. Fails if no node of {@code log}
+     * reaches back that far, or if this machine lacks the memory.
+     */
+    public static Replay at(Globals globals, ClusterProbe probe, ClusterLog log, long index) {
+        return at(globals, probe, log, index, new SnapshotTimeouts().begin(globals));
+    }
+
+    static Replay at(
+            Globals globals,
+            ClusterProbe probe,
+            ClusterLog log,
+            long index,
+            TransferDeadline deadline) {
+        List<String> nodes = log.reaches().stream()
+                .filter(reach -> base(reach.listed(), index) != null)
+                .sorted(Comparator.comparing(reach -> reach.listed().getLastIndex() < index))
+                .map(Reach::node)
+                .toList();
+        if (nodes.isEmpty()) {
+            Reach furthest = furthest(log);
+            throw outOfReach("index " + index, furthest.node(), furthest.listed());
+        }
+        UUID cluster = Objects.requireNonNull(probe.client().cluster());
+        return NodeAttempts.first(globals, nodes, deadline, node -> {
+            RemoteArchive source = new RemoteArchive(new RemoteSnapshots(probe, node, deadline));
+            try (ProgressReporter progress = globals.progress()) {
+                source.awaitStored(index, progress);
+            }
+            return replay(globals, source, cluster, index);
+        });
+    }
+
+    /** Returns the node with the oldest base. Fails if all are too old to have any. */
+    static Reach furthest(ClusterLog log) {
+        return log.reaches().stream()
+                .filter(Reach::archives)
+                .min(Comparator.comparingLong(reach -> reach.listed().getBasesCount() == 0
+                        ? Long.MAX_VALUE
+                        : reach.listed().getBases(0).getIndex()))
+                .orElseThrow(() -> RemoteArchive.tooOld(log.reaches().get(0).node()));
+    }
+
+    /** Replays the log of one running or stopped node. */
+    static Replay replay(Globals globals, ArchiveSource source, UUID cluster, long index) {
+        ArchiveListed reach = source.reach();
+        SnapshotInfo base = base(reach, index);
+        if (base == null) {
+            throw outOfReach("index " + index, source.node(), reach);
+        }
+        Replay replay = new Replay(source, cluster);
+        try (ProgressReporter progress = globals.progress()) {
+            TransferMeter meter =
+                    new TransferMeter(progress, "Reading the snapshot of " + source.node());
+            replay.load(base, bytes -> meter.show(bytes, base.getBytes()));
+            replay.advance(index, reached -> {
+                Failure.checkInterrupted();
+                progress.show(
+                        reached - base.getIndex(),
+                        index - base.getIndex(),
+                        "Replaying entry " + (reached + 1));
+            });
+        }
+        return replay;
+    }
+
+    /** Returns the newest base that is not after this index, or null if there is none. */
+    static @Nullable SnapshotInfo base(ArchiveListed reach, long index) {
+        return reach.getBasesList().stream()
+                .filter(base -> base.getIndex() <= index)
+                .reduce((older, newer) -> newer)
+                .orElse(null);
+    }
+
+    /**
+     * Returns the failure for a moment without a {@link #base}. It offers the earliest moment, but
+     * does not take it, because that one may already include the mistake.
+     */
+    static Failure outOfReach(String moment, String node, ArchiveListed reach) {
+        if (reach.getBasesCount() == 0) {
+            return new Failure(ErrorCode.NOT_FOUND, node + " has no state to start from")
+                    .withNext("save from another node");
+        }
+        SnapshotInfo earliest = reach.getBases(0);
+        long index = Math.max(1, earliest.getIndex());
+        return new Failure(ErrorCode.NOT_FOUND, moment + " is out of reach")
+                .withDetails(List.of(node + " reaches back to index " + index + " ("
+                        + Moment.clock(earliest.getWallTimeMs()) + ")"))
+                .withNext(
+                        "for that earliest moment, give --before " + (index + 1),
+                        "or use an older backup; raftd's --keep-log sets the reach");
+    }
+}
