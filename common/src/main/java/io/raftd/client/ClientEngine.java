@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -234,10 +235,10 @@ final class ClientEngine implements Closeable {
         network.wake();
     }
 
-    int maxRequest() {
+    IntStream maxRequests() {
         lock.lock();
         try {
-            return routes.maxRequest();
+            return IntStream.of(routes.maxRequests());
         } finally {
             lock.unlock();
         }

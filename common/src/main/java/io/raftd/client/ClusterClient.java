@@ -62,7 +62,12 @@ public final class ClusterClient implements Closeable {
      * Returns a size in bytes above which every node that has answered refuses a key and its value.
      */
     public int maxRequest() {
-        return engine.maxRequest();
+        return engine.maxRequests().max().orElse(Integer.MAX_VALUE);
+    }
+
+    /** Returns the size up to which every node that has answered accepts a key and its value. */
+    public int smallestMaxRequest() {
+        return engine.maxRequests().min().orElse(Integer.MAX_VALUE);
     }
 
     /** Returns whether a request that changes the cluster has been sent and has no outcome yet. */

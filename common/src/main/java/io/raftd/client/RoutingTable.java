@@ -367,13 +367,12 @@ final class RoutingTable {
         }
     }
 
-    /** Returns the largest limit for a key and its value that a node has announced. */
-    int maxRequest() {
+    /** Returns the limits for a key and its value that the nodes have announced. */
+    int[] maxRequests() {
         return choice.own().stream()
                 .mapToInt(Welcome::getMaxRequestBytes)
                 .filter(bytes -> bytes > 0)
-                .max()
-                .orElse(Integer.MAX_VALUE);
+                .toArray();
     }
 
     private void learnMembers(Welcome welcome) {

@@ -6,6 +6,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cluster.KeyTally;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.KeyCursor;
+import io.raftctl.cluster.KeyTally;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.keys.KeyRange;

@@ -2,6 +2,7 @@ package io.raftctl.etcd;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cluster.KeyCursor;
+import io.raftctl.cluster.KeyTally;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;
 import java.util.HashSet;

@@ -1,6 +1,7 @@
 package io.raftctl.offline;
 
 import io.raftctl.offline.SnapshotFile.Contents;
+import io.raftd.kv.StateCodec;
 import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Pair;
@@ -90,25 +91,38 @@ public final class RestoreSource {
      * @throws DirectoryException if the file is unreadable
      */
     public void forEachBatch(Consumer<Batch> consumer) {
-        Batches batches = new Batches(consumer);
-        Contents again = SnapshotFile.read(file, batches::add);
+        forEachBatch(consumer, key -> {});
+    }
+
+    /** Also passes the keys that no batch has, because they expire. */
+    public void forEachBatch(Consumer<Batch> consumer, Consumer<byte[]> expiring) {
+        Batches batches = new Batches(consumer, expiring);
+        Contents again = SnapshotFile.read(file, batches);
         if (!again.equals(contents)) {
             throw file.modified();
         }
         batches.flush();
     }
 
-    private static final class Batches {
+    private static final class Batches implements StateCodec.ItemVisitor {
         private final Consumer<Batch> consumer;
+        private final Consumer<byte[]> expiring;
         private List<byte[]> keys = new ArrayList<>();
         private List<byte[]> values = new ArrayList<>();
         private long bytes;
 
-        Batches(Consumer<Batch> consumer) {
+        Batches(Consumer<Batch> consumer, Consumer<byte[]> expiring) {
             this.consumer = consumer;
+            this.expiring = expiring;
         }
 
-        void add(byte[] key, byte[] value) {
+        @Override
+        public void expiring(byte[] key) {
+            expiring.accept(key);
+        }
+
+        @Override
+        public void item(byte[] key, byte[] value) {
             long more = new Pair(key, value).bytes();
             if (bytes + more > RestoreStep.BATCH_BYTES) {
                 flush();

@@ -15,7 +15,6 @@ import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies and summarizes a snapshot file, read from disk or from a stream. */
@@ -81,7 +80,7 @@ public final class SnapshotFile {
     }
 
     /** Works like {@link #read(InputFile)}, and passes each key and value to {@code items}. */
-    static Contents read(RewindableFile file, BiConsumer<byte[], byte[]> items) {
+    static Contents read(RewindableFile file, StateCodec.ItemVisitor items) {
         try {
             return read(file.input().name(), file.rewind(), items);
         } catch (IOException e) {
@@ -99,7 +98,7 @@ public final class SnapshotFile {
         return read(name, in, (key, value) -> {});
     }
 
-    private static Contents read(String name, InputStream in, BiConsumer<byte[], byte[]> items)
+    private static Contents read(String name, InputStream in, StateCodec.ItemVisitor items)
             throws IOException {
         PushbackInputStream peeked = new PushbackInputStream(in, GZIP_MAGIC.length);
         byte[] start = peeked.readNBytes(GZIP_MAGIC.length);
@@ -134,7 +133,7 @@ public final class SnapshotFile {
                 ANOTHER_COPY);
     }
 
-    private static Contents read(SnapshotReader reader, BiConsumer<byte[], byte[]> items)
+    private static Contents read(SnapshotReader reader, StateCodec.ItemVisitor items)
             throws IOException {
         long index = reader.header().point().index();
         StateSummary state = reader.parse(in -> summarize(in, index, items));
@@ -156,9 +155,9 @@ public final class SnapshotFile {
                 SnapshotHeader.VERSION);
     }
 
-    private static StateSummary summarize(
-            InputStream in, long index, BiConsumer<byte[], byte[]> items) throws IOException {
-        StateSummary state = StateCodec.summarize(in, items::accept);
+    private static StateSummary summarize(InputStream in, long index, StateCodec.ItemVisitor items)
+            throws IOException {
+        StateSummary state = StateCodec.summarize(in, items);
         if (state.appliedIndex() != index) {
             throw new IOException(
                     "it ends at index " + state.appliedIndex() + ", but the header says " + index);

@@ -8,6 +8,8 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.KeyCursor;
+import io.raftctl.cluster.KeyTally;
+import io.raftctl.cluster.WriteBatches;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.RestoreSource;
 import io.raftctl.output.Document;
@@ -38,10 +40,8 @@ import org.jspecify.annotations.Nullable;
  * writes.
  */
 final class PrefixRestore {
-    /** The most operations that a transaction may have. */
-    private static final int MAX_CHANGES = 128;
-
-    private static final int MAX_BYTES = 1 << 20;
+    /** How many of the keys that are left out the JSON names. */
+    private static final int NAMED_KEYS = 1000;
 
     private final Globals globals;
     private final ClusterClient client;
@@ -70,6 +70,7 @@ final class PrefixRestore {
     void run(boolean dryRun) {
         Comparison plan = new Comparison(changes -> {}).run();
         if (plan.changes() == 0) {
+            plan.leftOut().forEach(globals::say);
             globals.output().print("unchanged", json -> json(json, plan, dryRun));
         } else if (dryRun) {
             globals.output().print(new Document() {
@@ -89,10 +90,12 @@ final class PrefixRestore {
                             "Restore the keys" + scope() + "? Their later changes are lost.",
                             consequences(plan).toArray(String[]::new));
             Comparison done = restore(plan);
+            done.leftOut().forEach(globals::say);
             globals.output()
                     .print(
-                            "Restored " + Phrases.count(done.restored, "key") + scope() + " in "
-                                    + Phrases.count(writes, "write") + ": " + done.summary(),
+                            "Restored " + Phrases.count(done.restored - done.shadowed, "key")
+                                    + scope() + " in " + Phrases.count(writes, "write") + ": "
+                                    + done.summary(),
                             json -> json(json, done, false));
         }
     }
@@ -108,9 +111,10 @@ final class PrefixRestore {
                 + scope() + ", as of " + Moment.clock(source.contents().timeMs())
                 + "; all other keys stay");
         lines.add(plan.summary()
-                + (plan.batches == 1
+                + (plan.isAtomic()
                         ? ", in one atomic write"
-                        : ", in " + plan.batches + " writes; not atomic"));
+                        : ", in " + plan.batches.count() + " writes; not atomic"));
+        lines.addAll(plan.leftOut());
         UUID cluster = client.cluster();
         String origin = source.contents().clusterId();
         if (cluster != null && !cluster.toString().equals(origin)) {
@@ -147,7 +151,10 @@ final class PrefixRestore {
         }
     }
 
-    /** Writes a batch. If the leader rejects it as too large, writes each half separately. */
+    /**
+     * Writes a batch. A leader that is new since the plan may reject it as too large. Each half is
+     * then written separately, unless the plan has promised one write.
+     */
     private void write(List<Txn.Op> changes, Comparison plan) {
         Request.Builder request = Request.newBuilder().setTxn(Txn.newBuilder().addAllThen(changes));
         if (writes == 0) {
@@ -156,7 +163,7 @@ final class PrefixRestore {
                     .setKeys(plan.restored));
         }
         Outcome outcome = client.call(request.build(), ByteString.EMPTY);
-        if (outcome.code() == ErrorCode.TOO_LARGE && changes.size() > 1) {
+        if (outcome.code() == ErrorCode.TOO_LARGE && changes.size() > 1 && !plan.isAtomic()) {
             write(changes.subList(0, changes.size() / 2), plan);
             write(changes.subList(changes.size() / 2, changes.size()), plan);
             return;
@@ -184,18 +191,32 @@ final class PrefixRestore {
                 .put("created", comparison.created)
                 .put("replaced", comparison.replaced)
                 .put("deleted", comparison.deleted)
-                .put("atomic", (dryRun ? comparison.batches : writes) <= 1)
-                .put("revision", revision);
+                .put("atomic", dryRun ? comparison.isAtomic() : writes <= 1)
+                .put("revision", revision)
+                .put("skippedKeys", comparison.skipped.count())
+                .array("skipped", comparison.skipped.first(), PrefixRestore::key)
+                .put("keptKeys", comparison.kept.count())
+                .array("kept", comparison.kept.first(), PrefixRestore::key);
+    }
+
+    private static void key(Json json, ByteString key) {
+        json.bytes("key", key.toByteArray());
     }
 
     /** One pass over the file and the cluster. It hands out the differences in batches. */
     private final class Comparison {
-        private final Consumer<List<Txn.Op>> to;
         private final KeyCursor<KeyValue> current = KeyCursor.over(range, this::read);
-        private final List<Txn.Op> batch = new ArrayList<>();
+        private final WriteBatches batches;
 
-        private long batchBytes;
-        private long batches;
+        /** The file's expiring keys. */
+        private final KeyTally skipped = new KeyTally(NAMED_KEYS);
+
+        /** The cluster's expiring keys that the file lacks, or has with another value. */
+        private final KeyTally kept = new KeyTally(NAMED_KEYS);
+
+        /** How many of those the file has with another value. */
+        private long shadowed;
+
         private long found;
         private long restored;
         private long created;
@@ -203,24 +224,36 @@ final class PrefixRestore {
         private long deleted;
 
         Comparison(Consumer<List<Txn.Op>> to) {
-            this.to = to;
+            // The first read connects to the leader, which then announces its size limit.
+            current.peek();
+            batches = new WriteBatches(client, to);
         }
 
         Comparison run() {
-            source.forEachBatch(saved -> {
-                for (int i = 0; i < saved.keys().size(); i++) {
-                    if (range.contains(saved.keys().get(i))) {
-                        compare(
-                                UnsafeByteOperations.unsafeWrap(saved.keys().get(i)),
-                                UnsafeByteOperations.unsafeWrap(saved.values().get(i)));
-                    }
-                }
-            });
+            source.forEachBatch(
+                    saved -> {
+                        for (int i = 0; i < saved.keys().size(); i++) {
+                            if (range.contains(saved.keys().get(i))) {
+                                compare(
+                                        UnsafeByteOperations.unsafeWrap(
+                                                saved.keys().get(i)),
+                                        UnsafeByteOperations.unsafeWrap(
+                                                saved.values().get(i)));
+                            }
+                        }
+                    },
+                    this::skip);
             while (current.peek() != null) {
                 delete(current.advance());
             }
-            flush();
+            batches.flush();
             return this;
+        }
+
+        private void skip(byte[] key) {
+            if (range.contains(key)) {
+                skipped.add(ByteString.copyFrom(key));
+            }
         }
 
         /** Like a whole restore, this leaves the cluster's expiring keys alone. */
@@ -235,20 +268,26 @@ final class PrefixRestore {
             restored++;
             if (now == null || !now.getKey().equals(key)) {
                 created++;
-            } else if (current.advance().getLease() == 0 && !now.getValue().equals(value)) {
+            } else if (current.advance().getValue().equals(value)) {
+                return;
+            } else if (now.getLease() == 0) {
                 replaced++;
             } else {
+                shadowed++;
+                kept.add(key);
                 return;
             }
-            add(Txn.Op.newBuilder()
+            batches.add(Txn.Op.newBuilder()
                     .setPut(Txn.Put.newBuilder().setKey(key).setValue(value))
                     .build());
         }
 
         private void delete(KeyValue item) {
-            if (item.getLease() == 0) {
+            if (item.getLease() != 0) {
+                kept.add(item);
+            } else {
                 deleted++;
-                add(Txn.Op.newBuilder()
+                batches.add(Txn.Op.newBuilder()
                         .setDelete(Txn.Delete.newBuilder()
                                 .setKeys(KeySpan.newBuilder().setKey(item.getKey())))
                         .build());
@@ -263,22 +302,19 @@ final class PrefixRestore {
             return page;
         }
 
-        private void add(Txn.Op change) {
-            if (batch.size() == MAX_CHANGES
-                    || batchBytes + change.getSerializedSize() > MAX_BYTES) {
-                flush();
-            }
-            batch.add(change);
-            batchBytes += change.getSerializedSize();
+        boolean isAtomic() {
+            return batches.count() <= 1;
         }
 
-        private void flush() {
-            if (!batch.isEmpty()) {
-                to.accept(List.copyOf(batch));
-                batches++;
-                batch.clear();
-                batchBytes = 0;
+        List<String> leftOut() {
+            List<String> lines = new ArrayList<>();
+            if (skipped.count() > 0) {
+                lines.add("Not restored, because expiring in the file: " + skipped);
             }
+            if (kept.count() > 0) {
+                lines.add("Not touched, because expiring in the cluster: " + kept);
+            }
+            return lines;
         }
 
         long changes() {

@@ -44,8 +44,9 @@ final class SnapshotRestoreCommand extends Verb implements Callable<Integer> {
                 "",
                 "With --prefix, only the keys with that prefix change, and the history stays."
                         + " These are ordinary writes, which watches see. Up to 128 changes of"
-                        + " 1 MiB in all are atomic; more take several writes. If the command"
-                        + " stops partway, run it again.",
+                        + " 1 MiB in all (less with a small --max-request) are atomic, and the plan"
+                        + " says whether yours are. If the command stops partway, run it again."
+                        + " It counts and names the expiring keys that it leaves out.",
                 "",
                 "With --data-dir, the command does not restore into a running cluster. It"
                         + " creates a new cluster in DIR and contacts no node.",

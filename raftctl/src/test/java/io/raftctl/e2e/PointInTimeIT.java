@@ -144,12 +144,16 @@ class PointInTimeIT {
         for (String key : List.of("a", "app/changed", "app/deleted", "app/held", "app/same", "b")) {
             cluster.inside("kv", "put", key, "old");
         }
+        cluster.inside("kv", "put", "app/token", "old", "--ttl", "1h");
+        cluster.inside("kv", "put", "token", "old", "--ttl", "1h");
         Path backups = Files.createDirectory(temp.resolve("backups"));
         cluster.inside("snapshot", "save", backups.toString());
         for (String key : List.of("a", "app/added", "app/changed", "app/zz", "b")) {
             cluster.inside("kv", "put", key, "new");
         }
-        cluster.inside("kv", "del", "app/deleted");
+        for (String key : List.of("app/deleted", "app/token", "token")) {
+            cluster.inside("kv", "del", key);
+        }
         cluster.inside("kv", "put", "app/held", "new", "--ttl", "1h");
         cluster.inside("kv", "put", "app/lock", "new", "--ttl", "1h");
         Files.writeString(backups.resolve("z.snap"), "damaged");
@@ -166,8 +170,12 @@ class PointInTimeIT {
                 .contains(
                         "Now    6 keys",
                         "After  5 keys",
-                        "1 created, 1 replaced, 2 deleted, in one atomic write");
-        cluster.inside(restore);
+                        "1 created, 1 replaced, 2 deleted, in one atomic write",
+                        "expiring in the file: 1 key ('app/token')",
+                        "expiring in the cluster: 2 keys ('app/held' and 'app/lock')");
+        JsonObject restored = cluster.look(restore);
+        assertThat(restored.get("skippedKeys").getAsLong()).isEqualTo(1);
+        assertThat(restored.get("kept").toString()).contains("app/held", "app/lock");
         assertThat(cluster.look("kv", "scan").getAsJsonArray("items"))
                 .extracting(item -> item.getAsJsonObject().get("key").getAsString() + "="
                         + item.getAsJsonObject().get("value").getAsString())
@@ -180,12 +188,13 @@ class PointInTimeIT {
                         "app/same=old",
                         "b=new");
         assertThat(cluster.inside(restore).out()).isEqualTo("unchanged\n");
+        assertThat(cluster.inside(restore).err()).contains("'app/token'");
 
         Launchers.Ended listed = cluster.ctl("snapshot", "list", backups + "/");
         assertThat(listed.exit()).isEqualTo(9);
         assertThat(listed.out())
                 .containsPattern("z.snap .* damaged")
-                .containsPattern("raftd-.* 6 ");
+                .containsPattern("raftd-.* 8 ");
 
         cluster.inside("snapshot", "restore", backups.toString(), "--yes");
         assertThat(cluster.inside("events", "--type", "restored").out())

@@ -1,0 +1,81 @@
+package io.raftctl.cluster;
+
+import io.raftctl.cli.Failure;
+import io.raftd.client.ClusterClient;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Txn;
+import io.raftd.text.Phrases;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Groups writes into transactions that the nodes accept. A write is a put, a delete, or one of them
+ * in a nested transaction that holds its condition. The same writes give the same batches, so a
+ * pass whose consumer does nothing is a plan.
+ */
+public final class WriteBatches {
+    /** The most operations of a transaction, including one level of those nested in it. */
+    private static final int MAX_OPERATIONS = 128;
+
+    private static final int MAX_BYTES = 1 << 20;
+
+    /** Half of what a transaction may have beyond --max-request. The rest is for its encoding. */
+    private static final int EXTRA_BYTES = 32 << 10;
+
+    private final int maxPutBytes;
+    private final long maxBytes;
+    private final Consumer<List<Txn.Op>> to;
+    private final List<Txn.Op> batch = new ArrayList<>();
+    private long bytes;
+    private boolean nested;
+    private long count;
+
+    /** Goes by the limits of the nodes that have answered the client so far. */
+    public WriteBatches(ClusterClient client, Consumer<List<Txn.Op>> to) {
+        this.maxPutBytes = client.maxRequest();
+        this.maxBytes = Math.min(MAX_BYTES, (long) client.smallestMaxRequest() + EXTRA_BYTES);
+        this.to = to;
+    }
+
+    /** Adds a write, and may first pass on the batch. Fails if no node would accept the write. */
+    public void add(Txn.Op write) {
+        checkSize(write.hasTxn() ? write.getTxn().getThen(0).getPut() : write.getPut());
+        int maxWrites = nested || write.hasTxn() ? MAX_OPERATIONS - 1 : MAX_OPERATIONS;
+        if (batch.size() >= maxWrites || bytes + write.getSerializedSize() > maxBytes) {
+            flush();
+        }
+        batch.add(write);
+        bytes += write.getSerializedSize();
+        nested |= write.hasTxn();
+    }
+
+    private void checkSize(Txn.Put put) {
+        int size = put.getKey().size() + put.getValue().size();
+        if (size > maxPutBytes) {
+            throw new Failure(
+                            ErrorCode.TOO_LARGE,
+                            "the key " + KeyTally.quote(put.getKey()) + " and its value have "
+                                    + Phrases.size(size) + ", but the nodes accept only "
+                                    + Phrases.size(maxPutBytes))
+                    .withNext("restart the nodes with a larger --max-request");
+        }
+    }
+
+    /** Passes on the writes that wait. Call this after the last one. */
+    public void flush() {
+        if (!batch.isEmpty()) {
+            to.accept(List.copyOf(batch));
+            count++;
+            batch.clear();
+            bytes = 0;
+            nested = false;
+        }
+    }
+
+    /** Returns the number of batches passed on. */
+    public long count() {
+        return count;
+    }
+}
