@@ -3,6 +3,7 @@ package io.raftctl.kv;
 import com.google.protobuf.ByteString;
 
 import io.raftctl.output.Json;
+import io.raftctl.output.StoredBytes;
 import io.raftctl.output.Text;
 
 /**
@@ -30,7 +31,7 @@ record KeyValue(
 
     static void json(Json json, KeyValue kv) {
         json.bytes("key", kv.key.toByteArray())
-                .bytes("value", kv.value.toByteArray())
+                .bytes("value", kv.storedValue())
                 .put("createRevision", kv.createRevision)
                 .put("modRevision", kv.modRevision)
                 .put("version", kv.version)
@@ -43,19 +44,15 @@ record KeyValue(
 
     /** Returns the value, truncated to fit a table column. */
     String valueStart() {
-        return Text.start(valueText());
+        return storedValue().start();
     }
 
-    /**
-     * Returns the whole value as printable text. An empty value is shown as two quotation marks.
-     * The usual {@code -} for an empty table cell could be mistaken for a stored dash.
-     */
-    String valueText() {
-        String text = Text.printable(value.toByteArray());
-        return switch (text) {
-            case "" -> "\"\"";
-            case "\"\"" -> "\\x22\\x22";
-            default -> text;
-        };
+    /** Returns the whole value, as the cell of a table. */
+    Object valueCell() {
+        return storedValue().cell();
+    }
+
+    private StoredBytes storedValue() {
+        return new StoredBytes(value.asReadOnlyByteBuffer());
     }
 }

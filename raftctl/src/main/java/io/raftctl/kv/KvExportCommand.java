@@ -6,7 +6,6 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.KeyCursor;
-import io.raftctl.output.Json;
 import io.raftd.client.ClusterClient;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.wire.Txn;
@@ -97,8 +96,7 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
             if (item.getLease() == 0) {
                 globals()
                         .output()
-                        .write(Json.object(json -> KeyValue.json(json, KeyValue.of(item, revision)))
-                                + "\n");
+                        .writeJson(json -> KeyValue.json(json, KeyValue.of(item, revision)));
                 exported++;
             } else {
                 expiring++;

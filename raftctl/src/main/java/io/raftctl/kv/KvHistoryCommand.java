@@ -114,7 +114,7 @@ final class KvHistoryCommand extends Verb implements Callable<Integer> {
                         Column.of("TYPE", kv -> ChangeNotice.of(kv).word()),
                         Column.of("VERSION", kv -> kv.version() == 0 ? null : kv.version()),
                         Column.narrow("VALUE", kv -> kv.version() == 0 ? null : kv.valueStart()),
-                        Column.wide("VALUE", kv -> kv.version() == 0 ? null : kv.valueText())),
+                        Column.wide("VALUE", kv -> kv.version() == 0 ? null : kv.valueCell())),
                 (json, kv) -> ChangeNotice.of(kv).json(json).put("version", kv.version()));
     }
 }

@@ -29,7 +29,7 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
                     Column.wide("CREATED", KeyValue::createRevision),
                     Column.of("VERSION", KeyValue::version),
                     Column.narrow("VALUE", KeyValue::valueStart),
-                    Column.wide("VALUE", KeyValue::valueText)),
+                    Column.wide("VALUE", KeyValue::valueCell)),
             KeyValue::json);
 
     private String prefix = "";

@@ -49,8 +49,12 @@ public record Column<T>(
         return new Column<>(header, width, cell, newTone);
     }
 
-    String text(T row) {
+    /** Returns the cell's text, or the {@link StoredBytes} of a value that is too long for that. */
+    Object content(T row) {
         Object value = cell.apply(row);
+        if (value instanceof StoredBytes) {
+            return value;
+        }
         String text = value == null ? "" : value.toString();
         return text.isEmpty() ? "-" : TerminalText.escape(text);
     }

@@ -2,12 +2,10 @@ package io.raftctl.output;
 
 import com.google.gson.FormattingStyle;
 import com.google.gson.stream.JsonWriter;
-import io.raftd.text.TerminalText;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.util.Base64;
-import java.util.HexFormat;
+import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +17,15 @@ import org.jspecify.annotations.Nullable;
 public final class Json {
     private static final long SCHEMA = 1;
 
+    private final JsonSink sink;
     private final JsonWriter writer;
 
-    private Json(JsonWriter writer) {
-        this.writer = writer;
+    private Json(Consumer<String> to) {
+        sink = new JsonSink(to);
+        writer = new JsonWriter(sink);
+        writer.setFormattingStyle(FormattingStyle.COMPACT);
+        writer.setHtmlSafe(false);
+        writer.setSerializeNulls(true);
     }
 
     /**
@@ -30,7 +33,14 @@ public final class Json {
      * output format. The callback writes the other fields.
      */
     public static String object(Consumer<Json> members) {
-        return element(json -> members.accept(json.put("schema", SCHEMA)));
+        StringBuilder text = new StringBuilder();
+        object(members, text::append);
+        return text.toString();
+    }
+
+    /** Passes such an object on in pieces, so that it may be larger than the heap. */
+    static void object(Consumer<Json> members, Consumer<String> to) {
+        element(json -> members.accept(json.put("schema", SCHEMA)), to);
     }
 
     /**
@@ -40,32 +50,18 @@ public final class Json {
         return "{\"schema\":" + SCHEMA + ",\"" + name + "\":[";
     }
 
-    /**
-     * Returns a one-line object for use inside another object. The {@code schema} field is omitted.
-     */
-    static String element(Consumer<Json> members) {
-        StringWriter text = new StringWriter();
-        JsonWriter writer = new JsonWriter(text);
-        writer.setFormattingStyle(FormattingStyle.COMPACT);
-        writer.setHtmlSafe(false);
-        writer.setSerializeNulls(true);
-        Json json = new Json(writer);
+    /** Passes on a one-line object for use inside another object. It has no {@code schema}. */
+    static void element(Consumer<Json> members, Consumer<String> to) {
+        Json json = new Json(to);
         json.braces(() -> members.accept(json));
-        return escapeControls(text.toString());
+        json.sink.flush();
     }
 
-    /** Escapes the terminal control characters that JSON would allow unescaped in a string. */
-    private static String escapeControls(String json) {
-        StringBuilder safe = new StringBuilder(json.length());
-        for (int i = 0; i < json.length(); i++) {
-            char c = json.charAt(i);
-            if (c >= 0x7f && TerminalText.isControl(c)) {
-                safe.append("\\u").append(HexFormat.of().toHexDigits(c));
-            } else {
-                safe.append(c);
-            }
-        }
-        return safe.toString();
+    /** Returns the end of the document that {@link #opening} has begun, with further fields. */
+    static String closing(Consumer<Json> members) {
+        StringBuilder object = new StringBuilder();
+        element(members, object::append);
+        return (object.length() == "{}".length() ? "]" : "],") + object.substring(1);
     }
 
     public Json put(String name, @Nullable String value) {
@@ -100,8 +96,35 @@ public final class Json {
      * are not UTF-8. The field {@code name + "Base64"} holds the bytes in Base64.
      */
     public Json bytes(String name, byte[] value) {
-        put(name, Text.utf8(value));
-        return put(name + "Base64", Base64.getEncoder().encodeToString(value));
+        return bytes(name, new StoredBytes(ByteBuffer.wrap(value)));
+    }
+
+    public Json bytes(String name, StoredBytes value) {
+        if (value.isUtf8()) {
+            pieces(name, () -> value.utf8(piece -> raw(escape(piece))));
+        } else {
+            nothing(name);
+        }
+        return pieces(name + "Base64", () -> value.base64(this::raw));
+    }
+
+    /** Writes a string whose text goes straight to the sink. Gson takes only whole strings. */
+    private Json pieces(String name, Runnable text) {
+        write(() -> writer.name(name).jsonValue("\""));
+        text.run();
+        raw("\"");
+        return this;
+    }
+
+    private void raw(String text) {
+        sink.write(text, 0, text.length());
+    }
+
+    /** Returns the text as it stands between the quotation marks of a JSON string. */
+    private String escape(String text) {
+        StringWriter quoted = new StringWriter(text.length() + 2);
+        write(() -> new JsonWriter(quoted).value(text));
+        return quoted.getBuffer().substring(1, quoted.getBuffer().length() - 1);
     }
 
     public Json object(String name, Runnable members) {

@@ -2,6 +2,7 @@ package io.raftctl.output;
 
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Prints rows as they arrive. The output is a table, JSON lines, or an array in one JSON document.
@@ -31,16 +32,15 @@ public final class Listing<T> {
     public void add(List<T> rows) {
         switch (output.format()) {
             case TABLE, WIDE -> {
-                output.write(table.render(rows));
+                table.render(rows, output::write);
                 begun = true;
             }
             case JSONL ->
-                rows.forEach(row -> output.write(
-                        Json.object(json -> shape.members().accept(json, row)) + "\n"));
+                rows.forEach(row -> output.writeJson(json -> shape.members().accept(json, row)));
             case JSON ->
                 rows.forEach(row -> {
                     output.write(begun ? "," : Json.opening(shape.name()));
-                    output.write(Json.element(json -> shape.members().accept(json, row)));
+                    Json.element(json -> shape.members().accept(json, row), output::write);
                     begun = true;
                 });
         }
@@ -49,15 +49,20 @@ public final class Listing<T> {
 
     /** Finishes the listing after the last row. */
     public void end() {
+        end(json -> {});
+    }
+
+    /** Finishes the listing. A JSON document gets these fields after its array. */
+    public void end(Consumer<Json> summary) {
         if (!begun) {
             switch (output.format()) {
-                case TABLE, WIDE -> output.write(table.render(List.of()));
+                case TABLE, WIDE -> table.render(List.of(), output::write);
                 case JSONL -> {}
                 case JSON -> output.write(Json.opening(shape.name()));
             }
         }
         if (output.format() == OutputFormat.JSON) {
-            output.write("]}\n");
+            output.write(Json.closing(summary) + "\n");
         }
         output.flush();
     }

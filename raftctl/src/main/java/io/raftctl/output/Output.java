@@ -44,7 +44,7 @@ public final class Output {
     /** Prints and flushes one document. */
     public void print(Document document) {
         if (format.isJson()) {
-            write(Json.object(document::json) + "\n");
+            writeJson(document::json);
         } else {
             TextPage page = new TextPage(style);
             document.text(page);
@@ -66,6 +66,12 @@ public final class Output {
 
     public <T> Listing<T> listing(Listing.Shape<T> shape) {
         return new Listing<>(this, shape, style);
+    }
+
+    /** Writes a JSON object as one line, without flushing. */
+    public void writeJson(Consumer<Json> members) {
+        Json.object(members, this::write);
+        write("\n");
     }
 
     /** Writes raw bytes without flushing. */

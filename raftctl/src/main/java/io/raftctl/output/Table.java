@@ -2,6 +2,7 @@ package io.raftctl.output;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,30 +25,34 @@ final class Table<T> {
         this.headersDone = !style.headers();
     }
 
-    /** Renders a batch of rows. The first batch includes the headers, if they are enabled. */
-    String render(List<T> rows) {
-        List<List<String>> lines = new ArrayList<>();
+    /**
+     * Renders a batch of rows, and passes the text on in pieces. The first batch includes the
+     * headers, if they are enabled.
+     */
+    void render(List<T> rows, Consumer<String> to) {
+        List<List<?>> lines = new ArrayList<>();
         if (!headersDone) {
             lines.add(columns.stream().map(Column::header).toList());
         }
         for (T row : rows) {
-            lines.add(columns.stream().map(column -> column.text(row)).toList());
+            lines.add(columns.stream().map(column -> column.content(row)).toList());
         }
-        for (List<String> line : lines) {
+        for (List<?> line : lines) {
             widen(line);
         }
-        StringBuilder text = new StringBuilder();
         for (int i = 0; i < lines.size(); i++) {
             int row = headersDone ? i : i - 1;
-            append(text, lines.get(i), row < 0 ? null : tones(rows.get(row)));
+            print(lines.get(i), row < 0 || !style.color() ? null : tones(rows.get(row)), to);
         }
         headersDone = true;
-        return text.toString();
     }
 
-    private void widen(List<String> line) {
+    /** A long value widens no column, because every later row would be padded to its length. */
+    private void widen(List<?> line) {
         for (int c = 0; c < widths.length; c++) {
-            widths[c] = Math.max(widths[c], DisplayWidth.of(line.get(c)));
+            if (line.get(c) instanceof String cell) {
+                widths[c] = Math.max(widths[c], DisplayWidth.of(cell));
+            }
         }
     }
 
@@ -55,14 +60,17 @@ final class Table<T> {
         return columns.stream().map(column -> column.tone().apply(row)).toList();
     }
 
-    private void append(StringBuilder text, List<String> line, @Nullable List<Tone> tones) {
+    private void print(List<?> line, @Nullable List<Tone> tones, Consumer<String> to) {
         for (int c = 0; c < widths.length; c++) {
-            String cell = line.get(c);
-            text.append(tones == null || !style.color() ? cell : tones.get(c).of(cell));
-            if (c < widths.length - 1) {
-                text.append(" ".repeat(widths[c] - DisplayWidth.of(cell) + GAP));
+            boolean last = c == widths.length - 1;
+            int padding = GAP;
+            if (line.get(c) instanceof String cell) {
+                to.accept(tones == null ? cell : tones.get(c).of(cell));
+                padding += last ? 0 : widths[c] - DisplayWidth.of(cell);
+            } else {
+                ((StoredBytes) line.get(c)).printable(to);
             }
+            to.accept(last ? "\n" : " ".repeat(padding));
         }
-        text.append('\n');
     }
 }

@@ -35,12 +35,17 @@ public final class Text {
      * too. A backslash is escaped only where it would look like the start of such an escape.
      */
     public static String printable(byte[] bytes) {
-        String utf8 = utf8(bytes);
-        String text = utf8 != null ? utf8 : new String(bytes, StandardCharsets.ISO_8859_1);
+        return printable(bytes, utf8(bytes) != null);
+    }
+
+    /** {@code utf8} says whether the value that these bytes are a piece of is valid UTF-8. */
+    static String printable(byte[] bytes, boolean utf8) {
+        String text =
+                new String(bytes, utf8 ? StandardCharsets.UTF_8 : StandardCharsets.ISO_8859_1);
         if (text.contains("\\x")) {
             text = text.replaceAll("\\\\(?=x[0-9a-f]{2})", "\\\\x5c");
         }
-        if (utf8 != null) {
+        if (utf8) {
             return TerminalText.escape(text);
         }
         StringBuilder line = new StringBuilder();

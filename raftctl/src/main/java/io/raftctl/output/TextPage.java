@@ -62,7 +62,7 @@ public final class TextPage {
     }
 
     public <T> TextPage table(List<Column<T>> columns, List<T> rows) {
-        text.append(new Table<>(columns, style).render(rows));
+        new Table<>(columns, style).render(rows, text::append);
         return this;
     }
 

@@ -1,5 +1,6 @@
 package io.raftctl.output;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -20,9 +21,26 @@ class TableTest {
         return new Table<>(COLUMNS, new TextStyle(wide, headers, color));
     }
 
+    private static <T> String render(Table<T> table, List<T> rows) {
+        StringBuilder text = new StringBuilder();
+        table.render(rows, text::append);
+        return text.toString();
+    }
+
+    @Test
+    void longValueWidensNoColumn() {
+        Table<String> table = new Table<>(
+                List.of(
+                        Column.of("VALUE", text -> new StoredBytes(UTF_8.encode(text)).cell()),
+                        Column.of("LENGTH", String::length)),
+                new TextStyle(true, false, false));
+        assertThat(render(table, List.of("\n".repeat(20_000), "abc", "")))
+                .isEqualTo("\\x0a".repeat(20_000) + "  20000\nabc  3\n\"\"   0\n");
+    }
+
     @Test
     void columnsAreAsWideAsTheirWidestCell() {
-        assertThat(table(false, true, false).render(List.of(new Pet("ox", 4), new Pet("emu", 2))))
+        assertThat(render(table(false, true, false), List.of(new Pet("ox", 4), new Pet("emu", 2))))
                 .isEqualTo("""
                         NAME  LEGS  NOTE
                         ox    4     short
@@ -32,34 +50,34 @@ class TableTest {
 
     @Test
     void wideFormatReplacesNarrowColumns() {
-        assertThat(table(true, false, false).render(List.of(new Pet("salamander", 4))))
+        assertThat(render(table(true, false, false), List.of(new Pet("salamander", 4))))
                 .isEqualTo("salamander  4  a longer note\n");
     }
 
     @Test
     void printsDashForNullOrEmptyCell() {
-        assertThat(table(false, false, false).render(List.of(new Pet("", null))))
+        assertThat(render(table(false, false, false), List.of(new Pet("", null))))
                 .isEqualTo("-  -  short\n");
     }
 
     @Test
     void laterBatchesOmitHeadersAndKeepColumnWidths() {
         Table<Pet> table = table(false, true, false);
-        assertThat(table.render(List.of(new Pet("elephant", 4))))
+        assertThat(render(table, List.of(new Pet("elephant", 4))))
                 .isEqualTo("NAME      LEGS  NOTE\nelephant  4     short\n");
-        assertThat(table.render(List.of(new Pet("ox", 4)))).isEqualTo("ox        4     short\n");
-        assertThat(table.render(List.of())).isEmpty();
+        assertThat(render(table, List.of(new Pet("ox", 4)))).isEqualTo("ox        4     short\n");
+        assertThat(render(table, List.of())).isEmpty();
     }
 
     @Test
     void coloursDoNotShiftColumns() {
-        assertThat(table(false, false, true).render(List.of(new Pet("ox", 4), new Pet("emu", 2))))
+        assertThat(render(table(false, false, true), List.of(new Pet("ox", 4), new Pet("emu", 2))))
                 .isEqualTo("\033[32mox\033[0m   4  short\n\033[32memu\033[0m  2  short\n");
     }
 
     @Test
     void measuresWidthInTerminalColumns() {
-        assertThat(table(false, false, false).render(List.of(new Pet("🦔", 4), new Pet("ox", 4))))
+        assertThat(render(table(false, false, false), List.of(new Pet("🦔", 4), new Pet("ox", 4))))
                 .isEqualTo("🦔  4  short\nox  4  short\n");
         assertThat(List.of("猫", "한", "Ａ", "✅", "e\u0301e", "👩\u200d💻", "👍🏽", "ｶﾅ", "→ü"))
                 .allSatisfy(text -> assertThat(DisplayWidth.of(text)).as(text).isEqualTo(2));
