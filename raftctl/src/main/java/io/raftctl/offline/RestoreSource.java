@@ -1,7 +1,6 @@
 package io.raftctl.offline;
 
 import io.raftctl.offline.SnapshotFile.Contents;
-import io.raftd.kv.StateCodec;
 import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Pair;
@@ -47,7 +46,11 @@ public final class RestoreSource {
      */
     public static RestoreSource read(RewindableFile file) {
         RestoreTotals totals = new RestoreTotals();
-        Contents contents = SnapshotFile.read(file, totals::add);
+        Contents contents = SnapshotFile.read(file, item -> {
+            if (item.lease() == 0) {
+                totals.add(item.key(), item.value());
+            }
+        });
         return new RestoreSource(file, contents, totals.begin(new UUID(0, 0)));
     }
 
@@ -96,33 +99,31 @@ public final class RestoreSource {
 
     /** Also passes the keys that no batch has, because they expire. */
     public void forEachBatch(Consumer<Batch> consumer, Consumer<byte[]> expiring) {
-        Batches batches = new Batches(consumer, expiring);
-        Contents again = SnapshotFile.read(file, batches);
+        Batches batches = new Batches(consumer);
+        Contents again = SnapshotFile.read(file, item -> {
+            if (item.lease() == 0) {
+                batches.add(item.key(), item.value());
+            } else {
+                expiring.accept(item.key());
+            }
+        });
         if (!again.equals(contents)) {
             throw file.modified();
         }
         batches.flush();
     }
 
-    private static final class Batches implements StateCodec.ItemVisitor {
+    private static final class Batches {
         private final Consumer<Batch> consumer;
-        private final Consumer<byte[]> expiring;
         private List<byte[]> keys = new ArrayList<>();
         private List<byte[]> values = new ArrayList<>();
         private long bytes;
 
-        Batches(Consumer<Batch> consumer, Consumer<byte[]> expiring) {
+        Batches(Consumer<Batch> consumer) {
             this.consumer = consumer;
-            this.expiring = expiring;
         }
 
-        @Override
-        public void expiring(byte[] key) {
-            expiring.accept(key);
-        }
-
-        @Override
-        public void item(byte[] key, byte[] value) {
+        void add(byte[] key, byte[] value) {
             long more = new Pair(key, value).bytes();
             if (bytes + more > RestoreStep.BATCH_BYTES) {
                 flush();

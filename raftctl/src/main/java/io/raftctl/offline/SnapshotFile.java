@@ -1,7 +1,8 @@
 package io.raftctl.offline;
 
-import io.raftd.kv.StateCodec;
+import io.raftd.kv.StateReader;
 import io.raftd.kv.StateSummary;
+import io.raftd.kv.command.Item;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Snapshot;
@@ -15,9 +16,16 @@ import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Verifies and summarizes a snapshot file, read from disk or from a stream. */
+/**
+ * Reads a snapshot file from disk or from a stream, key by key and in constant memory. A key is
+ * handed out only after the checksums of its blocks have matched. The checks of the whole file
+ * follow in {@link #end}.
+ *
+ * <p>Damage causes a {@link DamageException}. An IOException means that reading has failed.
+ */
 public final class SnapshotFile {
     static final String KIND = "snapshot";
 
@@ -55,7 +63,15 @@ public final class SnapshotFile {
             String checksum,
             int version) {}
 
-    private SnapshotFile() {}
+    private final String name;
+    private final SnapshotReader reader;
+    private final StateReader state;
+
+    private SnapshotFile(String name, InputStream in) throws IOException {
+        this.name = name;
+        reader = new SnapshotReader(in);
+        state = reader.parsePart(StateReader::open);
+    }
 
     /** Returns whether the stream starts like a snapshot. The stream keeps its position. */
     public static boolean isSnapshot(BufferedInputStream in) throws IOException {
@@ -79,10 +95,14 @@ public final class SnapshotFile {
         }
     }
 
-    /** Works like {@link #read(InputFile)}, and passes each key and value to {@code items}. */
-    static Contents read(RewindableFile file, StateCodec.ItemVisitor items) {
+    /** Works like {@link #read(InputFile)}, and passes each key to {@code items}. */
+    static Contents read(RewindableFile file, Consumer<Item> items) {
         try {
-            return read(file.input().name(), file.rewind(), items);
+            SnapshotFile snapshot = open(file.input().name(), file.rewind());
+            for (Item item = snapshot.next(); item != null; item = snapshot.next()) {
+                items.accept(item);
+            }
+            return snapshot.end();
         } catch (IOException e) {
             throw file.input().unreadable(KIND, e);
         }
@@ -95,11 +115,11 @@ public final class SnapshotFile {
      * @throws IOException if reading the stream fails
      */
     public static Contents read(String name, InputStream in) throws IOException {
-        return read(name, in, (key, value) -> {});
+        return open(name, in).end();
     }
 
-    private static Contents read(String name, InputStream in, StateCodec.ItemVisitor items)
-            throws IOException {
+    /** Reads up to the first key. The caller must close the stream. */
+    public static SnapshotFile open(String name, InputStream in) throws IOException {
         PushbackInputStream peeked = new PushbackInputStream(in, GZIP_MAGIC.length);
         byte[] start = peeked.readNBytes(GZIP_MAGIC.length);
         peeked.unread(start);
@@ -120,7 +140,7 @@ public final class SnapshotFile {
                             .command("kv", "import", "FILE")));
         }
         try {
-            return read(new SnapshotReader(peeked), items);
+            return new SnapshotFile(name, peeked);
         } catch (DamagedSnapshotException e) {
             throw damaged(name, e);
         }
@@ -133,36 +153,60 @@ public final class SnapshotFile {
                 ANOTHER_COPY);
     }
 
-    private static Contents read(SnapshotReader reader, StateCodec.ItemVisitor items)
-            throws IOException {
-        long index = reader.header().point().index();
-        StateSummary state = reader.parse(in -> summarize(in, index, items));
-        Snapshot snapshot = reader.end();
+    public String clusterId() {
+        return reader.header().cluster().toString();
+    }
+
+    /** Returns the store's revision. */
+    public long revision() {
+        return state.revision();
+    }
+
+    /** Returns the next key in byte order, or null after the last one. */
+    public @Nullable Item next() throws IOException {
+        try {
+            return reader.parsePart(in -> state.next());
+        } catch (DamagedSnapshotException e) {
+            throw damaged(name, e);
+        }
+    }
+
+    /** Verifies the rest of the file. */
+    public Contents end() throws IOException {
+        try {
+            StateSummary summary = reader.parse(in -> endOfState());
+            return contents(summary, reader.end());
+        } catch (DamagedSnapshotException e) {
+            throw damaged(name, e);
+        }
+    }
+
+    private Contents contents(StateSummary summary, Snapshot snapshot) {
         Configuration configuration = snapshot.point().configuration();
         return new Contents(
                 snapshot.index(),
                 snapshot.term(),
-                reader.header().cluster().toString(),
+                clusterId(),
                 members(configuration),
                 configuration.lease() == null ? null : configuration.lease().durationMs(),
                 snapshot.point().wallTimeMs(),
-                state.items(),
-                state.sessions(),
-                state.revision(),
+                summary.items(),
+                summary.sessions(),
+                summary.revision(),
                 reader.stateBytes(),
                 snapshot.bytes(),
                 snapshot.digest(),
                 SnapshotHeader.VERSION);
     }
 
-    private static StateSummary summarize(InputStream in, long index, StateCodec.ItemVisitor items)
-            throws IOException {
-        StateSummary state = StateCodec.summarize(in, items);
-        if (state.appliedIndex() != index) {
-            throw new IOException(
-                    "it ends at index " + state.appliedIndex() + ", but the header says " + index);
+    private StateSummary endOfState() throws IOException {
+        StateSummary summary = state.end();
+        long index = reader.header().point().index();
+        if (summary.appliedIndex() != index) {
+            throw new IOException("it ends at index " + summary.appliedIndex()
+                    + ", but the header says " + index);
         }
-        return state;
+        return summary;
     }
 
     private static List<MemberInfo> members(Configuration configuration) {

@@ -342,34 +342,4 @@ public final class StateCodec {
             }
         });
     }
-
-    /** Validates a state and returns its summary, without loading it into memory. */
-    public static StateSummary summarize(InputStream in) throws IOException {
-        return summarize(in, (key, value) -> {});
-    }
-
-    /**
-     * Receives the items of a state in key order. The items arrive while validation is still
-     * running, so they can be trusted only after it succeeds.
-     */
-    @FunctionalInterface
-    public interface ItemVisitor {
-        /** Receives one item. The visitor may keep the arrays but must not modify them. */
-        void item(byte[] key, byte[] value) throws IOException;
-
-        /** Receives the key of an item that has a lease, and will therefore expire. */
-        default void expiring(byte[] key) {}
-    }
-
-    /** Works like {@link #summarize(InputStream)}, and also passes the items to the visitor. */
-    public static StateSummary summarize(InputStream in, ItemVisitor visitor) throws IOException {
-        StateReader.Sink sink = (key, cell) -> {
-            if (cell.lease() == 0) {
-                visitor.item(key, cell.value());
-            } else {
-                visitor.expiring(key);
-            }
-        };
-        return new StateReader(in, sink).read();
-    }
 }

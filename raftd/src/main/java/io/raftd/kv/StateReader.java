@@ -11,6 +11,7 @@ import io.raftd.kv.command.CommandResult.NotRestored;
 import io.raftd.kv.command.CommandResult.Rejected;
 import io.raftd.kv.command.CommandResult.Written;
 import io.raftd.kv.command.Declined;
+import io.raftd.kv.command.Item;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Begin;
@@ -30,13 +31,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Parses and validates a serialized key-value store in the {@link StateCodec} format. The reader
  * passes each part to a {@link Sink} and does not keep the parts in memory. Some parts describe a
- * restore, in which a client uploads items that replace the store's items.
+ * restore, in which a client uploads items that replace the store's items. A caller that needs only
+ * the items can instead fetch them one by one, after {@link #open}.
  *
  * <p>Invalid input causes an IOException that names the byte offset. The reader detects unknown
  * versions, unsorted keys, values out of bounds, a wrong digest, truncation and trailing bytes. The
- * digest is checked at the end, so the parts can be trusted only after {@link #read} has returned.
+ * digest is checked at the end, so the parts can be trusted only after {@link #end} has returned.
  */
-final class StateReader {
+public final class StateReader {
     /** Receives the parts of the state in the order in which they are stored. */
     interface Sink {
         default void clusterTime(long ms) {}
@@ -91,6 +93,9 @@ final class StateReader {
     /** The store's revision as clients see it. */
     private long fullRevision;
 
+    private long appliedIndex;
+    private long items;
+    private long itemsRead;
     private long digest;
 
     /** The previous key or session id, for checking the order. It is reset before each list. */
@@ -101,12 +106,38 @@ final class StateReader {
         this.sink = sink;
     }
 
+    /** Reads a state up to its first item. */
+    public static StateReader open(InputStream in) throws IOException {
+        StateReader reader = new StateReader(in, (key, cell) -> {});
+        reader.begin();
+        return reader;
+    }
+
+    /** Returns the store's revision. */
+    public long revision() {
+        return fullRevision;
+    }
+
+    /** Returns the next item in key order, as clients see it, or null after the last one. */
+    public @Nullable Item next() throws IOException {
+        if (itemsRead == items) {
+            return null;
+        }
+        Cell cell = item();
+        return cell.item(last, fullRevision - revision);
+    }
+
     StateSummary read() throws IOException {
+        begin();
+        return end();
+    }
+
+    private void begin() throws IOException {
         format = in.int8();
         if (format < StateCodec.PLAIN || format > StateCodec.TRIMMED) {
             throw in.refusal("version " + format + " is not known to this version");
         }
-        long appliedIndex = natural("applied index");
+        appliedIndex = natural("applied index");
         clusterTimeMs = natural("cluster time");
         sink.clusterTime(clusterTimeMs);
         if (format >= StateCodec.WITH_RESTORES && flag("restored")) {
@@ -123,8 +154,12 @@ final class StateReader {
                 history();
             }
         }
-        long items = natural("number of items");
-        for (long i = 0; i < items; i++) {
+        items = natural("number of items");
+    }
+
+    /** Validates the rest of the state. */
+    public StateSummary end() throws IOException {
+        while (itemsRead < items) {
             item();
         }
         last = LEAST;
@@ -215,11 +250,13 @@ final class StateReader {
         }
     }
 
-    private void item() throws IOException {
+    private Cell item() throws IOException {
         byte[] key = key();
         Cell cell = cell(key);
         digest += cell.hash();
         sink.item(key, cell);
+        itemsRead++;
+        return cell;
     }
 
     private Cell cell(byte[] key) throws IOException {
@@ -267,11 +304,11 @@ final class StateReader {
         long next = natural("next batch");
         long expiresMs =
                 within(clusterTimeMs + 1, clusterTimeMs + StagedRestore.LIFETIME_MS, "expiry");
-        long items = within(next, next == 0 ? 0 : begin.items(), "number of items staged");
+        long staged = within(next, next == 0 ? 0 : begin.items(), "number of items staged");
         last = LEAST;
         long bytes = 0;
         long sum = 0;
-        for (long i = 0; i < items; i++) {
+        for (long i = 0; i < staged; i++) {
             byte[] key = key();
             byte[] value = value(key);
             bytes += Pair.bytes(key, value);

@@ -225,7 +225,8 @@ class CoordinationFormatTest {
             assertThatIOException()
                     .isThrownBy(() -> StateCodec.read(new ByteArrayInputStream(bad)));
             assertThatIOException()
-                    .isThrownBy(() -> StateCodec.summarize(new ByteArrayInputStream(bad)));
+                    .isThrownBy(() ->
+                            StateReader.open(new ByteArrayInputStream(bad)).end());
         });
     }
 }

@@ -1,7 +1,6 @@
 package io.raftd.kv;
 
 import static io.raftd.kv.TestLog.bytes;
-import static io.raftd.kv.TestLog.snapshot;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -25,9 +24,6 @@ import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.kv.command.TransactionResult;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Configuration;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -106,16 +102,6 @@ class CoordinationLimitsTest {
         apply(new Expire());
         assertThat(leases()).isEqualTo(44);
         assertThat(upkeep(2, Long.MAX_VALUE)).isEqualTo(new Expire());
-    }
-
-    @Test
-    void backupOmitsExpiringKeysFromARestore() throws IOException {
-        apply(Transaction.of(
-                put("a", 1), new TransactionOp.Put(bytes("b"), bytes(""), Expiry.TTL, 9, false)));
-        List<byte[]> keys = new ArrayList<>();
-        StateCodec.summarize(
-                new ByteArrayInputStream(snapshot(store.view())), (key, value) -> keys.add(key));
-        assertThat(keys).containsExactly(bytes("a"));
     }
 
     @Test

@@ -177,7 +177,8 @@ class RestoreInStateTest {
     @ParameterizedTest
     @MethodSource("states")
     void rejectsInvalidField(RawState raw, String message) {
-        assertThatThrownBy(() -> StateCodec.summarize(new ByteArrayInputStream(raw.toByteArray())))
+        assertThatThrownBy(() -> StateReader.open(new ByteArrayInputStream(raw.toByteArray()))
+                        .end())
                 .isInstanceOf(IOException.class)
                 .hasMessage(message);
     }

@@ -33,7 +33,6 @@ import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Entry;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -347,12 +346,12 @@ class RestoreTest {
         assertThat(all().items()).hasSize(3);
         byte[] after = StateCodecTest.written(read.view());
         assertThat(after).isEqualTo(StateCodecTest.written(original.view()));
-        List<String> shown = new ArrayList<>();
-        StateSummary summary = StateCodec.summarize(
-                new ByteArrayInputStream(after),
-                (key, value) -> shown.add(new String(key, StandardCharsets.UTF_8)));
-        assertThat(shown).containsExactly("a", "b", "d");
-        assertThat(summary.revision()).isEqualTo(2);
+        StateReader reader = StateReader.open(new ByteArrayInputStream(after));
+        for (Item item : all().items()) {
+            assertThat(reader.next()).usingRecursiveComparison().isEqualTo(item);
+        }
+        assertThat(reader.next()).isNull();
+        assertThat(reader.end().revision()).isEqualTo(2);
     }
 
     @Test

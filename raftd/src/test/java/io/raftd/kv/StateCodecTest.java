@@ -137,7 +137,7 @@ class StateCodecTest {
     @Test
     void emptyStoreRoundTrips() throws IOException {
         byte[] state = written(store.view());
-        assertThat(StateCodec.summarize(new ByteArrayInputStream(state)))
+        assertThat(StateReader.open(new ByteArrayInputStream(state)).end())
                 .isEqualTo(new StateSummary(0, 0, 0, 0, 0, store.digest(), state.length));
         KeyValueStore restored = restored(state);
         assertSame(restored, store);
@@ -173,7 +173,7 @@ class StateCodecTest {
             if (i % 3_000 == 0) {
                 byte[] state = written(store.view());
                 assertThat(state).isEqualTo(model.written(i));
-                assertThat(StateCodec.summarize(new ByteArrayInputStream(state)))
+                assertThat(StateReader.open(new ByteArrayInputStream(state)).end())
                         .isEqualTo(new StateSummary(
                                 i,
                                 log.timeMs,

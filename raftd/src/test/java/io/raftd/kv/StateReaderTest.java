@@ -38,7 +38,7 @@ class StateReaderTest {
     private static KeyValueStore read(byte[] state) throws IOException {
         StateSummary summary;
         try {
-            summary = StateCodec.summarize(new ByteArrayInputStream(state));
+            summary = StateReader.open(new ByteArrayInputStream(state)).end();
         } catch (IOException e) {
             assertThatThrownBy(() -> StateCodec.read(new ByteArrayInputStream(state)))
                     .isInstanceOf(IOException.class)

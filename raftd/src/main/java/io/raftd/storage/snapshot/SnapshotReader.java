@@ -47,7 +47,7 @@ public final class SnapshotReader {
     /** The file offset at which the current block or the trailer starts. */
     private long offset;
 
-    /** Parses a whole state. Throws an IOException with the reason if the state is invalid. */
+    /** Parses a state. Throws an IOException with the reason if the state is invalid. */
     public interface Parser<T> {
         T parse(InputStream state) throws IOException;
     }
@@ -105,16 +105,20 @@ public final class SnapshotReader {
 
     /** Parses the state. A state that the parser rejects is reported as damage. */
     public <T> T parse(Parser<T> parser) throws IOException {
-        T parsed;
-        try {
-            parsed = parser.parse(state);
-        } catch (IOException e) {
-            throw failure == null ? unreadable(e) : failure;
-        }
+        T parsed = parsePart(parser);
         if (hasMore()) {
             throw new DamagedSnapshotException(offset, "extra bytes follow the state");
         }
         return parsed;
+    }
+
+    /** Works like {@link #parse}, but the parser may stop before the end of the state. */
+    public <T> T parsePart(Parser<T> parser) throws IOException {
+        try {
+            return parser.parse(state);
+        } catch (IOException e) {
+            throw failure == null ? unreadable(e) : failure;
+        }
     }
 
     private IOException unreadable(IOException e) {
