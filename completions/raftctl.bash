@@ -381,7 +381,7 @@ _raftctl_place() {
         arguments=('@files')
         ;;
     'snapshot install')
-        options+=' --stall-timeout'
+        options+=' --force --stall-timeout'
         arguments=('@members')
         ;;
     'playground')

@@ -883,6 +883,7 @@ function __raftctl_options
             printf '%s\t%s\n' --dry-run 'show the plan and change nothing'
             printf '%s\t%s\n' --stall-timeout 'fail after this long without progress (default 30s); the total time is unlimited unless you give --timeout'
         case 'snapshot install'
+            printf '%s\t%s\n' --force 'install a snapshot even if the node needs none'
             printf '%s\t%s\n' --stall-timeout 'fail after this long without progress (default 30s); the total time is unlimited unless you give --timeout'
         case 'playground'
             printf '%s\t%s\n' --dir 'directory of the playground'

@@ -153,7 +153,13 @@ final class Daemon {
             DataDirectory.Opened opened,
             StateMachine state,
             DataFiles events,
-            List<String> settings) {}
+            List<String> settings,
+            String snapshotDamage) {
+        /** Returns this start, which a damaged snapshot has preceded. */
+        Start after(String damage) {
+            return new Start(opened, state, events, settings, damage);
+        }
+    }
 
     /**
      * The node's metrics and fault injection.
@@ -234,6 +240,7 @@ final class Daemon {
                 loop.ticker().nanoTime());
         node.observe(tracer);
         node.recall(memberLimits.limits());
+        node.recallDamage(start.snapshotDamage);
         node.prioritize(config.leaderPriority());
         nodeLoop = new NodeLoop(loop, node, this::afterTurn, this.fatal);
         shutdown = new Shutdown(loop, node, nodeLoop, new Parts());
@@ -535,6 +542,7 @@ final class Daemon {
         }
         wasSlow = slow != null;
         diskWarnings.observe(status().alarms().full(), node.snapshotProblem());
+        diskWarnings.observeDamage(status().snapshots().damage());
         diskWarnings.observeStall(status().alarms().diskStalledMs());
     }
 

@@ -10,15 +10,20 @@ import io.raftd.memory.MemoryPlan;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DataDirectory.Opened;
+import io.raftd.storage.Identity;
 import io.raftd.storage.archive.Retention;
+import io.raftd.storage.archive.SnapshotFallback;
 import io.raftd.storage.file.DataFiles;
+import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.storage.offline.LogRebuild;
 import io.raftd.text.Advice;
+import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +44,10 @@ final class StoredData {
                 new Retention(config.keepLog().time(), config.keepLog().maxBytes()));
     }
 
-    /** With the autopilot, a node whose log is damaged starts too, and waits for a rebuild. */
+    /**
+     * A node whose newest snapshot is damaged starts from an older one if it can. With the
+     * autopilot, a node with other damage to its log starts too, and waits for a rebuild.
+     */
     Daemon.Start open(List<String> settings) {
         try {
             return open(
@@ -47,6 +55,11 @@ final class StoredData {
                     (history, empty) -> DataDirectory.open(
                             files, config.id(), options, UUID::randomUUID, history, empty));
         } catch (StorageFailure failure) {
+            SnapshotFallback fallback = fallback(failure);
+            if (fallback != null) {
+                fallback.apply(new FailStopFiles(files));
+                return open(settings).after(fallback.toString());
+            }
             if (!config.seeds().autopilot()) {
                 throw failure;
             }
@@ -59,6 +72,21 @@ final class StoredData {
                             options,
                             UUID::randomUUID,
                             history));
+        }
+    }
+
+    private @Nullable SnapshotFallback fallback(StorageFailure failure) {
+        if (failure.kind() != StorageFailure.Kind.CORRUPT) {
+            return null;
+        }
+        try {
+            Identity identity = Identity.read(files);
+            return identity == null || identity.cluster() == null
+                    ? null
+                    : SnapshotFallback.find(files, identity.cluster());
+        } catch (IOException | StorageFailure e) {
+            failure.addSuppressed(e);
+            return null;
         }
     }
 
@@ -78,6 +106,7 @@ final class StoredData {
             opened.storage().close();
             throw ExitException.usage(missingSeeds);
         }
-        return new Daemon.Start(opened, opened.restore(empty), files.forAnotherThread(), settings);
+        return new Daemon.Start(
+                opened, opened.restore(empty), files.forAnotherThread(), settings, "");
     }
 }

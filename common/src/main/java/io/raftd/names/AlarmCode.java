@@ -13,6 +13,7 @@ public enum AlarmCode implements Named {
     RELOAD_FAILED("reload failed"),
     RULE_MATCHES_NOTHING("useless rule"),
     DISK_STALLED("disk stalled"),
+    SNAPSHOT_DAMAGED("bad snapshot"),
     UNKNOWN("alarm");
 
     /** A few words for a table cell. */

@@ -82,6 +82,7 @@ record ProblemAdvice(
                     ACCEPTS_PLAIN,
                     CERTIFICATE_CONSTRAINT,
                     RELOAD_FAILED,
+                    SNAPSHOT_DAMAGED,
                     RULE_MATCHES_NOTHING -> List.of();
             case DIVERGED -> List.of(Step.run("log", "compare"));
             case BACKUP_OVERDUE ->

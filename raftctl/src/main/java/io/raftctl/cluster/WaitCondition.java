@@ -83,6 +83,7 @@ public record WaitCondition(
                 .allMatch(r -> r.code() == Reason.Code.STATE_SIZE
                         || r.code() == Reason.Code.HISTORY_SHORT
                         || r.code() == Reason.Code.LOW_DISK
+                        || r.code() == Reason.Code.SNAPSHOT_DAMAGED
                         || r.code() == Reason.Code.BACKUP_OVERDUE
                         || r.code().isTlsWarning());
     }

@@ -5,6 +5,7 @@ import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -94,6 +95,24 @@ final class DigestCheck implements DoctorCheck {
         return findings;
     }
 
+    /** A replica that most others contradict can take their state, unless its log differs too. */
+    private static List<Step> cure(DigestTable table, Map<String, Long> at, List<String> nodes) {
+        List<Step> steps = new ArrayList<>(List.of(Step.run("log", "compare", nodes)));
+        boolean decided = at.values().stream()
+                .anyMatch(digest -> 2 * Collections.frequency(at.values(), digest) > at.size());
+        at.forEach((replica, digest) -> {
+            if (decided && 2 * Collections.frequency(at.values(), digest) < at.size()) {
+                steps.add(Step.note("if the logs agree:")
+                        .command(
+                                "snapshot",
+                                "install",
+                                table.names.getOrDefault(replica, replica),
+                                "--force"));
+            }
+        });
+        return steps;
+    }
+
     private static Finding diverged(DigestTable table, long index, Map<String, Long> at) {
         List<String> nodes = at.keySet().stream()
                 .map(replica -> table.names.getOrDefault(replica, replica))
@@ -106,6 +125,7 @@ final class DigestCheck implements DoctorCheck {
                         nodes,
                         Phrases.and(nodes) + " do not agree on the data at index " + index,
                         Step.run("log", "compare", nodes))
+                .advising(cure(table, at, nodes))
                 .with("digestIndex", index)
                 .with("stateDigests", digests);
     }

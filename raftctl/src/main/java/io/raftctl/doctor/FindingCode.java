@@ -71,6 +71,7 @@ enum FindingCode {
     CERTIFICATE_CONSTRAINT(WARNING),
     RELOAD_FAILED(WARNING),
     RULE_MATCHES_NOTHING(WARNING),
+    SNAPSHOT_DAMAGED(WARNING),
     /**
      * The state machine's data is near its size limit, or the heap cannot hold a second copy of the
      * data.

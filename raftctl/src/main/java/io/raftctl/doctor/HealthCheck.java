@@ -73,7 +73,7 @@ final class HealthCheck implements DoctorCheck {
         List<String> words =
                 first.isEmpty() ? List.of("wait", "caught-up=" + reason.node()) : first;
         return switch (reason.code()) {
-            case NOT_FORMED, STATE_SIZE, WRITES_STALLED, HISTORY_SHORT ->
+            case NOT_FORMED, STATE_SIZE, WRITES_STALLED, HISTORY_SHORT, SNAPSHOT_DAMAGED ->
                 Step.run("status", "-o", "wide");
             case WRITES_REFUSED -> Step.run("log", "stats");
             case LOW_DISK -> Step.run("log", "stats", "--node", String.valueOf(reason.node()));

@@ -63,7 +63,10 @@ final class JournalCheck implements DoctorCheck {
     private static void faults(ClusterFacts facts, List<Finding> findings) {
         Map<String, NodeEvent> last = new TreeMap<>();
         for (NodeEvent event : facts.journals().events()) {
-            if (event.is(EventType.STORAGE_FAULT) && ageMs(facts, event) <= HOUR_MS) {
+            // A damaged snapshot has an alarm, which lasts as long.
+            if (event.is(EventType.STORAGE_FAULT)
+                    && !event.says("kind", "snapshot_damaged")
+                    && ageMs(facts, event) <= HOUR_MS) {
                 last.merge(
                         event.node() + " " + event.text("kind"),
                         event,

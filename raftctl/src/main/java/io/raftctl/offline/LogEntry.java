@@ -1,6 +1,7 @@
 package io.raftctl.offline;
 
 import io.raftd.kv.command.CommandCodec;
+import io.raftd.raft.ForcedInstall;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.ElectionResult;
@@ -39,7 +40,10 @@ public record LogEntry(
     private static String summary(Entry entry) {
         try {
             return switch (entry.type()) {
-                case NOOP -> "term " + entry.term() + " begins" + leader(entry);
+                case NOOP ->
+                    ForcedInstall.isBarrier(entry)
+                            ? "barrier for snapshot install --force"
+                            : "term " + entry.term() + " begins" + leader(entry);
                 case CONFIGURATION -> summary(ConfigurationCodec.decode(entry.payload()));
                 case COMMAND ->
                     CommandCodec.decode(

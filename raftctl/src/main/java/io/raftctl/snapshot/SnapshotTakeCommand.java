@@ -51,6 +51,11 @@ final class SnapshotTakeCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        String typed = node.typed();
+        if (typed != null && (typed.endsWith(".snap") || typed.contains("/"))) {
+            throw Failure.usage("'" + typed + "' names a file, but 'snapshot take' takes a node")
+                    .withNext(Step.note("to write a backup:").command("snapshot", "save", typed));
+        }
         String name = node.name();
         if (all) {
             node.checkAbsent("--all");

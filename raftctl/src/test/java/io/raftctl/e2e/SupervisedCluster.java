@@ -76,9 +76,8 @@ final class SupervisedCluster extends LiveCluster implements ProcessCluster {
         int segment = random.nextInt(segments.size());
         Path file = inSnapshot ? snapshots.get(snapshots.size() - 1) : segments.get(segment);
         byte[] bytes = Files.readAllBytes(file);
-        bytes[
-                random.nextInt(
-                        inSnapshot ? bytes.length : segment < segments.size() - 1 ? 1000 : 16)] ^= 1;
+        int inSegment = segment < segments.size() - 1 ? 1000 : 16;
+        bytes[random.nextInt(inSnapshot ? bytes.length : inSegment)] ^= 1;
         Files.write(file, bytes);
     }
 

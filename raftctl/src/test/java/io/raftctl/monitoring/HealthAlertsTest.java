@@ -117,8 +117,11 @@ class HealthAlertsTest {
                 one(
                         "RaftdDegraded",
                         n -> n.follower.getCoordinationBuilder().setHistoryShort(true));
-            case ACCEPTS_PLAIN, CERTIFICATE_CONSTRAINT, RELOAD_FAILED, RULE_MATCHES_NOTHING ->
-                alarm("RaftdDegraded", reason.name());
+            case ACCEPTS_PLAIN,
+                    CERTIFICATE_CONSTRAINT,
+                    RELOAD_FAILED,
+                    RULE_MATCHES_NOTHING,
+                    SNAPSHOT_DAMAGED -> alarm("RaftdDegraded", reason.name());
             case BACKUP_OVERDUE ->
                 one(
                         "RaftdCertificateOrBackup",

@@ -13,11 +13,15 @@ import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.protocol.wire.SnapshotSent;
+import io.raftd.protocol.wire.Status;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code raftctl snapshot install} against a fake cluster with a lagging follower. */
 class SnapshotInstallCommandTest {
@@ -53,6 +57,13 @@ class SnapshotInstallCommandTest {
                         SnapshotSent.newBuilder().setUnchanged(unchanged).setSnapshot(SNAPSHOT)));
     }
 
+    private void reporting(UnaryOperator<Status.Builder> change) {
+        cluster.on(
+                OpCase.STATUS,
+                (node, request, body) ->
+                        Answer.of(Response.newBuilder().setStatus(change.apply(node.status()))));
+    }
+
     @Test
     void waitsUntilMemberCatchesUp() {
         cluster.on(OpCase.SNAPSHOT_SEND, (node, request, body) -> {
@@ -68,10 +79,63 @@ class SnapshotInstallCommandTest {
         JsonObject json = result.json();
         assertThat(json.keySet())
                 .containsExactly(
-                        "schema", "node", "changed", "index", "term", "fileBytes", "checksum");
+                        "schema",
+                        "node",
+                        "changed",
+                        "installed",
+                        "index",
+                        "term",
+                        "fileBytes",
+                        "checksum");
         assertThat(json.get("changed").getAsBoolean()).isTrue();
         assertThat(json.get("index").getAsLong()).isEqualTo(150);
+        assertThat(json.get("installed").isJsonNull()).as("n3 does not say").isTrue();
         assertThat(asked).containsExactly("n3", "n3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 'from the log; it has installed no snapshot'", "150, has installed the snapshot"
+    })
+    void saysHowTheMemberCaughtUp(long installed, String told) {
+        reporting(status -> status.setInstalledIndex(asked.isEmpty() ? 0 : installed));
+        cluster.on(OpCase.SNAPSHOT_SEND, (node, request, body) -> {
+            cluster.lag(cluster.node(3), 10);
+
+            return send(node, request, false);
+        });
+
+        assertThat(cluster.cli().run("snapshot", "install", "n3").out()).contains(told);
+    }
+
+    @Test
+    void leaderOfAnOlderReleaseIsNotForced() {
+        Result result = cluster.cli().run("snapshot", "install", "n3", "--force");
+
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.err()).contains("the leader runs a release that cannot force");
+        assertThat(asked).isEmpty();
+    }
+
+    @Test
+    void asksBeforeCopyingTheStateOfALeaderThatIsOutvoted() {
+        reporting(status -> status.setInstalledIndex(0)
+                .setDigestIndex(9)
+                .setStateDigest(status.getNode().equals("n1") ? 1 : 2));
+
+        Result result = cluster.cli().run("snapshot", "install", "n3", "--force");
+
+        assertThat(result.exit()).isEqualTo(2);
+        assertThat(result.err()).contains("also differs from that of n2");
+        assertThat(asked).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"take, save", "install, restore"})
+    void fileNameLeadsToTheVerbForBackups(String verb, String other) {
+        for (String file : List.of("backup.snap", "backups/monday")) {
+            assertThat(cluster.cli().run("snapshot", verb, file).err())
+                    .contains("raftctl snapshot " + other + " " + file);
+        }
     }
 
     @Test

@@ -128,6 +128,8 @@ final class AppliedState {
         loading = true;
         applied = index;
         last = null;
+        digest = 0;
+        digestIndex = 0;
         machine.discard(load);
     }
 

@@ -19,6 +19,7 @@ final class Cluster {
     final Upkeep upkeep;
     final PendingRequests requests;
     final SnapshotCoordinator snapshots;
+    final InstallRequests installs;
     final MemberCapabilities capabilities;
     final MemberHealth health;
     final Autopilot autopilot;
@@ -54,6 +55,7 @@ final class Cluster {
         requests = new PendingRequests(
                 raft, machine, ports.storage(), options.inboxBytes(), limit, levelRaiser, health);
         snapshots = new SnapshotCoordinator(ports, raft, machine, options.snapshots());
+        installs = new InstallRequests(raft, capabilities, snapshots, requests::notLeader);
         autopilot = new Autopilot(
                 options.autopilot(),
                 id,

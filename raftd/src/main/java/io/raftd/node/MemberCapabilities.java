@@ -134,4 +134,9 @@ final class MemberCapabilities {
         return featureLevel == Configuration.FIRST_LEVEL
                 || capabilities != null && capabilities.featureLevel() >= featureLevel;
     }
+
+    /** Returns whether a member has reported that it does not support a feature level. */
+    boolean isOlder(ReplicaId replica, int featureLevel) {
+        return reported.containsKey(replica) && !supports(replica, featureLevel);
+    }
 }

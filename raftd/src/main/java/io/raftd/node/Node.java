@@ -219,6 +219,13 @@ public final class Node {
         }
     }
 
+    /** Raises the alarm for a damaged snapshot that was set aside before this node started. */
+    public void recallDamage(String text) {
+        if (cluster != null) {
+            cluster.snapshots.damage().mended(text, now);
+        }
+    }
+
     /** Sets the observer of all later turns. */
     public void observe(TurnObserver next) {
         observer = next;
@@ -423,7 +430,12 @@ public final class Node {
 
         @Override
         public void on(Input.SendSnapshot input) {
-            joined().requests.add(input);
+            joined().installs.send(input);
+        }
+
+        @Override
+        public void on(Input.ForceSnapshot input) {
+            joined().installs.force(input);
         }
 
         @Override

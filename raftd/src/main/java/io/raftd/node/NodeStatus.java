@@ -92,9 +92,19 @@ public record NodeStatus(
         public static final Lifecycle MANUAL = new Lifecycle(List.of(), false, List.of(), "");
     }
 
-    /** The newest stored snapshot, and the snapshot being received. Either may be null. */
+    /**
+     * The newest stored snapshot, and the snapshot being received. Either may be null.
+     *
+     * @param installed the index of the last snapshot that this process got from a leader, or 0
+     * @param damage the text of the alarm for a damaged snapshot, or an empty string
+     */
     public record Snapshots(
-            @Nullable Snapshot newest, @Nullable SnapshotProgress incoming) {}
+            @Nullable Snapshot newest,
+            @Nullable SnapshotProgress incoming,
+            long installed,
+            String damage) {
+        public static final Snapshots NONE = new Snapshots(null, null, 0, "");
+    }
 
     /**
      * A summary of the replicated state.

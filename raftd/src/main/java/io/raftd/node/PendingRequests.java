@@ -4,7 +4,6 @@ import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Refusal.Reason;
 import io.raftd.node.port.Reply;
-import io.raftd.node.port.SnapshotSendResult;
 import io.raftd.node.port.StateMachine.Result;
 import io.raftd.node.port.Storage;
 import io.raftd.raft.Raft;
@@ -14,7 +13,6 @@ import io.raftd.raft.model.Event.RoleName;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Ready.ReadGrant;
 import io.raftd.raft.model.ReplicaId;
-import io.raftd.raft.model.Snapshot;
 import io.raftd.text.WireText;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -152,7 +150,7 @@ final class PendingRequests {
         return replicas.stream().map(ReplicaId::node).collect(Collectors.joining(", "));
     }
 
-    private Refusal notLeader() {
+    Refusal notLeader() {
         ReplicaId leader = raft.leader();
         if (leader == null) {
             return new Refusal(Reason.NO_LEADER, "no leader");
@@ -181,43 +179,17 @@ final class PendingRequests {
         unanswered++;
     }
 
-    void add(Input.SendSnapshot request) {
-        ReplicaId peer = member(request.node(), request.disk());
-        Snapshot newest = raft.snapshot();
-        if (raft.roleName() != RoleName.LEADER) {
-            request.reply().refused(notLeader());
-        } else if (peer == null) {
-            refuse(
-                    request,
-                    Reason.NOT_FOUND,
-                    "no member " + WireText.quoted(request.node()) + "; next: raftctl member list");
-        } else if (newest == null) {
-            refuse(
-                    request,
-                    Reason.FAILED,
-                    "the leader has no snapshot; next: raftctl snapshot take");
-        } else if (peer.equals(raft.self())) {
-            request.reply().done(new SnapshotSendResult(true, newest));
-        } else {
-            switch (raft.sendSnapshot(peer)) {
-                case UNCHANGED -> request.reply().done(new SnapshotSendResult(true, newest));
-                case IN_PROGRESS -> request.reply().done(new SnapshotSendResult(false, newest));
-                case SILENT ->
-                    refuse(
-                            request,
-                            Reason.FAILED,
-                            peer.node() + " does not answer; next: raftctl doctor");
-                case NOT_LEADER, NO_PEER, NO_SNAPSHOT ->
-                    throw new IllegalStateException("no snapshot to send to " + peer);
-            }
-        }
+    static Refusal noMember(String node) {
+        return new Refusal(
+                Reason.NOT_FOUND,
+                "no member " + WireText.quoted(node) + "; next: raftctl member list");
     }
 
     /**
      * Returns the first member with the given node id and disk id, or null. If {@code disk} is
      * null, only the node id must match.
      */
-    private @Nullable ReplicaId member(String node, @Nullable UUID disk) {
+    static @Nullable ReplicaId member(Raft raft, String node, @Nullable UUID disk) {
         return raft.configuration().members().stream()
                 .map(Member::replica)
                 .filter(r -> r.node().equals(node) && (disk == null || r.disk().equals(disk)))
@@ -245,13 +217,9 @@ final class PendingRequests {
     void add(Input.TransferLeadership request) {
         ReplicaId target = null;
         if (request.target() != null) {
-            target = member(request.target(), null);
+            target = member(raft, request.target(), null);
             if (target == null) {
-                refuse(
-                        request,
-                        Reason.NOT_FOUND,
-                        "no member " + WireText.quoted(request.target())
-                                + "; next: raftctl member list");
+                request.reply().refused(noMember(request.target()));
                 return;
             }
         }

@@ -15,7 +15,6 @@ import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Schedules a node's snapshot work on a background thread. The coordinator takes a snapshot when
  * the {@link SnapshotPolicy} or an operator asks. It also reads snapshots for peers and clients,
  * and installs snapshots from the leader. An I/O error aborts only the current attempt. The work is
- * tried again when the policy or the leader next asks for it.
+ * tried again when the policy or the leader next asks for it. A snapshot that turns out to be
+ * damaged is written anew.
  *
  * <p>This node may apply an entry before the entry is on its own disk, because the other nodes can
  * form a quorum and commit the entry without this node. However, a snapshot is written only after
@@ -39,6 +39,9 @@ final class SnapshotCoordinator {
      */
     private static final int MAX_READS = 4;
 
+    /** The pause after a failure before a snapshot that nobody waits for is tried again, in ns. */
+    private static final long RETRY_PAUSE = 5_000_000_000L;
+
     private final Ports ports;
     private final Raft raft;
     private final AppliedState machine;
@@ -47,6 +50,7 @@ final class SnapshotCoordinator {
     private final SnapshotSender sender;
     private final SnapshotReceiver receiver;
     private final SnapshotPins pins = new SnapshotPins();
+    private final SnapshotDamage damage = new SnapshotDamage();
 
     private List<TakeSnapshot> waiting = new ArrayList<>();
     private int reads;
@@ -65,6 +69,11 @@ final class SnapshotCoordinator {
 
     private @Nullable String problem;
 
+    /** When the last attempt to take a snapshot failed, in ns, or null if it did not. */
+    private @Nullable Long failedAt;
+
+    private long installedIndex;
+
     /**
      * An immutable view of the state that will be written as a snapshot, and the requests that wait
      * for that snapshot.
@@ -77,13 +86,8 @@ final class SnapshotCoordinator {
         this.machine = machine;
         this.policy = policy;
         worker = ports.worker(ports.background());
-        sender = new SnapshotSender(ports, raft, policy);
+        sender = new SnapshotSender(ports, raft, policy, damage);
         receiver = new SnapshotReceiver(ports, raft, this::install, why -> problem = why);
-    }
-
-    /** Returns the progress of the snapshot being received, or null if there is none. */
-    NodeStatus.@Nullable SnapshotProgress incoming() {
-        return receiver.progress(turnAt);
     }
 
     /**
@@ -93,6 +97,25 @@ final class SnapshotCoordinator {
     @Nullable
     String problem() {
         return problem;
+    }
+
+    /** Returns why no snapshot could be taken a moment ago, or null. */
+    @Nullable
+    String recentFailure() {
+        return failedAt != null && turnAt - failedAt < RETRY_PAUSE ? problem : null;
+    }
+
+    SnapshotDamage damage() {
+        return damage;
+    }
+
+    NodeStatus.Snapshots status() {
+        NodeStatus.SnapshotProgress incoming = receiver.progress(turnAt);
+        return new NodeStatus.Snapshots(
+                raft.snapshot(),
+                incoming == null || incoming.snapshot().index() <= raft.commit() ? null : incoming,
+                installedIndex,
+                damage.alarm(turnAt));
     }
 
     void applied(Entry e) {
@@ -162,10 +185,11 @@ final class SnapshotCoordinator {
 
     void execute(Ready ready, long now) {
         turnAt = now;
+        sender.resume();
         ready.chunkReads().forEach(wanted -> sender.read(wanted, now));
         if (ready.chunk() != null && machine.isLoading()) {
             // The load rearranges the history's files. The leader sends the chunk again.
-            raft.staged(ready.chunk().snapshot(), -1);
+            raft.staged(-1);
         } else if (ready.chunk() != null) {
             receiver.stage(ready.chunk(), machine.state(), () -> turnAt);
         }
@@ -191,11 +215,21 @@ final class SnapshotCoordinator {
     private void captureIfDue() {
         Snapshot newest = raft.snapshot();
         boolean due = policy.isDue(entries, bytes, newest == null ? 0 : newest.bytes());
-        boolean wanted = !taking && next == null && (due || !waiting.isEmpty());
+        boolean wanted = !taking
+                && next == null
+                && !machine.isLoading()
+                && (due || !waiting.isEmpty() || isOwed(newest));
         postponed = wanted && machine.isWithinEntry();
         if (wanted && !postponed) {
             next = view();
         }
+    }
+
+    /** Returns whether a damaged snapshot or a forced install calls for a new snapshot. */
+    private boolean isOwed(@Nullable Snapshot newest) {
+        long index = raft.snapshotOwed();
+        return (damage.covers(newest) || index > 0 && machine.applied() >= index)
+                && recentFailure() == null;
     }
 
     /** Returns the snapshots that must not be deleted, without duplicates. */
@@ -218,12 +252,29 @@ final class SnapshotCoordinator {
     /** Answers the waiting requests for which the newest snapshot is recent enough. */
     private void settle() {
         Snapshot newest = raft.snapshot();
-        if (newest != null && !waiting.isEmpty()) {
-            waiting.stream()
-                    .filter(request -> request.enough() <= newest.index())
-                    .forEach(request -> request.reply().done(newest));
+        if (newest != null && !waiting.isEmpty() && !damage.covers(newest)) {
+            reuse(
+                    newest,
+                    waiting.stream().filter(r -> r.enough() <= newest.index()).toList());
             waiting.removeIf(request -> request.enough() <= newest.index());
         }
+    }
+
+    /** Answers requests with a stored snapshot if that is intact. Otherwise they wait again. */
+    private void reuse(Snapshot stored, List<TakeSnapshot> requests) {
+        if (requests.isEmpty()) {
+            return;
+        }
+        worker.run(
+                () -> {
+                    ports.snapshots().verify(stored);
+                    return stored;
+                },
+                intact -> requests.forEach(request -> request.reply().done(intact)),
+                failure -> {
+                    sender.failed(stored, failure);
+                    waiting.addAll(requests);
+                });
     }
 
     /**
@@ -235,8 +286,16 @@ final class SnapshotCoordinator {
         waiting = new ArrayList<>();
         Entry last = machine.last();
         Snapshot newest = raft.snapshot();
-        if (last == null || newest != null && newest.index() == last.index()) {
-            requests.forEach(request -> answer(request.reply(), newest));
+        if (newest != null && (last == null || newest.index() == last.index())) {
+            if (damage.covers(newest)) {
+                return new View(newest.point(), machine.state().view(), requests);
+            }
+            reuse(newest, requests);
+            return null;
+        }
+        if (last == null) {
+            String message = "nothing has been applied since the node started";
+            requests.forEach(request -> refuse(request.reply(), Reason.FAILED, message));
             return null;
         }
         entries = 0;
@@ -252,6 +311,9 @@ final class SnapshotCoordinator {
                     taking = false;
                     view.state.close();
                     problem = null;
+                    failedAt = null;
+                    raft.snapshotRewritten(taken);
+                    damage.replaced(turnAt);
                     long keptBytes = policy.keptBytes(taken.bytes());
                     raft.snapshotTaken(
                             taken, ports.storage().indexBefore(taken.index(), keptBytes));
@@ -260,18 +322,11 @@ final class SnapshotCoordinator {
                 failure -> {
                     taking = false;
                     view.state.close();
-                    failed("cannot take a snapshot", failure);
+                    problem = "cannot take a snapshot: " + FileProblem.reason(failure);
+                    failedAt = turnAt;
                     view.waiting.forEach(request ->
                             refuse(request.reply(), Reason.FAILED, String.valueOf(problem)));
                 });
-    }
-
-    private static void answer(Reply<Snapshot> reply, @Nullable Snapshot newest) {
-        if (newest == null) {
-            refuse(reply, Reason.FAILED, "nothing has been applied since the node started");
-        } else {
-            reply.done(newest);
-        }
     }
 
     /** Drops the old state before it loads the new one, so that the heap never holds both. */
@@ -280,6 +335,8 @@ final class SnapshotCoordinator {
         if (!raft.install(snapshot)) {
             return;
         }
+        installedIndex = snapshot.index();
+        damage.replaced(turnAt);
         entries = 0;
         bytes = 0;
         if (next != null) {
@@ -299,9 +356,5 @@ final class SnapshotCoordinator {
                         failure -> {
                             throw new UncheckedIOException(failure);
                         }));
-    }
-
-    private void failed(String what, IOException failure) {
-        problem = what + ": " + FileProblem.reason(failure);
     }
 }

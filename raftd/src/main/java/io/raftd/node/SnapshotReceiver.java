@@ -71,7 +71,7 @@ final class SnapshotReceiver {
     void stage(Ready.Chunk chunk, StateMachine reader, LongSupplier clock) {
         Snapshot snapshot = chunk.snapshot();
         if (snapshot.equals(tooLarge)) {
-            raft.staged(snapshot, -1);
+            raft.staged(-1);
             return;
         }
         long term = raft.term();
@@ -92,22 +92,24 @@ final class SnapshotReceiver {
                             ? new Incoming(
                                     snapshot, term, clock.getAsLong(), staged.bytes, staged.bytes)
                             : sofar.with(staged.bytes);
-                    raft.staged(snapshot, staged.bytes);
+                    raft.staged(staged.bytes);
                 },
                 failure -> {
                     tooLarge = failure.getCause() instanceof StateTooLarge ? snapshot : null;
                     problems.accept(
                             "cannot receive " + snapshot + ": " + FileProblem.reason(failure));
-                    raft.staged(snapshot, -1);
+                    raft.staged(-1);
                 });
     }
 
     private Staged receive(Ready.Chunk chunk, long historyBytes, StateMachine reader)
             throws IOException {
         Snapshot snapshot = chunk.snapshot();
-        long received = chunk.bytes().length == 0 || chunk.offset() >= snapshot.bytes()
-                ? snapshots.staged(snapshot)
-                : snapshots.stage(snapshot, chunk.offset(), chunk.bytes());
+        long received = snapshots.staged(snapshot);
+        if (chunk.bytes().length > 0
+                && chunk.offset() <= Math.min(received, snapshot.bytes() - 1)) {
+            received = snapshots.stage(snapshot, chunk.offset(), chunk.bytes());
+        }
         if (received < snapshot.bytes()) {
             return new Staged(received, false);
         }

@@ -1,5 +1,6 @@
 package io.raftd.node;
 
+import io.raftd.files.FileProblem;
 import io.raftd.node.port.Ports;
 import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.Worker;
@@ -9,7 +10,10 @@ import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -28,6 +32,10 @@ final class SnapshotSender {
     private final Worker worker;
     private final Raft raft;
     private final SnapshotPolicy policy;
+    private final SnapshotDamage damage;
+
+    /** The reads that wait until a damaged snapshot is replaced. */
+    private final List<Ready.ChunkRead> postponed = new ArrayList<>();
 
     /** For each peer, the snapshot from which it last got a chunk. */
     private final Map<ReplicaId, Snapshot> sent = new HashMap<>();
@@ -38,7 +46,8 @@ final class SnapshotSender {
 
     private record Moment(long time, long entries, long bytes) {}
 
-    SnapshotSender(Ports ports, Raft raft, SnapshotPolicy policy) {
+    SnapshotSender(Ports ports, Raft raft, SnapshotPolicy policy, SnapshotDamage damage) {
+        this.damage = damage;
         snapshots = ports.snapshots();
         worker = ports.worker(ports.background());
         this.raft = raft;
@@ -56,6 +65,10 @@ final class SnapshotSender {
      */
     void read(Ready.ChunkRead wanted, long now) {
         Snapshot snapshot = wanted.snapshot();
+        if (damage.covers(snapshot)) {
+            postponed.add(wanted);
+            return;
+        }
         boolean same = snapshot.equals(sent.put(wanted.peer(), snapshot));
         if (!same || wanted.offset() < snapshot.bytes()) {
             historyBegun.remove(wanted.peer());
@@ -73,7 +86,25 @@ final class SnapshotSender {
                     return snapshots.read(snapshot, wanted.offset(), wanted.maxBytes());
                 },
                 read -> raft.chunkRead(wanted, read),
-                failure -> raft.chunkRead(wanted, null));
+                failure -> {
+                    failed(snapshot, failure);
+                    raft.chunkRead(wanted, null);
+                });
+    }
+
+    /** Notes that a snapshot cannot be read. An older one may just have been deleted. */
+    void failed(Snapshot snapshot, IOException failure) {
+        if (snapshot.equals(raft.snapshot())) {
+            damage.found(snapshot, FileProblem.reason(failure));
+        }
+    }
+
+    /** Restarts the transfers that have waited for a sound snapshot, if there is one. */
+    void resume() {
+        if (!postponed.isEmpty() && !damage.covers(raft.snapshot())) {
+            postponed.forEach(wanted -> raft.chunkRead(wanted, null));
+            postponed.clear();
+        }
     }
 
     /** A history that cannot be read ends there, and the snapshot is as good without it. */

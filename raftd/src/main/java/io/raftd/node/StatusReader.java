@@ -10,10 +10,10 @@ import io.raftd.raft.PeerView;
 import io.raftd.raft.Raft;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ReplicaId;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Collects a {@link NodeStatus} from the parts of a node. It changes none of them. */
 final class StatusReader {
@@ -43,7 +43,7 @@ final class StatusReader {
                         List.of(),
                         Map.of(self, options.capabilities()),
                         Configuration.FIRST_LEVEL),
-                new NodeStatus.Snapshots(null, null),
+                NodeStatus.Snapshots.NONE,
                 new NodeStatus.MachineStatus(
                         0,
                         0,
@@ -83,7 +83,7 @@ final class StatusReader {
                         peers,
                         c.capabilities.known(),
                         c.levelRaiser.usableLevel()),
-                new NodeStatus.Snapshots(raft.snapshot(), incoming(c)),
+                c.snapshots.status(),
                 new NodeStatus.MachineStatus(
                         c.machine.recordedDigest(),
                         c.machine.digestIndex(),
@@ -100,11 +100,6 @@ final class StatusReader {
 
     private static MemberState state(Raft raft) {
         return raft.isRebuilding() ? MemberState.REBUILDING : MemberState.MEMBER;
-    }
-
-    private static NodeStatus.@Nullable SnapshotProgress incoming(Cluster c) {
-        NodeStatus.SnapshotProgress incoming = c.snapshots.incoming();
-        return incoming == null || incoming.snapshot().index() <= c.raft.commit() ? null : incoming;
     }
 
     private static NodeStatus.Peer peer(PeerView p) {

@@ -1,7 +1,6 @@
 package io.raftd.raft;
 
 import io.raftd.raft.LeaderReads.Reader;
-import io.raftd.raft.Progress.Installation;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Configuration.Group;
 import io.raftd.raft.model.ConfigurationCodec;
@@ -347,7 +346,7 @@ final class Leader implements Role {
                         raft.term(),
                         prev,
                         prevTerm,
-                        raft.commit(),
+                        Math.min(raft.commit(), p.barrier() - 1),
                         reads.round(),
                         clusterTimeMs(),
                         p.acknowledged(),

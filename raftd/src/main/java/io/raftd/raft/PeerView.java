@@ -1,6 +1,5 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Progress.Installation;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 

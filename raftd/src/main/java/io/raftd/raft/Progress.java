@@ -1,6 +1,5 @@
 package io.raftd.raft;
 
-import io.raftd.raft.model.Snapshot;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *       replies, until the window of unacknowledged bytes is full. Entries that are no longer in
  *       memory are fetched from disk, with a pause (the <i>rest period</i>) between fetches.
  *   <li><b>Installing.</b> The entry at {@code next} has been compacted away. The leader sends a
- *       snapshot instead, one chunk at a time.
+ *       snapshot instead, with a window of its own.
  * </ul>
  *
  * <p>Invariant: {@code match < next}. All times are monotonic and in ns.
@@ -73,6 +72,7 @@ final class Progress {
     private long rebuiltAt;
 
     private @Nullable Installation installation;
+    private @Nullable ForcedInstall forced;
 
     private int priority = Priorities.DEFAULT;
     private long steadySince;
@@ -116,7 +116,7 @@ final class Progress {
         meter.observe(
                 now,
                 match,
-                installation == null ? 0 : installation.offset,
+                installation == null ? 0 : installation.offset(),
                 commit,
                 active && match < lastIndex);
     }
@@ -194,6 +194,21 @@ final class Progress {
 
     void install(@Nullable Installation next) {
         installation = next;
+    }
+
+    /** Returns the last forced install, or null if there was none or it has lapsed. */
+    @Nullable
+    ForcedInstall forced() {
+        return forced;
+    }
+
+    void force(@Nullable ForcedInstall next) {
+        forced = next;
+    }
+
+    /** Returns the index from which commits are hidden from the peer, or MAX_VALUE for none. */
+    long barrier() {
+        return forced == null || forced.installed() != null ? Long.MAX_VALUE : forced.barrier();
     }
 
     /** Returns the size of the entries that were sent and not yet acknowledged. */
@@ -290,77 +305,5 @@ final class Progress {
 
     boolean isResting(long now, long lastIndex) {
         return now - restUntil < 0 && lastIndex < restTo;
-    }
-
-    /**
-     * A snapshot transfer to one peer (Raft dissertation 5.3). The peer reports its offset, which
-     * is the number of bytes it has received. The leader then sends the next chunk. If either
-     * message is lost, the leader asks for the offset again at a later heartbeat.
-     *
-     * <p>An operator can also request a transfer. Such a transfer runs alongside normal
-     * replication. It ends when the peer acknowledges the snapshot's index, even if the peer
-     * reached that index through normal replication.
-     */
-    static final class Installation {
-        private final Snapshot snapshot;
-
-        /** Whether an operator requested the transfer. */
-        private final boolean wanted;
-
-        private long offset;
-
-        /** Whether a chunk is being read from disk. */
-        private boolean reading;
-
-        /** Whether the peer has reported its offset since the last {@link #isStuck} call. */
-        private boolean moved;
-
-        Installation(Snapshot snapshot, boolean wanted) {
-            this.snapshot = snapshot;
-            this.wanted = wanted;
-        }
-
-        /**
-         * Returns whether the transfer is no longer needed.
-         *
-         * @param reached whether the leader's log contains the peer's next entry
-         */
-        boolean isOver(long match, boolean reached) {
-            return wanted ? match >= snapshot.index() : reached;
-        }
-
-        Snapshot snapshot() {
-            return snapshot;
-        }
-
-        /** Returns the number of bytes that the peer has received. */
-        long offset() {
-            return offset;
-        }
-
-        /** Records the peer's offset. Returns whether the caller should read the next chunk. */
-        boolean reached(long bytes) {
-            offset = bytes;
-            moved = true;
-            boolean wanted =
-                    !reading && (bytes < snapshot.bytes() || snapshot.isFollowedByHistory());
-            reading |= wanted;
-            return wanted;
-        }
-
-        /** Records that the attempt to read a chunk from disk has completed or failed. */
-        void read() {
-            reading = false;
-        }
-
-        /**
-         * Returns true if no chunk is being read and the peer has not reported its offset since the
-         * last call.
-         */
-        boolean isStuck() {
-            boolean stuck = !moved && !reading;
-            moved = false;
-            return stuck;
-        }
     }
 }

@@ -251,6 +251,13 @@ public final class Raft {
         }
     }
 
+    /** Reports that the file of the newest snapshot was written again, and may differ. */
+    public void snapshotRewritten(Snapshot again) {
+        if (snapshot != null && snapshot.point().equals(again.point())) {
+            snapshot = again;
+        }
+    }
+
     /**
      * Reports that a local snapshot is durable, which allows the log to be compacted.
      *
@@ -290,9 +297,28 @@ public final class Raft {
                 : SnapshotSendOutcome.NOT_LEADER;
     }
 
+    /**
+     * Starts or renews a {@link ForcedInstall}, and returns its state. Requires
+     * {@link #canPropose}.
+     *
+     * @param barrier 0 to demand an install, or the barrier of the demand that this call repeats
+     * @return null if the peer is no member or does not answer
+     */
+    public @Nullable ForcedInstall forceSnapshot(ReplicaId peer, long barrier) {
+        if (!canPropose() || !(role instanceof Leader l)) {
+            throw new IllegalStateException("this " + role.name() + " cannot force an install now");
+        }
+        return l.transfers().force(peer, barrier);
+    }
+
+    /** Returns the index that the next snapshot must include for a forced install, or 0. */
+    public long snapshotOwed() {
+        return role instanceof Leader l ? l.transfers().owed() : 0;
+    }
+
     /** Reports how many bytes of an incoming snapshot are stored, or -1 if storing failed. */
-    public void staged(Snapshot incoming, long bytes) {
-        replication.staged(incoming, bytes);
+    public void staged(long bytes) {
+        replication.staged(bytes);
     }
 
     /**
@@ -638,11 +664,17 @@ public final class Raft {
         return recorder;
     }
 
+    /** A read index would tell a peer what a forced install hides. The peer asks again. */
+    private boolean isHidden(long index, ReplicaId peer) {
+        Progress p = role instanceof Leader l ? l.progress(peer) : null;
+        return p != null && index >= p.barrier();
+    }
+
     /** Answers a local or forwarded read. A null index means that the read must be retried. */
     void answer(Reader reader, @Nullable Long index) {
         if (reader.peer() == null) {
             outbox.grant(new ReadGrant(reader.token(), index));
-        } else {
+        } else if (index == null || !isHidden(index, reader.peer())) {
             outbox.send(
                     new Message.ReadIndexReply(self, reader.peer(), term, reader.token(), index));
         }

@@ -9,7 +9,6 @@ import io.raftd.raft.model.Message.AppendEntries;
 import io.raftd.raft.model.Message.AppendRejected;
 import io.raftd.raft.model.Message.AppendReply;
 import io.raftd.raft.model.Message.InstallSnapshot;
-import io.raftd.raft.model.Ready;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 
@@ -25,12 +24,12 @@ final class Replication {
 
     private final DivergenceDetector divergence;
 
-    /** Whether a snapshot chunk is being stored, or a complete snapshot is being loaded. */
-    private boolean staging;
+    private final ChunkQueue chunks;
 
     Replication(Raft raft) {
         this.raft = raft;
         this.divergence = new DivergenceDetector(raft);
+        this.chunks = new ChunkQueue(raft);
     }
 
     DivergenceDetector divergence() {
@@ -161,9 +160,8 @@ final class Replication {
      * Handles a snapshot chunk and returns whether its sender was accepted as leader (5.3). A
      * snapshot whose index is already committed here is simply acknowledged.
      *
-     * <p>Chunks are dropped while an earlier chunk is being stored. They are also dropped while the
-     * current term is not yet durable, because a snapshot on disk must never have a higher term
-     * than the replica's own term on disk.
+     * <p>Chunks are dropped while the current term is not yet durable, because a snapshot on disk
+     * must never have a higher term than the replica's own term on disk.
      */
     boolean receive(InstallSnapshot m) {
         if (m.term() < raft.term()) {
@@ -177,9 +175,11 @@ final class Replication {
         if (m.snapshot().index() <= raft.commit()) {
             f.verified = Math.max(f.verified, m.snapshot().index());
             f.owesReply = true;
-        } else if (!staging && raft.outbox().isHardStateDurable()) {
-            staging = true;
-            raft.outbox().stage(new Ready.Chunk(m.snapshot(), m.offset(), m.bytes()));
+            if (m.sent() != Message.NOT_COUNTED) {
+                chunks.answer(m, m.sent(), true);
+            }
+        } else if (raft.outbox().isHardStateDurable()) {
+            chunks.add(m);
         }
         return true;
     }
@@ -188,17 +188,11 @@ final class Replication {
      * Reports to the leader how many bytes of the snapshot are stored. Sends nothing if
      * {@code bytes} is -1, which means that storing failed.
      */
-    void staged(Snapshot snapshot, long bytes) {
-        staging = false;
-        if (bytes >= 0 && raft.role() instanceof Follower f && f.leader() != null) {
-            raft.outbox()
-                    .send(new Message.InstallReply(
-                            raft.self(),
-                            f.leader(),
-                            raft.term(),
-                            snapshot.index(),
-                            snapshot.term(),
-                            bytes));
+    void staged(long bytes) {
+        if (bytes < 0) {
+            chunks.clear();
+        } else {
+            chunks.staged(bytes);
         }
     }
 
@@ -210,7 +204,7 @@ final class Replication {
      *     this replica has become the leader
      */
     boolean install(Snapshot snapshot) {
-        staging = false;
+        chunks.clear();
         if (snapshot.index() <= raft.commit() || raft.role() instanceof Leader) {
             return false;
         }

@@ -1,6 +1,6 @@
 package io.raftd.raft;
 
-import io.raftd.raft.Progress.Installation;
+import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Ready;
@@ -45,7 +45,7 @@ final class SnapshotTransfers {
         Installation i = p.installation();
         if ((i == null || isOutdated(i)) && newest != null && leader.isActive(p)) {
             p.install(new Installation(newest, false));
-            ask(peer, newest);
+            ask(peer, newest, 0);
         }
     }
 
@@ -65,28 +65,91 @@ final class SnapshotTransfers {
         if (p.installation() == null) {
             p.install(new Installation(snapshot, true));
             if (raft.outbox().isHardStateDurable()) {
-                ask(peer, snapshot);
+                ask(peer, snapshot, 0);
             }
         }
         return SnapshotSendOutcome.IN_PROGRESS;
     }
 
+    /** See {@link Raft#forceSnapshot}. */
+    @Nullable
+    ForcedInstall force(ReplicaId peer, long barrier) {
+        Progress p = peers.get(peer);
+        ForcedInstall last = p == null ? null : p.forced();
+        Snapshot installed = last == null ? null : last.installed();
+        if (installed != null && barrier > 0 && installed.index() >= barrier) {
+            return last;
+        }
+        if (p == null || !leader.isActive(p)) {
+            return null;
+        }
+        long deadline = raft.now() + ForcedInstall.DURATION;
+        if (last != null && installed == null) {
+            p.force(new ForcedInstall(last.barrier(), deadline, null));
+        } else {
+            p.force(new ForcedInstall(raft.log().lastIndex() + 1, deadline, null));
+            raft.append(leader, EntryType.NOOP, ForcedInstall.barrierPayload());
+        }
+        return p.forced();
+    }
+
+    /** See {@link Raft#snapshotOwed}. */
+    long owed() {
+        Snapshot newest = raft.snapshot();
+        long covered = newest == null ? 0 : newest.index();
+        long owed = 0;
+        for (Progress p : peers.values()) {
+            if (p.barrier() > covered && p.barrier() < Long.MAX_VALUE) {
+                owed = Math.max(owed, p.barrier());
+            }
+        }
+        return owed;
+    }
+
+    /** Lets a forced install lapse, or starts its transfer once a snapshot includes the barrier. */
+    private void tickForced(Progress p) {
+        ForcedInstall forced = p.forced();
+        Snapshot newest = raft.snapshot();
+        if (forced == null || forced.installed() != null) {
+            return;
+        }
+        if (raft.now() - forced.deadline() >= 0) {
+            p.force(null);
+            settle(p);
+        } else if (newest != null && newest.index() >= forced.barrier() && !isForced(p)) {
+            p.install(new Installation(newest, false));
+        }
+    }
+
+    private static boolean isForced(Progress p) {
+        Installation i = p.installation();
+        return i != null && i.snapshot().index() >= p.barrier();
+    }
+
     /** Ends the peer's transfer if it is no longer needed. */
     void settle(Progress p) {
         Installation i = p.installation();
-        if (i != null && i.isOver(p.match(), p.next() >= raft.log().firstIndex())) {
+        if (i != null
+                && !isForced(p)
+                && i.isOver(p.match(), p.next() >= raft.log().firstIndex())) {
             p.install(null);
         }
     }
 
     /** Emits an event if the peer's latest acknowledgement completed the transfer {@code i}. */
     void reportIfSent(ReplicaId peer, Progress p, @Nullable Installation i) {
-        if (i != null && p.installation() == null && p.match() >= i.snapshot().index()) {
-            Snapshot sent = i.snapshot();
-            raft.outbox()
-                    .event(new Event.SnapshotSent(
-                            raft.term(), peer, sent.index(), sent.term(), sent.bytes()));
+        if (i != null
+                && p.installation() == null
+                && p.match() >= i.snapshot().index()
+                && i.next() >= i.snapshot().bytes()) {
+            report(peer, i.snapshot());
         }
+    }
+
+    private void report(ReplicaId peer, Snapshot sent) {
+        raft.outbox()
+                .event(new Event.SnapshotSent(
+                        raft.term(), peer, sent.index(), sent.term(), sent.bytes()));
     }
 
     /**
@@ -95,11 +158,12 @@ final class SnapshotTransfers {
      * is kept, so that it can resume later.
      */
     void tick(ReplicaId peer, Progress p) {
+        tickForced(p);
         Installation i = p.installation();
         if (i != null && !leader.isActive(p) && isOutdated(i)) {
             p.install(null);
         } else if (i != null && i.isStuck() && raft.outbox().isHardStateDurable()) {
-            ask(peer, i.snapshot());
+            ask(peer, i.snapshot(), i.next());
         }
     }
 
@@ -109,14 +173,14 @@ final class SnapshotTransfers {
     }
 
     /** Sends an empty chunk, which asks how many bytes the peer already has. */
-    private void ask(ReplicaId peer, Snapshot snapshot) {
-        send(peer, snapshot, 0, new byte[0]);
+    private void ask(ReplicaId peer, Snapshot snapshot, long sent) {
+        send(peer, snapshot, 0, new byte[0], sent);
     }
 
-    private void send(ReplicaId peer, Snapshot snapshot, long offset, byte[] bytes) {
+    private void send(ReplicaId peer, Snapshot snapshot, long offset, byte[] bytes, long sent) {
         raft.outbox()
                 .send(new Message.InstallSnapshot(
-                        raft.self(), peer, raft.term(), snapshot, offset, bytes));
+                        raft.self(), peer, raft.term(), snapshot, offset, bytes, sent));
     }
 
     /**
@@ -135,17 +199,29 @@ final class SnapshotTransfers {
                 || i.snapshot().term() != m.snapshotTerm()) {
             return false;
         }
-        if (i.reached(m.offset())) {
-            raft.outbox()
-                    .read(new Ready.ChunkRead(
-                            m.from(), i.snapshot(), m.offset(), raft.settings().chunkBytes()));
+        if (!m.complete()) {
+            i.reached(m.offset(), m.sent());
+            readNext(m.from(), i);
+        } else if (isForced(p)) {
+            p.force(new ForcedInstall(p.barrier(), raft.now(), i.snapshot()));
+            p.install(null);
+            report(m.from(), i.snapshot());
         }
         return true;
     }
 
+    private void readNext(ReplicaId peer, Installation i) {
+        if (i.beginRead(raft.settings().windowBytes())) {
+            raft.outbox()
+                    .read(new Ready.ChunkRead(
+                            peer, i.snapshot(), i.next(), raft.settings().chunkBytes()));
+        }
+    }
+
     /**
      * Sends a chunk that was read from disk. If {@code bytes} is null, the snapshot no longer
-     * exists. The transfer is then dropped, so that it can restart with the newest snapshot.
+     * exists. The transfer is then dropped, so that it can restart with the newest snapshot. An
+     * empty chunk ends the history, and is sent only when the peer has all that precedes it.
      */
     void chunkRead(Ready.ChunkRead wanted, byte @Nullable [] bytes) {
         Progress p = peers.get(wanted.peer());
@@ -156,8 +232,14 @@ final class SnapshotTransfers {
         i.read();
         if (bytes == null) {
             p.install(null);
-        } else if (i.offset() == wanted.offset()) {
-            send(wanted.peer(), wanted.snapshot(), wanted.offset(), bytes);
+        } else if (i.next() != wanted.offset()) {
+            readNext(wanted.peer(), i);
+        } else if (bytes.length > 0) {
+            i.sent(bytes.length);
+            send(wanted.peer(), i.snapshot(), wanted.offset(), bytes, i.next());
+            readNext(wanted.peer(), i);
+        } else if (i.offset() == i.next()) {
+            send(wanted.peer(), i.snapshot(), i.next(), bytes, i.next());
         }
     }
 

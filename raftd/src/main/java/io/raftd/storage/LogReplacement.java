@@ -76,19 +76,10 @@ public final class LogReplacement {
      * an earlier rebuild. The replica must be marked as rebuilding.
      */
     static void setAside(FailStopFiles disk) {
-        String aside = DirectoryLayout.DAMAGED;
-        disk.createDirectory(aside);
-        disk.fsyncDirectory(DataDirectory.ROOT);
-        disk.list(aside).forEach(name -> disk.delete(aside + "/" + name));
         List<String> files = segments(disk);
         disk.list(DirectoryLayout.SNAPSHOTS)
                 .forEach(name -> files.add(DirectoryLayout.SNAPSHOTS + "/" + name));
-        for (String file : files) {
-            int slash = file.indexOf('/');
-            disk.rename(file, aside + file.substring(slash));
-            disk.fsyncDirectory(aside);
-            disk.fsyncDirectory(file.substring(0, slash));
-        }
+        disk.setAside(files);
     }
 
     public static void delete(FailStopFiles disk, String file) {

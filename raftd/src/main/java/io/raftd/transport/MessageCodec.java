@@ -230,17 +230,24 @@ final class MessageCodec {
 
         @Override
         public PeerMessage.Builder installSnapshot(Message.InstallSnapshot m) {
-            return PeerMessage.newBuilder()
-                    .setInstallSnapshot(SnapshotCodec.encode(m.snapshot()).setOffset(m.offset()));
+            InstallSnapshot.Builder wire = SnapshotCodec.encode(m.snapshot()).setOffset(m.offset());
+            if (m.sent() != Message.NOT_COUNTED) {
+                wire.setSent(m.sent());
+            }
+            return PeerMessage.newBuilder().setInstallSnapshot(wire);
         }
 
         @Override
         public PeerMessage.Builder installReply(Message.InstallReply m) {
-            return PeerMessage.newBuilder()
-                    .setInstallReply(InstallReply.newBuilder()
-                            .setIndex(m.index())
-                            .setSnapshotTerm(m.snapshotTerm())
-                            .setOffset(m.offset()));
+            InstallReply.Builder wire = InstallReply.newBuilder()
+                    .setIndex(m.index())
+                    .setSnapshotTerm(m.snapshotTerm())
+                    .setOffset(m.offset())
+                    .setComplete(m.complete());
+            if (m.sent() != Message.NOT_COUNTED) {
+                wire.setSent(m.sent());
+            }
+            return PeerMessage.newBuilder().setInstallReply(wire);
         }
 
         @Override
@@ -415,14 +422,17 @@ final class MessageCodec {
                 throw new IllegalArgumentException(
                         "the term of " + snapshot + " exceeds the message's term " + term);
             }
-            return new Message.InstallSnapshot(from, to, term, snapshot, offset, body);
+            long sent = m.hasSent() ? number("sent", m.getSent()) : Message.NOT_COUNTED;
+            return new Message.InstallSnapshot(from, to, term, snapshot, offset, body, sent);
         }
 
         private Message installReply(InstallReply m) {
             long index = number("index", m.getIndex());
             long snapshotTerm = number("snapshot term", m.getSnapshotTerm());
+            long offset = number("offset", m.getOffset());
+            long sent = m.hasSent() ? number("sent", m.getSent()) : Message.NOT_COUNTED;
             return new Message.InstallReply(
-                    from, to, term, index, snapshotTerm, number("offset", m.getOffset()));
+                    from, to, term, index, snapshotTerm, offset, sent, m.getComplete());
         }
 
         private Message logEnd(LogEnd m) {

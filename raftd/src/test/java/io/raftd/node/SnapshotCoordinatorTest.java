@@ -2,7 +2,6 @@ package io.raftd.node;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftd.acceptance.Case;
 import io.raftd.node.port.Input;
@@ -10,7 +9,6 @@ import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
 import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.StateMachine;
-import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.Raft;
 import io.raftd.raft.Settings;
 import io.raftd.raft.model.Configuration;
@@ -100,10 +98,10 @@ class SnapshotCoordinatorTest {
         }
 
         @Override
-        public void verify(Snapshot snapshot) {
+        public void verify(Snapshot snapshot) throws IOException {
             verified.add(snapshot);
             if (damaged) {
-                throw new StorageFailure(StorageFailure.Kind.CORRUPT, "flipped");
+                throw new IOException("flipped");
             }
         }
 
@@ -251,18 +249,18 @@ class SnapshotCoordinatorTest {
         snapshots.receivedBytes = 2L;
         receive(coming);
         ports.deliverResults();
-        assertThat(coordinator.incoming())
+        assertThat(coordinator.status().incoming())
                 .isEqualTo(new NodeStatus.SnapshotProgress(coming, 2, null));
         time = SECOND;
         snapshots.receivedBytes = 6L;
         receive(coming);
         ports.deliverResults();
-        assertThat(coordinator.incoming())
+        assertThat(coordinator.status().incoming())
                 .isEqualTo(new NodeStatus.SnapshotProgress(coming, 6, 1000L));
         snapshots.receivedBytes = null;
         receive(coming);
         ports.deliverResults();
-        assertThat(coordinator.incoming()).isNull();
+        assertThat(coordinator.status().incoming()).isNull();
     }
 
     @Test
@@ -372,13 +370,27 @@ class SnapshotCoordinatorTest {
     }
 
     @Test
-    void corruptLocalSnapshotStopsNode() {
-        sendOneAndTakeAnother();
+    void damagedSnapshotIsSentOnlyAfterItWasWrittenAgain() {
+        Snapshot newest = sendOneAndTakeAnother().get(1);
         asksFrom(0);
         snapshots.damaged = true;
-        assertThatThrownBy(() -> asksFrom(0))
-                .isInstanceOf(StorageFailure.class)
-                .hasMessageContaining("flipped");
+        asksFrom(0);
+        assertThat(coordinator.status().damage())
+                .as("only an old one is damaged")
+                .isEmpty();
+        assertThat(n1.snapshotsInUse()).containsExactly(newest);
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            n1.step(new Message.InstallReply(N3, N1, 1, newest.index(), 1, 0));
+            turns();
+            background();
+        }
+        assertThat(coordinator.status().damage()).isEqualTo("flipped");
+        turns();
+        background();
+
+        assertThat(snapshots.written).endsWith(newest, newest);
+        assertThat(coordinator.status().damage()).isEqualTo("flipped; it has a new one");
     }
 
     @Test

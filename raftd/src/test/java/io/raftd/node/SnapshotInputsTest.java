@@ -29,11 +29,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how the node of a one-node cluster handles requests to take, read and send snapshots. */
 class SnapshotInputsTest {
@@ -208,18 +211,50 @@ class SnapshotInputsTest {
         background.remove().run();
         settleForeground();
         assertThat(first.value().index()).isEqualTo(3);
-        assertThat(again.value()).isEqualTo(first.value());
         assertThat(newer.isEmpty()).isTrue();
         settle();
+        assertThat(again.value()).isEqualTo(first.value());
         assertThat(newer.value().index()).isEqualTo(4);
-        assertThat(take(4).value())
-                .as("an existing snapshot is returned at once")
-                .isEqualTo(newer.value());
-        assertThat(take(Long.MAX_VALUE).value())
+        int operations = files.operations();
+        assertThat(taken())
                 .as("nothing was applied after the newest snapshot")
                 .isEqualTo(newer.value());
-        assertThat(background).isEmpty();
+        assertThat(files.operations()).isEqualTo(operations);
         assertThat(stored()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"flipped, 0", "flipped, 1", "cut, 0", "cut, 1", "deleted, 0", "deleted, 1"})
+    void damagedSnapshotIsSetAsideAndWrittenAgain(String harm, int laterWrites) {
+        write(1000);
+        Snapshot first = taken();
+        String name = stored().get(0);
+        byte[] bytes = files.bytes("snapshots/" + name);
+        bytes[bytes.length / 2] ^= 1;
+        switch (harm) {
+            case "flipped" -> files.put("snapshots/" + name, bytes);
+            case "cut" -> files.put("snapshots/" + name, Arrays.copyOf(bytes, 100));
+            default -> files.remove("snapshots/" + name);
+        }
+        for (int i = 0; i < laterWrites; i++) {
+            write(10);
+        }
+
+        Answers<Snapshot> answers = take(first.index());
+        settle();
+
+        assertThat(answers.value().index()).isEqualTo(first.index() + laterWrites);
+        assertThat(files.list("damaged"))
+                .isEqualTo(harm.equals("deleted") ? List.of() : List.of(name));
+        assertThat(DataDirectory.open(
+                                files.powerLost(), "n1", new Options(64 << 10), UUID::randomUUID)
+                        .recovered()
+                        .snapshot())
+                .isEqualTo(answers.value());
+        assertThat(node.status().snapshots().damage()).contains(name).endsWith("it has a new one");
+        now += SnapshotDamage.ALARM_TIME;
+        settle();
+        assertThat(node.status().snapshots().damage()).isEmpty();
     }
 
     @Test

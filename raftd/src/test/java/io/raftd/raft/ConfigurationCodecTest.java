@@ -1,6 +1,5 @@
 package io.raftd.raft;
 
-import io.raftd.raft.model.Repairs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -10,6 +9,7 @@ import io.raftd.raft.model.ConfigurationCodec;
 import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReadLease;
+import io.raftd.raft.model.Repairs;
 import io.raftd.raft.model.ReplicaId;
 import java.util.ArrayList;
 import java.util.Arrays;

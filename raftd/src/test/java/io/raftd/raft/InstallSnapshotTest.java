@@ -10,6 +10,7 @@ import io.raftd.raft.model.EntryType;
 import io.raftd.raft.model.Event;
 import io.raftd.raft.model.Fetch;
 import io.raftd.raft.model.HardState;
+import io.raftd.raft.model.Message;
 import io.raftd.raft.model.Message.AppendEntries;
 import io.raftd.raft.model.Message.AppendReply;
 import io.raftd.raft.model.Message.InstallReply;
@@ -148,6 +149,46 @@ class InstallSnapshotTest {
                 "n1",
                 raft -> raft.step(new AppendReply(N3, N1, raft.term(), taken.index() - 1, 0)));
         assertThat(cluster.raft("n1").snapshotsInUse()).isEmpty();
+    }
+
+    /** Lets n1 see one answer of n3, and returns the chunks that it sends on that alone. */
+    private List<InstallSnapshot> chunksAfter(InstallReply answer) {
+        List<InstallSnapshot> sent = new ArrayList<>();
+        cluster.lose(m -> m instanceof InstallSnapshot i && (i.bytes().length == 0 || sent.add(i)));
+        cluster.step(answer);
+        cluster.settle();
+        return sent;
+    }
+
+    private InstallReply answer(Snapshot snapshot, long offset, long sent) {
+        long term = cluster.raft("n1").term();
+        return new InstallReply(
+                N3, N1, term, snapshot.index(), snapshot.term(), offset, sent, false);
+    }
+
+    @Case("S58/window")
+    @Test
+    void streamsChunksAndGoesBackOnceAfterALoss() {
+        Snapshot taken = beginATransfer();
+
+        assertThat(chunksAfter(answer(taken, 0, 0))).hasSizeGreaterThan(4);
+        assertThat(chunksAfter(answer(taken, 100, 100))).noneMatch(chunk -> chunk.offset() < 500);
+        assertThat(chunksAfter(answer(taken, 100, 300)))
+                .extracting(InstallSnapshot::offset)
+                .containsExactly(100L);
+        assertThat(chunksAfter(answer(taken, 100, 400))).as("the same loss").isEmpty();
+        assertThat(chunksAfter(answer(taken, 200, 200))).hasSizeGreaterThan(2);
+    }
+
+    @Test
+    void followerOfAnOlderReleaseGetsOneChunkAtATime() {
+        Snapshot taken = beginATransfer();
+
+        for (long offset : List.of(0L, 100L, 100L, 200L)) {
+            assertThat(chunksAfter(answer(taken, offset, Message.NOT_COUNTED)))
+                    .extracting(InstallSnapshot::offset)
+                    .containsExactly(offset);
+        }
     }
 
     /** Breaks the link during the transfer. Returns the number of bytes that n3 has stored. */
@@ -470,7 +511,7 @@ class InstallSnapshotTest {
         assertThat(n3.ready().chunk())
                 .as("the follower stores only one chunk at a time")
                 .isNull();
-        n3.staged(m.snapshot(), -1);
+        n3.staged(-1);
         n3.step(m);
         assertThat(n3.ready().chunk()).isNotNull();
     }

@@ -161,7 +161,7 @@ final class ManualDisk {
         }
         byte[] bytes = staged;
         if (bytes.length < chunk.snapshot().bytes()) {
-            return raft -> raft.staged(chunk.snapshot(), bytes.length);
+            return raft -> raft.staged(bytes.length);
         }
         keep(chunk.snapshot(), bytes);
         incoming = null;

@@ -224,6 +224,7 @@ class RequestDispatcherTest {
                         "autopilot_tasks",
                         "bootstrap",
                         "damage",
+                        "snapshot_damage",
                         "uptime_ms");
         assertThat(status.getLearnersCount()).isZero();
         assertThat(status.getSnapshotIndex()).isEqualTo(12);

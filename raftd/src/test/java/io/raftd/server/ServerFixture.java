@@ -225,7 +225,7 @@ final class ServerFixture {
                         Map.of(),
                         usableLevel),
                 new NodeStatus.Snapshots(
-                        snapshot, new NodeStatus.SnapshotProgress(snapshot, 200, 50L)),
+                        snapshot, new NodeStatus.SnapshotProgress(snapshot, 200, 50L), 0, ""),
                 new NodeStatus.MachineStatus(
                         0xfeedL,
                         16,

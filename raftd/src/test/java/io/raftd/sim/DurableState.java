@@ -54,6 +54,9 @@ final class DurableState {
      */
     private final Set<Entry> lost = new HashSet<>();
 
+    /** The index of the newest snapshot that came from a leader. */
+    private long installed;
+
     /** The newest snapshot that is known to be durable. */
     private @Nullable SnapshotPoint snapshot;
 
@@ -76,6 +79,15 @@ final class DurableState {
     /** Returns the last index covered by the log or the snapshot. */
     long lastIndex() {
         return Math.max(log.size(), snapshot == null ? 0 : snapshot.index());
+    }
+
+    void installed(Snapshot received) {
+        installed = Math.max(installed, received.index());
+    }
+
+    /** Returns whether this snapshot, or a newer one, has come from a leader. */
+    boolean hasInstalled(Snapshot sent) {
+        return installed >= sent.index();
     }
 
     /** Returns the entry at {@code index}, or null if there is none. */

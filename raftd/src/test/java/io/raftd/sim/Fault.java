@@ -102,7 +102,7 @@ public enum Fault {
     DEMOTE(ProcessFaults::demote),
     /** The operator turns the read lease on or off, or changes its duration. */
     LEASES(ProcessFaults::leases),
-    /** The operator requests snapshots on random nodes. */
+    /** The operator requests snapshots on random nodes, and may force one to install some. */
     SNAPSHOT(ProcessFaults::snapshot),
     /** The operator restores a backup while clients keep running. */
     RESTORE(ProcessFaults::restore),

@@ -309,6 +309,9 @@ final class ProcessFaults {
                 fault.tookEffectIf(node.offer(new Input.TakeSnapshot(new CapturedReply<>())));
             }
         }
+        if (fault.random().withProbability(0.5)) {
+            ForcedInstalls.begin(fault, fault::tookEffect);
+        }
     }
 
     static void restore(FaultInstance fault) {

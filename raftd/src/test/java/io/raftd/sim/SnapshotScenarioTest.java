@@ -20,7 +20,10 @@ import io.raftd.raft.model.Message.InstallSnapshot;
 import io.raftd.raft.model.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Simulated scenarios in which snapshot transfers interact with pending requests and crashes. */
 class SnapshotScenarioTest {
@@ -124,6 +127,29 @@ class SnapshotScenarioTest {
         dead.start();
         cluster.world().settle();
         cluster.world().agree();
+    }
+
+    @Case("S58/force")
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void forcedInstallsWithCrashesKeepAllInvariants(long seed) {
+        Simulator world = new Simulator(SimPlan.calm(seed, 3).withClients(3));
+        world.start();
+        world.settle();
+        AtomicInteger installs = new AtomicInteger();
+
+        for (int round = 0; round < 8; round++) {
+            FaultInstance fault =
+                    new FaultInstance(world, Fault.SNAPSHOT, world.random().fork("force " + round));
+            ForcedInstalls.begin(fault, installs::incrementAndGet);
+            world.run(3 * SECOND);
+            fault.end();
+        }
+
+        world.endAllFaults();
+        world.settle();
+        world.agree();
+        assertThat(installs).hasValueGreaterThan(3);
     }
 
     /**

@@ -93,6 +93,8 @@ final class WatchedSnapshots implements SnapshotStore {
     public boolean install(Snapshot snapshot, StateMachine reader) throws IOException {
         durableState.aboutToStore(snapshot.point());
         history.received(snapshot, receivedHistory.getOrDefault(snapshot, 0L));
+        // A crash in the next call may leave the snapshot in place.
+        durableState.installed(snapshot);
         boolean valid = snapshots.install(snapshot, reader);
         if (valid) {
             kept(snapshot);

@@ -106,7 +106,7 @@ final class SampleMessages {
                         List.of(),
                         Map.of(),
                         1),
-                new NodeStatus.Snapshots(null, null),
+                NodeStatus.Snapshots.NONE,
                 new NodeStatus.MachineStatus(
                         0, 0, 1234, new NodeStatus.StateSize(0, 0, 0, false, "")),
                 new NodeStatus.Alarms(false, false, 0, null),

@@ -48,6 +48,8 @@ public record AlarmText(String state, boolean critical, String message, List<Str
             case DISK_STALLED ->
                 "the disk of " + id + " has stalled: a write takes "
                         + Phrases.duration(node.getDiskStalledMs()) + " or longer";
+            case SNAPSHOT_DAMAGED ->
+                id + " has found its snapshot damaged: " + node.getSnapshotDamage();
             case UNKNOWN -> id + " reports the alarm " + code;
         };
         return new AlarmText(
@@ -114,6 +116,11 @@ public record AlarmText(String state, boolean critical, String message, List<Str
             case DISK_STALLED ->
                 List.of(Step.deed(Deed.MEND_DISK, "repair that disk, or take other load off it", id)
                         .thenRun("wait", "caught-up=" + id));
+            case SNAPSHOT_DAMAGED ->
+                List.of(
+                        Step.deed(
+                                Deed.MEND_DISK, "check that disk, and replace it if it fails", id),
+                        Step.note("The alarm ends an hour after the node has a sound snapshot."));
             case UNKNOWN -> List.of(Step.run("events", "--since", "1h"));
         };
     }

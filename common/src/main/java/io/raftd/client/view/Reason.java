@@ -57,7 +57,9 @@ public record Reason(Code code, @Nullable String node, String message) {
         /** A member's log or snapshot is damaged, and it waits for the autopilot. */
         DAMAGED,
         /** A node has lost its data so often that the autopilot delays the next repair. */
-        KEEPS_FAILING;
+        KEEPS_FAILING,
+        /** A node has found its snapshot damaged within the last hour. It still works normally. */
+        SNAPSHOT_DAMAGED;
 
         /**
          * Returns whether this is a warning about TLS. Such a problem does not affect requests yet.

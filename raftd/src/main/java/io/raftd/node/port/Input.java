@@ -3,6 +3,7 @@ package io.raftd.node.port;
 import io.raftd.node.port.StateMachine.Answer;
 import io.raftd.node.port.StateMachine.Query;
 import io.raftd.node.port.StateMachine.Result;
+import io.raftd.raft.ForcedInstall;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Message;
@@ -167,6 +168,19 @@ public sealed interface Input {
      * @param disk the id of the peer's data directory, or null to match the peer by node id alone
      */
     record SendSnapshot(String node, @Nullable UUID disk, Reply<SnapshotSendResult> reply)
+            implements Request {
+        @Override
+        public void deliverTo(InputHandler handler) {
+            handler.on(this);
+        }
+    }
+
+    /**
+     * Asks the leader for a {@link ForcedInstall}, or repeats that demand.
+     *
+     * @param barrier 0, or the barrier of the demand that is repeated
+     */
+    record ForceSnapshot(String node, @Nullable UUID disk, long barrier, Reply<ForcedInstall> reply)
             implements Request {
         @Override
         public void deliverTo(InputHandler handler) {

@@ -22,6 +22,8 @@ public interface InputHandler {
 
     void on(Input.SendSnapshot input);
 
+    void on(Input.ForceSnapshot input);
+
     void on(Input.Removed input);
 
     void on(Input.Met input);

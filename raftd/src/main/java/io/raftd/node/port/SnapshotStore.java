@@ -15,7 +15,8 @@ import java.util.List;
  */
 public interface SnapshotStore {
     /**
-     * Durably writes a snapshot of the state. Older snapshots stay until {@link #retain} is called.
+     * Durably writes a snapshot of the state. Older snapshots stay until {@link #retain} is called,
+     * but if the newest has failed {@link #verify} or {@link #read}, it is set aside.
      */
     Snapshot write(SnapshotPoint point, StateMachine.View state) throws IOException;
 
@@ -30,8 +31,7 @@ public interface SnapshotStore {
     /**
      * Reads a whole stored snapshot to check that it is intact.
      *
-     * @throws StorageFailure if the snapshot is corrupt
-     * @throws IOException if the snapshot was deleted or cannot be read
+     * @throws IOException if the snapshot is damaged, was deleted or cannot be read
      */
     void verify(Snapshot snapshot) throws IOException;
 

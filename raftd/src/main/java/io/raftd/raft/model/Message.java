@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
  * duplicated, delayed or reordered. Section numbers refer to the Raft dissertation.
  */
 public sealed interface Message {
+    /** Stands for the count of snapshot bytes that a node of feature level 3 or lower omits. */
+    long NOT_COUNTED = -1;
+
     ReplicaId from();
 
     ReplicaId to();
@@ -245,10 +248,29 @@ public sealed interface Message {
      * Carries one chunk of a snapshot (5.3). The chunk starts at {@code offset}. The snapshot
      * replaces entries that the leader has compacted away. The leader sends an empty chunk to ask
      * how many bytes the receiver already has.
+     *
+     * @param sent how many bytes the leader has sent with this message, or {@link #NOT_COUNTED}
      */
     record InstallSnapshot(
-            ReplicaId from, ReplicaId to, long term, Snapshot snapshot, long offset, byte[] bytes)
+            ReplicaId from,
+            ReplicaId to,
+            long term,
+            Snapshot snapshot,
+            long offset,
+            byte[] bytes,
+            long sent)
             implements Message {
+        /** Creates the message as a leader of feature level 3 or lower sends it. */
+        public InstallSnapshot(
+                ReplicaId from,
+                ReplicaId to,
+                long term,
+                Snapshot snapshot,
+                long offset,
+                byte[] bytes) {
+            this(from, to, term, snapshot, offset, bytes, NOT_COUNTED);
+        }
+
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.installSnapshot(this);
@@ -264,10 +286,31 @@ public sealed interface Message {
     /**
      * Reports that the sender has the first {@code offset} bytes of a snapshot. A completed
      * installation is reported with an {@link AppendReply} instead.
+     *
+     * @param sent repeats {@link InstallSnapshot#sent}
+     * @param complete whether the sender has committed the snapshot's index, and takes no chunk
      */
     record InstallReply(
-            ReplicaId from, ReplicaId to, long term, long index, long snapshotTerm, long offset)
+            ReplicaId from,
+            ReplicaId to,
+            long term,
+            long index,
+            long snapshotTerm,
+            long offset,
+            long sent,
+            boolean complete)
             implements Message {
+        /** Creates the reply as a follower of feature level 3 or lower sends it. */
+        public InstallReply(
+                ReplicaId from,
+                ReplicaId to,
+                long term,
+                long index,
+                long snapshotTerm,
+                long offset) {
+            this(from, to, term, index, snapshotTerm, offset, NOT_COUNTED, false);
+        }
+
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.installReply(this);

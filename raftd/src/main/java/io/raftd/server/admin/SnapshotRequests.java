@@ -11,6 +11,7 @@ import io.raftd.protocol.wire.SnapshotRead;
 import io.raftd.protocol.wire.SnapshotSend;
 import io.raftd.protocol.wire.SnapshotTake;
 import io.raftd.protocol.wire.SnapshotsListed;
+import io.raftd.raft.ForcedInstall;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.ClientRequest.Arrival;
@@ -57,6 +58,14 @@ public final class SnapshotRequests {
 
     public static void send(Arrival arrival, SnapshotSend wire, Inbox inbox) {
         UUID disk = wire.getDisk().isEmpty() ? null : Uuids.uuid(wire.getDisk());
+        if (wire.getForce()) {
+            ClientRequest<ForcedInstall> demand =
+                    new ClientRequest<>(arrival, Kind.LOCAL, SnapshotRequests::forced);
+            demand.submit(
+                    inbox,
+                    new Input.ForceSnapshot(wire.getNode(), disk, wire.getBarrier(), demand));
+            return;
+        }
         ClientRequest<SnapshotSendResult> pending = new ClientRequest<>(
                 arrival,
                 Kind.LOCAL,
@@ -65,6 +74,15 @@ public final class SnapshotRequests {
                                 .setUnchanged(sent.unchanged())
                                 .setSnapshot(info(sent.snapshot())))));
         pending.submit(inbox, new Input.SendSnapshot(wire.getNode(), disk, pending));
+    }
+
+    private static ClientResponse forced(ForcedInstall forced) {
+        Response.Builder response = Response.newBuilder();
+        response.getSnapshotSentBuilder().setBarrier(forced.barrier());
+        if (forced.installed() != null) {
+            response.getSnapshotSentBuilder().setSnapshot(info(forced.installed()));
+        }
+        return ClientResponse.of(response);
     }
 
     private static ClientResponse part(SnapshotPart part) {

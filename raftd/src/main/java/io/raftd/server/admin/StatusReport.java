@@ -120,6 +120,7 @@ public final class StatusReport {
         if (snapshot != null) {
             status.setSnapshotIndex(snapshot.index()).setSnapshotTerm(snapshot.term());
         }
+        status.setInstalledIndex(now.snapshots().installed());
         if (now.snapshots().incoming() != null) {
             status.setTransfer(transfer(now.snapshots().incoming()));
         }
@@ -168,6 +169,10 @@ public final class StatusReport {
         if (now.alarms().diskStalledMs() > 0) {
             status.addAlarms(AlarmCode.DISK_STALLED.word())
                     .setDiskStalledMs(now.alarms().diskStalledMs());
+        }
+        if (!now.snapshots().damage().isEmpty()) {
+            status.addAlarms(AlarmCode.SNAPSHOT_DAMAGED.word())
+                    .setSnapshotDamage(now.snapshots().damage());
         }
         String hint = hint(now);
         if (hint != null) {

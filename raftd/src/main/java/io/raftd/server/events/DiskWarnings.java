@@ -21,6 +21,7 @@ public final class DiskWarnings {
     private boolean wasFull;
     private boolean wasStalled;
     private boolean snapshotFailed;
+    private String lastDamage = "";
 
     /** Creates the reporter. {@code journal} records an event, given its type and its fields. */
     public DiskWarnings(BiConsumer<EventType, Map<String, @Nullable Object>> journal) {
@@ -45,6 +46,15 @@ public final class DiskWarnings {
             journal.accept(EventType.STORAGE_RECOVERED, Map.of("kind", "no_space"));
         }
         wasFull = full;
+    }
+
+    /** Reports the text of the alarm for a damaged snapshot, if it is new. */
+    public void observeDamage(String damage) {
+        if (!damage.isEmpty() && !damage.equals(lastDamage)) {
+            log.warn("the snapshot was damaged: {}; next: check the disk", damage);
+            recordFault("snapshot_damaged", damage);
+        }
+        lastDamage = damage;
     }
 
     /** Reports whether the disk has stalled, if that has changed since the last call. */

@@ -19,7 +19,7 @@ public final class DirectoryLayout {
     /** The directory of the history of changes. */
     public static final String HISTORY = "history";
 
-    /** The directory of the log and the snapshots that the autopilot last set aside. */
+    /** The directory of the damaged files that were last set aside. */
     public static final String DAMAGED = "damaged";
 
     /** The diagnostic messages of a detached node. */

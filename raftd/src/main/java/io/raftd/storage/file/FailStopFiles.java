@@ -118,6 +118,11 @@ public final class FailStopFiles implements AutoCloseable {
         act("delete", file, () -> ArchivedFiles.moveOrDelete(files, file, archived));
     }
 
+    /** See {@link DamagedFiles#setAside}. */
+    public void setAside(List<String> damaged) {
+        act("move files to", DirectoryLayout.DAMAGED, () -> DamagedFiles.setAside(files, damaged));
+    }
+
     public void createDirectory(String directory) {
         act("create", directory, () -> files.createDirectory(directory));
     }

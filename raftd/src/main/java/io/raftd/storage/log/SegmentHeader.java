@@ -39,6 +39,11 @@ public record SegmentHeader(
 
     /** Returns the segment's file name within the data directory. */
     public String file() {
+        return file(firstIndex);
+    }
+
+    /** Returns the name, within the data directory, of the segment that starts at an index. */
+    public static String file(long firstIndex) {
         return DirectoryLayout.LOG + "/" + String.format(Locale.ROOT, "%020d", firstIndex) + ".log";
     }
 

@@ -1,10 +1,12 @@
 package io.raftd.storage.snapshot;
 
+import io.raftd.files.FileProblem;
 import io.raftd.node.port.SnapshotStore;
 import io.raftd.node.port.StateMachine;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.file.ArchivedFiles;
+import io.raftd.storage.file.DamagedFiles;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DataFiles.NoSpaceException;
 import io.raftd.storage.file.Defect;
@@ -62,6 +64,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private final HistoryDirectory history;
     private volatile @Nullable UUID cluster;
     private volatile @Nullable Snapshot newest;
+    private @Nullable Snapshot damaged;
     private volatile boolean closed;
     private volatile boolean archiving;
     private final AtomicBoolean lackedRoom = new AtomicBoolean();
@@ -105,7 +108,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     public synchronized Snapshot write(SnapshotPoint point, StateMachine.View state)
             throws IOException {
         Snapshot last = newest;
-        if (last != null && last.point().equals(point)) {
+        if (last != null && last.point().equals(point) && !last.equals(damaged)) {
             return last;
         }
         String file = SnapshotHeader.file(point.index(), point.term());
@@ -117,12 +120,18 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             SnapshotWriter out = new SnapshotWriter(new Output(temporary), cluster(), point);
             state.writeTo(out);
             written = out.end();
+            if (last != null && last.equals(damaged)) {
+                files.fsync(temporary);
+                DamagedFiles.setAside(
+                        files, List.of(SnapshotHeader.file(last.index(), last.term())));
+            }
             publish(temporary, file);
         } catch (IOException e) {
             discard(temporary, e);
             throw e;
         }
         keep(written);
+        damaged = null;
         return written;
     }
 
@@ -185,8 +194,12 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
         int wanted = (int) Math.max(0, Math.min(maxBytes, snapshot.bytes() - offset));
         ByteBuffer bytes = ByteBuffer.allocate(wanted);
-        if (files.read(file, offset, bytes) < wanted) {
-            throw new IOException(file + ": ends before byte " + snapshot.bytes());
+        try {
+            if (files.read(file, offset, bytes) < wanted) {
+                throw new DamagedSnapshotException(offset, "ends before byte " + snapshot.bytes());
+            }
+        } catch (IOException e) {
+            throw failure(snapshot, e);
         }
         return bytes.array();
     }
@@ -196,11 +209,21 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
         try {
             if (!new SnapshotReader(input(file)).end().equals(snapshot)) {
-                throw Defect.damage(file, 0, "has changed since it was written").failure();
+                throw new DamagedSnapshotException(0, "has changed since it was written");
             }
-        } catch (DamagedSnapshotException e) {
-            throw Defect.damage(file, e.offset(), e.reason()).failure();
+        } catch (IOException e) {
+            throw failure(snapshot, e);
         }
+    }
+
+    /** Notes that a snapshot cannot be read, and returns an exception that names its file. */
+    private IOException failure(Snapshot snapshot, IOException cause) {
+        damaged = snapshot.equals(newest) ? snapshot : damaged;
+        String file = SnapshotHeader.file(snapshot.index(), snapshot.term());
+        return new IOException(
+                cause instanceof DamagedSnapshotException e
+                        ? Defect.damage(file, e.offset(), e.reason()).toString()
+                        : file + ": " + FileProblem.reason(cause));
     }
 
     @Override

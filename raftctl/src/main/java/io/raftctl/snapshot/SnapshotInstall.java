@@ -1,0 +1,162 @@
+package io.raftctl.snapshot;
+
+import com.google.protobuf.ByteString;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.NodeView;
+import io.raftd.client.view.NodeView.Transfer;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.SnapshotInfo;
+import io.raftd.protocol.wire.SnapshotSend;
+import io.raftd.protocol.wire.SnapshotSent;
+import io.raftd.protocol.wire.Status;
+import io.raftd.text.Step;
+import java.time.Duration;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the leader send a snapshot to a member, shows the progress, and finds out what arrived. */
+final class SnapshotInstall {
+    private static final Duration INTERVAL = Duration.ofMillis(200);
+
+    /** A node that hangs must not delay the next request until a forced install lapses. */
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
+
+    private final Globals globals;
+    private final ClusterProbe probe;
+    private final NodeView member;
+    private final TransferDeadline deadline;
+    private long reached = -1;
+
+    /** What has become of the member's state. */
+    enum Outcome {
+        /** It had all entries of the snapshot, so nothing was sent. */
+        UNCHANGED,
+        INSTALLED,
+        /** It got the entries from the log before the snapshot had arrived. */
+        OVERTAKEN,
+        /** It has all entries now, and runs a release that does not say how it got them. */
+        CAUGHT_UP
+    }
+
+    record Result(Outcome outcome, SnapshotInfo snapshot) {}
+
+    SnapshotInstall(
+            Globals globals, ClusterProbe probe, NodeView member, TransferDeadline deadline) {
+        this.globals = globals;
+        this.probe = probe;
+        this.member = member;
+        this.deadline = deadline;
+    }
+
+    /** Waits until the member has all entries of the leader's newest snapshot. */
+    Result catchUp() {
+        SnapshotSent sent = send(request());
+        if (sent.getUnchanged()) {
+            return new Result(Outcome.UNCHANGED, sent.getSnapshot());
+        }
+        globals.invocation().changed();
+        try (ProgressReporter progress = globals.progress()) {
+            TransferMeter meter = meter(progress);
+            while (!sent.getUnchanged() && !watch(meter, sent.getSnapshot().getIndex())) {
+                // A new leader sends its own newest snapshot.
+                sent = send(request());
+            }
+        }
+        return new Result(outcome(), sent.getSnapshot());
+    }
+
+    /** Waits until the member has replaced its state with a new snapshot of the leader. */
+    Result force() {
+        try (ProgressReporter progress = globals.progress()) {
+            TransferMeter meter = meter(progress);
+            SnapshotSent sent = send(request().setForce(true));
+            globals.invocation().changed();
+            progress.show(0, 1, "the leader takes a snapshot");
+            while (sent.getBarrier() > 0 && !sent.hasSnapshot()) {
+                watch(meter, sent.getBarrier());
+                sent = send(request().setForce(true).setBarrier(sent.getBarrier()));
+            }
+            if (sent.getBarrier() == 0) {
+                throw oldLeader();
+            }
+            return new Result(Outcome.INSTALLED, sent.getSnapshot());
+        }
+    }
+
+    static Failure oldLeader() {
+        return new Failure(
+                        ErrorCode.FAILED, "the leader runs a release that cannot force an install")
+                .withNext(Step.of("upgrade it, or let an upgraded node lead:")
+                        .command("leader", "transfer", "ID"));
+    }
+
+    private TransferMeter meter(ProgressReporter progress) {
+        return new TransferMeter(progress, member.name() + " receives a snapshot");
+    }
+
+    private SnapshotSend.Builder request() {
+        SnapshotSend.Builder send = SnapshotSend.newBuilder().setNode(String.valueOf(member.id()));
+        if (member.diskId() != null) {
+            send.setDisk(Uuids.bytes(UUID.fromString(member.diskId())));
+        }
+        return send;
+    }
+
+    private SnapshotSent send(SnapshotSend.Builder send) {
+        Request request = Request.newBuilder().setSnapshotSend(send).build();
+        return Failure.check(probe.client().call(request, ByteString.EMPTY))
+                .response()
+                .getSnapshotSent();
+    }
+
+    /** Pauses, shows the progress, and returns whether the member has the entry at an index. */
+    private boolean watch(TransferMeter meter, long index) {
+        globals.pause(INTERVAL);
+        ClusterView view = probe.tryView(ClusterProbe.MAX_LAG, POLL_TIMEOUT);
+        NodeView now = view.member(member.name());
+        Transfer transfer = now == null ? null : now.transfer();
+        long match = now == null || now.progress() == null ? 0 : now.progress().matchIndex();
+        if (transfer != null) {
+            meter.show(transfer.doneBytes(), transfer.totalBytes());
+        }
+        long further = (transfer == null ? 0 : transfer.doneBytes()) + Math.min(match, index);
+        if (further > reached || isTaking(view.leaderNode(), index)) {
+            deadline.recordProgress();
+            reached = further;
+        }
+        deadline.check(new Failure(
+                ErrorCode.WAIT_TIMED_OUT,
+                member.name()
+                        + (match < index
+                                ? " has not reached index " + index
+                                : " has not installed the snapshot")));
+        return match >= index;
+    }
+
+    private static boolean isTaking(@Nullable NodeView leader, long index) {
+        Status status = leader == null ? null : leader.status();
+        return status != null
+                && status.getSnapshotIndex() < index
+                && index <= status.getAppliedIndex()
+                && status.getDiskStalledMs() == 0;
+    }
+
+    private Outcome outcome() {
+        NodeView now = probe.tryView(ClusterProbe.MAX_LAG, POLL_TIMEOUT).member(member.name());
+        Status after = now == null ? null : now.status();
+        Status before = member.status();
+        if (before == null || after == null || !after.hasInstalledIndex()) {
+            return Outcome.CAUGHT_UP;
+        }
+        if (after.getInstalledIndex() > before.getInstalledIndex()) {
+            return Outcome.INSTALLED;
+        }
+        return after.getUptimeMs() < before.getUptimeMs() ? Outcome.CAUGHT_UP : Outcome.OVERTAKEN;
+    }
+}

@@ -1,0 +1,107 @@
+package io.raftd.node;
+
+import io.raftd.node.port.Input;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.Refusal.Reason;
+import io.raftd.node.port.SnapshotSendResult;
+import io.raftd.raft.ForcedInstall;
+import io.raftd.raft.Raft;
+import io.raftd.raft.model.Event.RoleName;
+import io.raftd.raft.model.ReplicaId;
+import io.raftd.raft.model.Snapshot;
+
+import java.util.function.Supplier;
+
+/** Answers the operators who ask the leader to send its snapshot to a member. */
+final class InstallRequests {
+    /** The feature level of the nodes that report the end of a forced install. */
+    private static final int FORCE_LEVEL = 4;
+
+    private final Raft raft;
+    private final MemberCapabilities capabilities;
+    private final SnapshotCoordinator snapshots;
+    private final Supplier<Refusal> notLeader;
+
+    InstallRequests(
+            Raft raft,
+            MemberCapabilities capabilities,
+            SnapshotCoordinator snapshots,
+            Supplier<Refusal> notLeader) {
+        this.raft = raft;
+        this.capabilities = capabilities;
+        this.snapshots = snapshots;
+        this.notLeader = notLeader;
+    }
+
+    void send(Input.SendSnapshot request) {
+        ReplicaId peer = PendingRequests.member(raft, request.node(), request.disk());
+        Snapshot newest = raft.snapshot();
+        if (raft.roleName() != RoleName.LEADER) {
+            request.reply().refused(notLeader.get());
+        } else if (peer == null) {
+            request.reply().refused(PendingRequests.noMember(request.node()));
+        } else if (newest == null) {
+            refuse(
+                    request,
+                    Reason.FAILED,
+                    "the leader has no snapshot; next: raftctl snapshot take");
+        } else if (peer.equals(raft.self())) {
+            request.reply().done(new SnapshotSendResult(true, newest));
+        } else {
+            switch (raft.sendSnapshot(peer)) {
+                case UNCHANGED -> request.reply().done(new SnapshotSendResult(true, newest));
+                case IN_PROGRESS -> request.reply().done(new SnapshotSendResult(false, newest));
+                case SILENT -> refuseSilent(request, peer);
+                case NOT_LEADER, NO_PEER, NO_SNAPSHOT ->
+                    throw new IllegalStateException("no snapshot to send to " + peer);
+            }
+        }
+    }
+
+    void force(Input.ForceSnapshot request) {
+        ReplicaId peer = PendingRequests.member(raft, request.node(), request.disk());
+        if (!raft.canPropose()) {
+            request.reply().refused(notLeader.get());
+        } else if (peer == null) {
+            request.reply().refused(PendingRequests.noMember(request.node()));
+        } else if (peer.equals(raft.self())) {
+            refuse(
+                    request,
+                    Reason.UNSAFE,
+                    peer.node() + " leads, so the snapshot would be its own;"
+                            + " next: raftctl leader transfer");
+        } else if (!raft.diskSpace().blocking().isEmpty()) {
+            refuse(request, Reason.NO_SPACE, "the log has no room; next: raftctl doctor");
+        } else if (capabilities.isOlder(peer, FORCE_LEVEL)) {
+            refuse(
+                    request,
+                    Reason.FAILED,
+                    peer.node() + " runs a release that cannot be forced to install a snapshot;"
+                            + " next: upgrade " + peer.node());
+        } else {
+            demand(request, peer);
+        }
+    }
+
+    private void demand(Input.ForceSnapshot request, ReplicaId peer) {
+        String problem = snapshots.recentFailure();
+        if (problem != null) {
+            refuse(request, Reason.FAILED, "the leader " + problem + "; next: raftctl doctor");
+            return;
+        }
+        ForcedInstall forced = raft.forceSnapshot(peer, request.barrier());
+        if (forced == null) {
+            refuseSilent(request, peer);
+        } else {
+            request.reply().done(forced);
+        }
+    }
+
+    private static void refuseSilent(Input.Request request, ReplicaId peer) {
+        refuse(request, Reason.FAILED, peer.node() + " does not answer; next: raftctl doctor");
+    }
+
+    private static void refuse(Input.Request request, Reason reason, String message) {
+        request.reply().refused(new Refusal(reason, message));
+    }
+}

@@ -1,0 +1,47 @@
+package io.raftd.node;
+
+import io.raftd.raft.model.Snapshot;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a node knows of damage to its newest snapshot. Its memory is sound, so it writes a new one.
+ * The alarm outlasts that repair, because the disk that has changed one file may change another.
+ */
+final class SnapshotDamage {
+    /** For how long the alarm stays after the repair, in ns. */
+    static final long ALARM_TIME = 3_600_000_000_000L;
+
+    private @Nullable Snapshot damaged;
+    private String text = "";
+    private long mendedAt;
+
+    void found(Snapshot snapshot, String defect) {
+        if (!covers(snapshot)) {
+            damaged = snapshot;
+            text = defect;
+        }
+    }
+
+    boolean covers(@Nullable Snapshot snapshot) {
+        return damaged != null && damaged.equals(snapshot);
+    }
+
+    /** Notes that the node has a sound snapshot again. */
+    void replaced(long now) {
+        if (damaged != null) {
+            mended(text + "; it has a new one", now);
+        }
+    }
+
+    void mended(String story, long now) {
+        damaged = null;
+        text = story;
+        mendedAt = now;
+    }
+
+    /** Returns the text of the alarm, which is empty without one. */
+    String alarm(long now) {
+        return damaged != null || now - mendedAt < ALARM_TIME ? text : "";
+    }
+}

@@ -1,0 +1,106 @@
+package io.raftd.raft;
+
+import io.raftd.raft.model.Message;
+import io.raftd.raft.model.Snapshot;
+
+/**
+ * A snapshot transfer to one peer (Raft dissertation 5.3). The leader streams chunks until a window
+ * of them is unacknowledged, and the peer answers each with its offset, the number of bytes that it
+ * has.
+ *
+ * <p>Each message says how far the leader has sent, and the answer repeats that. If the offset is
+ * lower, chunks were lost. The leader then goes back, and probes with single chunks until the peer
+ * has all that was sent. A peer of feature level 3 or lower repeats nothing and can queue no chunk,
+ * so it always gets single ones.
+ */
+final class Installation {
+    private final Snapshot snapshot;
+
+    /** Whether an operator requested the transfer. */
+    private final boolean wanted;
+
+    private long offset;
+
+    /** The offset of the next chunk to send. */
+    private long next;
+
+    private boolean probing = true;
+
+    /** Whether a chunk is being read from disk. */
+    private boolean reading;
+
+    /** Whether the peer has reported its offset since the last {@link #isStuck} call. */
+    private boolean moved;
+
+    Installation(Snapshot snapshot, boolean wanted) {
+        this.snapshot = snapshot;
+        this.wanted = wanted;
+    }
+
+    /**
+     * Returns whether the transfer is no longer needed. One that an operator requested runs
+     * alongside normal replication, and ends when either has reached the snapshot's index.
+     *
+     * @param reached whether the leader's log contains the peer's next entry
+     */
+    boolean isOver(long match, boolean reached) {
+        return wanted ? match >= snapshot.index() : reached;
+    }
+
+    Snapshot snapshot() {
+        return snapshot;
+    }
+
+    /** Returns the number of bytes that the peer has received. */
+    long offset() {
+        return offset;
+    }
+
+    long next() {
+        return next;
+    }
+
+    /** Records the peer's answer to the message that had sent {@code sent} bytes. */
+    void reached(long bytes, long sent) {
+        moved = true;
+        if (sent == Message.NOT_COUNTED || bytes < sent && (!probing || sent <= next)) {
+            offset = bytes;
+            next = bytes;
+            probing = true;
+        } else if (bytes >= sent) {
+            offset = Math.max(offset, bytes);
+            probing &= offset < next;
+            next = Math.max(next, offset);
+        }
+    }
+
+    /**
+     * Returns whether the caller should read the chunk at {@link #next}, and notes that it does.
+     */
+    boolean beginRead(int windowBytes) {
+        boolean due = !reading
+                && next - offset < (probing ? 1 : windowBytes)
+                && (next < snapshot.bytes() || snapshot.isFollowedByHistory());
+        reading |= due;
+        return due;
+    }
+
+    /** Records that the attempt to read a chunk from disk has completed or failed. */
+    void read() {
+        reading = false;
+    }
+
+    void sent(int bytes) {
+        next += bytes;
+    }
+
+    /**
+     * Returns true if no chunk is being read and the peer has not reported its offset since the
+     * last call.
+     */
+    boolean isStuck() {
+        boolean stuck = !moved && !reading;
+        moved = false;
+        return stuck;
+    }
+}
