@@ -40,11 +40,14 @@ public record MemberAdvice(ClusterView view) {
     }
 
     /**
-     * Returns the advice to wait if the autopilot is dealing with this node, and otherwise null.
+     * Returns the advice to wait if the autopilot is dealing with this node, and otherwise null. It
+     * cannot go on without a process.
      */
     private @Nullable List<Step> byAutopilot(String id) {
+        boolean runs = view.nodes().stream()
+                .anyMatch(node -> id.equals(node.id()) && (node.isReachable() || node.isUp()));
         return view.autopilotTasks().stream()
-                .filter(task -> task.node().equals(id) && task.state().isUnderWay())
+                .filter(task -> runs && task.node().equals(id) && task.state().isUnderWay())
                 .findFirst()
                 .map(task -> List.of(Step.note(task.sentence() + "."), Step.run("wait", "healthy")))
                 .orElse(null);

@@ -103,6 +103,11 @@ final class StoryCheck {
                 change);
     }
 
+    /** An outage that begins just after a period has ended matches that one too. */
+    private static boolean isOfAnother(JsonObject told, Period real) {
+        return time(told, "time") >= real.to;
+    }
+
     private void checkTold(Period real, List<JsonObject> told) {
         boolean traced = !real.witnesses.isEmpty() || real.isOver();
         boolean witnessed = real.isOver()
@@ -120,7 +125,13 @@ final class StoryCheck {
         }
         boolean measured = told.stream().allMatch(each -> duration(each) != null);
         Violation.unless(
-                measured || !isMeasurable(real), "The story lacks a length: %s for %s", told, real);
+                !isMeasurable(real)
+                        || told.stream()
+                                .allMatch(
+                                        each -> duration(each) != null || isOfAnother(each, real)),
+                "The story lacks a length: %s for %s",
+                told,
+                real);
         Violation.unless(
                 !measured
                         || told.stream().mapToLong(StoryCheck::duration).sum()

@@ -316,8 +316,13 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
             return refused(show(old) + " is a learner, not a voter; next: raftctl member remove "
                     + show(old) + "; raftctl member add ID HOST:PORT");
         }
+        // A learner with the old voter's id was waiting for this seat, and would now get another.
+        List<Member> learners = current.learners().stream()
+                .filter(m -> !m.equals(successor)
+                        && !m.replica().node().equals(old.replica().node()))
+                .toList();
         if (!isLearner(successor)) {
-            return next(minus(current.voters(), old), current.learners(), "removing " + show(old));
+            return next(minus(current.voters(), old), learners, "removing " + show(old));
         }
         Member namesake = voterNamed(successor.replica().node());
         if (namesake != null && !namesake.equals(old)) {
@@ -329,7 +334,7 @@ final class MembershipPlanner implements MembershipChange.Handler<MembershipPlan
                 ? new Refused(refusal, true)
                 : next(
                         exchanged(current.voters(), old, successor),
-                        minus(current.learners(), successor),
+                        learners,
                         "replacing " + show(old) + " with " + show(successor));
     }
 

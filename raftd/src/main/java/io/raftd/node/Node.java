@@ -576,9 +576,9 @@ public final class Node {
         return cluster == null ? Map.of() : cluster.health.view().members();
     }
 
-    /** Returns the current term, or 0 without a cluster. This is cheaper than {@link #status}. */
+    /** Returns the current term, or 0 without data. This is cheaper than {@link #status}. */
     public long term() {
-        return cluster == null ? 0 : cluster.raft.term();
+        return cluster == null ? outsider.term() : cluster.raft.term();
     }
 
     /** Returns the leader, or null if none is known. This is cheaper than {@link #status}. */

@@ -29,6 +29,7 @@ final class Outsider {
 
     private final ReplicaId self;
     private final @Nullable Damage damage;
+    private final long term;
     private final Bootstrap bootstrap;
     private final @Nullable Discovery discovery;
     private final Ports ports;
@@ -51,6 +52,7 @@ final class Outsider {
             BiFunction<UUID, StoredState, Raft> enter) {
         this.self = recovered.self();
         this.damage = recovered.damage();
+        this.term = recovered.hardState().term();
         this.bootstrap = bootstrap;
         this.discovery = discovery;
         this.ports = ports;
@@ -62,6 +64,13 @@ final class Outsider {
     @Nullable
     UUID cluster() {
         return damage == null ? null : damage.cluster();
+    }
+
+    /**
+     * Returns the stored term. It places the events of a damaged node among those of the others.
+     */
+    long term() {
+        return term;
     }
 
     void receive(BootstrapMessage message) {

@@ -35,7 +35,7 @@ final class StatusReader {
                 options.address(),
                 outsider.state(),
                 null,
-                new NodeStatus.Leadership(null, 0, null, null, priority),
+                new NodeStatus.Leadership(null, outsider.term(), null, null, priority),
                 new LogPosition(0, 0, 0, 0, 0, 0),
                 new NodeStatus.Membership(
                         0,

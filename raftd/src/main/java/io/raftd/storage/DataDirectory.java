@@ -214,6 +214,7 @@ public final class DataDirectory implements Storage {
     public static Opened openDamaged(
             DataFiles files,
             Identity identity,
+            HardState hardState,
             Defect defect,
             Options options,
             Supplier<UUID> uuids,
@@ -229,7 +230,7 @@ public final class DataDirectory implements Storage {
                 new RecoveredState(
                         new ReplicaId(identity.node(), identity.disk()),
                         null,
-                        HardState.NONE,
+                        hardState,
                         null,
                         LogSummary.empty(0),
                         false,

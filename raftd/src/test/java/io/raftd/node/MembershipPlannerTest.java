@@ -326,6 +326,12 @@ class MembershipPlannerTest {
     }
 
     @Test
+    void otherSuccessorEndsAPendingReplacement() {
+        voters("n1", "n2", "n3").silent("n3").learners("n3+2", "n4", "n5");
+        expect(new Replace(name("n3"), name("n4")), "n1 n2 n4", "n5");
+    }
+
+    @Test
     void demotesVoter() {
         voters("n1", "n2", "n3").learners("n4");
         expect(new Demote(name("n2")), "n1 n3", "n4 n2");

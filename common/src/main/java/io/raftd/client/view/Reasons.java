@@ -169,6 +169,8 @@ final class Reasons {
         Progress progress = node.progress();
         Status status = node.status();
         boolean joined = status != null && !status.getCluster().isEmpty();
+        // The leader invites a new learner only once its addition is committed.
+        boolean uninvited = !joined && !node.isVoter() && !view.hasCommittedMembers();
         if (node.witness() != null) {
             add(
                     Code.UNREACHABLE,
@@ -179,7 +181,7 @@ final class Reasons {
             add(Code.UNREACHABLE, node.id(), node.name() + " is unreachable: " + node.error());
         } else if (status != null && node.isDamaged()) {
             add(Code.DAMAGED, node.id(), damaged(status));
-        } else if (progress != null && !progress.reachable()) {
+        } else if (progress != null && !progress.reachable() && !uninvited) {
             String hint = status != null && joined ? status.getHint() : "";
             add(
                     Code.CUT_OFF,

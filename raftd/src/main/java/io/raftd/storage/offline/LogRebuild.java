@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param dropped the files to delete, in order
  * @param basis the newest intact snapshot, or null. The new log starts right after this snapshot,
  *     or at index 1 if there is no snapshot.
+ * @param hardState the node's term and vote, or null if they are lost
  */
 public record LogRebuild(
         Verdict verdict,
@@ -42,7 +43,8 @@ public record LogRebuild(
         @Nullable String node,
         List<Defect> damage,
         List<String> dropped,
-        @Nullable Snapshot basis) {
+        @Nullable Snapshot basis,
+        @Nullable HardState hardState) {
     private static final List<Step> REPLACE = List.of(Defect.REPLACE, Defect.WITHOUT_QUORUM);
 
     /** Says whether the rebuild may run. */
@@ -93,7 +95,8 @@ public record LogRebuild(
                 identity == null ? null : identity.node(),
                 damage,
                 List.copyOf(dropped),
-                basis);
+                basis,
+                found.hardState());
     }
 
     /**
@@ -126,6 +129,7 @@ public record LogRebuild(
         return DataDirectory.openDamaged(
                 files,
                 Objects.requireNonNull(Identity.read(files)),
+                Objects.requireNonNull(plan.hardState),
                 first,
                 options,
                 uuids,
