@@ -104,7 +104,7 @@ final class StoryCheck {
     }
 
     /** An outage that begins just after a period has ended matches that one too. */
-    private static boolean isOfAnother(JsonObject told, Period real) {
+    private boolean isOfAnother(JsonObject told, Period real) {
         return time(told, "time") >= real.to;
     }
 
