@@ -116,6 +116,11 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
     }
 
     @Override
+    public long snapshotWrittenBytes() {
+        return storage.snapshotWrittenBytes();
+    }
+
+    @Override
     public long logBytes() {
         LogUsage stats = storage.stats();
         return stats == null ? 0 : stats.bytes();

@@ -50,7 +50,8 @@ public final class OutputFiles {
         AtomicFile.save(target, bytes, e -> failed(target, e));
     }
 
-    private static Failure failed(Path target, IOException e) {
+    /** Returns the failure for a file that cannot be written. */
+    public static Failure failed(Path target, IOException e) {
         return e instanceof ClosedByInterruptException
                 ? new Failure(ErrorCode.INTERRUPTED, "interrupted")
                 : new Failure(

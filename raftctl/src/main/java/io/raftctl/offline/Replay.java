@@ -27,12 +27,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Rebuilds the state of an earlier moment from a snapshot and the entries after it. The store is
  * deterministic, so the result is the very file that a node would have written at that index.
+ *
+ * <p>It throws {@link MemoryException} before it would exhaust the container or the machine. The
+ * state may grow with the entries, so it checks that again for each page.
  */
 public final class Replay {
     private static final String ANOTHER_NODE = "save from another node";
 
     private final ArchiveSource source;
     private final UUID cluster;
+    private final MemoryRoom room;
     private StateMachine store = new KeyValueStore();
 
     /** The last entry applied, or null before the first. */
@@ -47,6 +51,11 @@ public final class Replay {
 
     /** Starts from the empty state of a cluster. */
     public Replay(ArchiveSource source, UUID cluster) {
+        this(source, cluster, MemoryRoom.LOCAL);
+    }
+
+    Replay(ArchiveSource source, UUID cluster, MemoryRoom room) {
+        this.room = room;
         this.source = source;
         this.cluster = cluster;
     }
@@ -56,6 +65,7 @@ public final class Replay {
         if (base.getIndex() == 0) {
             return;
         }
+        room.checkForSnapshot(base.getBytes());
         String name = "the snapshot of " + source.node() + " at index " + base.getIndex();
         try {
             SnapshotReader reader = new SnapshotReader(new FileInput(new Pages(base, progress)));
@@ -88,6 +98,7 @@ public final class Replay {
         @Override
         public int read(long position, ByteBuffer into) {
             if (!page.hasRemaining() && position < base.getBytes()) {
+                room.checkForGrowth();
                 page = ByteBuffer.wrap(source.snapshot(base.getIndex(), position));
                 progress.accept(position + page.remaining());
             }
@@ -101,6 +112,7 @@ public final class Replay {
     /** Applies the entries up to {@code lastIndex}. {@code progress} gets the index reached. */
     public void advance(long lastIndex, LongConsumer progress) {
         while (index() < lastIndex) {
+            room.checkForGrowth();
             for (Entry entry : RecordDecoder.entries(source.records(index() + 1), index() + 1)) {
                 if (entry.index() > lastIndex) {
                     return;

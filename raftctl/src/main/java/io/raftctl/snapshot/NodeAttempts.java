@@ -1,5 +1,6 @@
 package io.raftctl.snapshot;
 
+import io.raftctl.cli.CodedException;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.offline.DamageException;
@@ -10,6 +11,17 @@ import java.util.function.Function;
 
 /** Tries one node after the other, for work that any of them can do. */
 final class NodeAttempts {
+    /** A failure that ends the attempts, because no other node would help. */
+    static final class FinalException extends CodedException {
+        FinalException(Failure failure) {
+            super(
+                    failure.code(),
+                    String.valueOf(failure.getMessage()),
+                    failure.details(),
+                    failure.next());
+        }
+    }
+
     private NodeAttempts() {}
 
     /**

@@ -8,6 +8,7 @@ import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.LogTimes;
+import io.raftctl.offline.MemoryException;
 import io.raftctl.offline.Replay;
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.offline.StoppedArchive;
@@ -50,11 +51,19 @@ record PastBackup(
             if (index == reach.getLastIndex() && damage != null) {
                 globals.say(damage.getMessage() + "; the backup has only the intact part");
             }
-            if (index == reach.getLastIndex() && source.unconfirmedEntries() > 0) {
-                globals.say("Left out: "
-                        + Phrases.count(source.unconfirmedEntries(), "later entry", "later entries")
-                        + " that " + source.node() + " does not know to be committed");
+            if (index == reach.getLastIndex()) {
+                sayLeftOut(globals, source.node(), index, index + source.unconfirmedEntries());
             }
+        }
+    }
+
+    /** Names the entries between a backup's index and the end of the longest log, if any. */
+    static void sayLeftOut(Globals globals, String node, long index, long lastIndex) {
+        if (lastIndex > index) {
+            globals.say("Left out: "
+                    + Phrases.count(lastIndex - index, "later entry", "later entries") + " that "
+                    + node + " does not know to be committed (index " + (index + 1)
+                    + (lastIndex > index + 1 ? " to " + lastIndex : "") + ")");
         }
     }
 
@@ -102,10 +111,7 @@ record PastBackup(
         try {
             write(replay.get());
         } catch (OutOfMemoryError e) {
-            throw new Failure(
-                            ErrorCode.FAILED,
-                            "the keys do not fit in the memory of raftctl; nothing was saved")
-                    .withNext("give it a node's heap, such as RAFTCTL_JAVA_OPTS=-Xmx2g");
+            throw MemoryException.heapIsFull();
         }
     }
 
@@ -118,7 +124,7 @@ record PastBackup(
         }
         try (AtomicFile out = OutputFiles.create(target)) {
             Replay.Written written = replay.writeTo(out::write);
-            Contents contents = SnapshotSaveCommand.verify(out, target, written.checksum());
+            Contents contents = CurrentBackup.verify(out, target, written.checksum());
             out.publish();
             globals.invocation().changed();
             globals.output()

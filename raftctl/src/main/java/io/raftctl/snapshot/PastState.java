@@ -7,6 +7,7 @@ import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterLog.Reach;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.ArchiveSource;
+import io.raftctl.offline.MemoryException;
 import io.raftctl.offline.Replay;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ArchiveListed;
@@ -71,10 +72,17 @@ public final class PastState {
         if (base == null) {
             throw outOfReach("index " + index, source.node(), reach);
         }
-        Replay replay = new Replay(source, cluster);
+        try {
+            return replay(globals, new Replay(source, cluster), source.node(), base, index);
+        } catch (OutOfMemoryError e) {
+            throw MemoryException.heapIsFull();
+        }
+    }
+
+    private static Replay replay(
+            Globals globals, Replay replay, String node, SnapshotInfo base, long index) {
         try (ProgressReporter progress = globals.progress()) {
-            TransferMeter meter =
-                    new TransferMeter(progress, "Reading the snapshot of " + source.node());
+            TransferMeter meter = new TransferMeter(progress, "Reading the snapshot of " + node);
             replay.load(base, bytes -> meter.show(bytes, base.getBytes()));
             replay.advance(index, reached -> {
                 Failure.checkInterrupted();

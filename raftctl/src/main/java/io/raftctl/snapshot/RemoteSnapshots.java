@@ -4,6 +4,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.Outcome;
+import io.raftd.names.AlarmCode;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.SnapshotInfo;
@@ -20,9 +21,8 @@ import java.util.List;
 /**
  * Lists, takes and reads the snapshots of a running node, retrying after transient errors.
  *
- * <p>Writing a snapshot can take a long time, and the node answers BUSY meanwhile. A BUSY answer
- * therefore counts as progress, so that the {@link TransferDeadline} does not mistake the wait for
- * a stall.
+ * <p>Writing a snapshot can take a long time, and the node answers BUSY meanwhile. It does so with
+ * a hung disk too, so only the bytes that it writes or sends count as progress.
  */
 final class RemoteSnapshots {
     static final String ANOTHER_NODE = "save from another node with --node ID";
@@ -37,6 +37,9 @@ final class RemoteSnapshots {
     private final ClusterProbe probe;
     private final String node;
     private final TransferDeadline deadline;
+
+    /** A figure of the node that changes while it writes a snapshot. */
+    private long written = -1;
 
     RemoteSnapshots(ClusterProbe probe, String node, TransferDeadline deadline) {
         this.probe = probe;
@@ -94,9 +97,26 @@ final class RemoteSnapshots {
     SnapshotInfo take(long minIndex, ProgressReporter progress) {
         Request.Builder take =
                 Request.newBuilder().setSnapshotTake(SnapshotTake.newBuilder().setEnough(minIndex));
-        Outcome outcome = ask(take, () -> progress.show(0, 1, node + " is writing a snapshot"));
+        Outcome outcome = ask(take, () -> {
+            watchWriting();
+            progress.show(0, 1, node + " is writing a snapshot");
+        });
         deadline.recordProgress();
         return outcome.response().getSnapshotTaken();
+    }
+
+    /** An older node does not count what it writes, but its free space changes. */
+    private void watchWriting() {
+        Status status = ask(STATUS).response().getStatus();
+        long now = status.hasSnapshotWrittenBytes()
+                ? status.getSnapshotWrittenBytes()
+                : status.getAlarmsList().contains(AlarmCode.DISK_STALLED.word())
+                        ? written
+                        : status.getDiskFreeBytes();
+        if (now != written) {
+            deadline.recordProgress();
+        }
+        written = now;
     }
 
     /**
@@ -147,7 +167,6 @@ final class RemoteSnapshots {
             }
             Failure failure = failure(outcome);
             if (outcome.code() == ErrorCode.BUSY) {
-                deadline.recordProgress();
                 onBusy.run();
             } else if (outcome.code() != ErrorCode.UNREACHABLE) {
                 throw failure;

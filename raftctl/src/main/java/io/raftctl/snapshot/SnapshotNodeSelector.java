@@ -5,6 +5,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
+import io.raftd.names.AlarmCode;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
 import java.time.Duration;
@@ -88,27 +89,31 @@ final class SnapshotNodeSelector {
     }
 
     /**
-     * Returns the named node. If {@code name} is null, this method prefers a follower, to keep load
-     * off the leader. It chooses the fresh follower with the highest applied index. If no follower
-     * is fresh, it returns the leader.
+     * Returns the named node, or else the reachable members in the order in which a backup tries
+     * them. Fresh followers come first, to keep load off the leader, and nodes with a full or hung
+     * disk last.
      */
-    static NodeView orFollower(ClusterView view, @Nullable String name) {
-        return name != null
-                ? named(view, name)
-                : view.members().stream()
-                        .filter(node -> isFresh(view, node))
-                        .max(Comparator.comparingLong(SnapshotNodeSelector::applied))
-                        .orElseGet(() -> orLeader(view, null));
+    static List<NodeView> followersFirst(ClusterView view, @Nullable String name) {
+        return furthestFirst(view, name).stream()
+                .sorted(Comparator.comparing(SnapshotNodeSelector::hasDiskAlarm)
+                        .thenComparing(node -> !isFresh(view, node))
+                        .thenComparing(node -> !node.equals(view.leaderNode())))
+                .toList();
     }
 
-    /** Returns the named node, or else the reachable node that has applied the most entries. */
-    static NodeView orFurthest(ClusterView view, @Nullable String name) {
-        return name != null
-                ? named(view, name)
-                : view.members().stream()
-                        .filter(NodeView::isReachable)
-                        .max(Comparator.comparingLong(SnapshotNodeSelector::applied))
-                        .orElseGet(() -> orLeader(view, null));
+    /** Returns the named node, or else the reachable members, by how much they have applied. */
+    static List<NodeView> furthestFirst(ClusterView view, @Nullable String name) {
+        List<NodeView> members = view.members().stream()
+                .filter(NodeView::isReachable)
+                .sorted(Comparator.comparingLong(SnapshotNodeSelector::applied).reversed())
+                .toList();
+        return name == null && !members.isEmpty() ? members : List.of(orLeader(view, name));
+    }
+
+    private static boolean hasDiskAlarm(NodeView node) {
+        List<String> alarms = Objects.requireNonNull(node.status()).getAlarmsList();
+        return alarms.contains(AlarmCode.NO_SPACE.word())
+                || alarms.contains(AlarmCode.DISK_STALLED.word());
     }
 
     private static boolean isFresh(ClusterView view, NodeView node) {

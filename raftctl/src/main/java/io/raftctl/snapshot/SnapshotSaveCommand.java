@@ -3,38 +3,31 @@ package io.raftctl.snapshot;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.OutputFiles;
-import io.raftctl.cli.ProgressReporter;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.config.ClusterContext;
 import io.raftctl.cli.config.NodeFile;
 import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
-import io.raftctl.offline.DamageException;
 import io.raftctl.offline.InputFile;
-import io.raftctl.offline.SnapshotFile;
 import io.raftctl.offline.SnapshotFile.Contents;
-import io.raftctl.output.Output;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
-import io.raftd.files.AtomicFile;
 import io.raftd.files.TypedPath;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.BackupMade;
 import io.raftd.protocol.wire.Request;
-import io.raftd.protocol.wire.SnapshotInfo;
+import io.raftd.protocol.wire.Status;
 import io.raftd.text.Step;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +36,6 @@ import org.jspecify.annotations.Nullable;
  * backup file.
  */
 final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
-    /** The maximum number of download attempts. */
-    private static final int ATTEMPTS = 5;
-
     private static final Request BACKUP_MADE =
             Request.newBuilder().setBackupMade(BackupMade.getDefaultInstance()).build();
 
@@ -80,7 +70,8 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                         + " replays the log of a node for this, which needs the role admin and"
                         + " about as much memory as the node. 'raftctl snapshot list' shows how"
                         + " far back the nodes reach.",
-                "Exit code 6: a clock was changed, and the time has several places in the log.",
+                "Exit code 6: the replay lacks memory, or a clock was changed and the time has"
+                        + " several places in the log.",
                 "Exit code 7: that moment is out of reach.");
         syntax.optionalParameter("FILE")
                 .about("file to write, DIR/ for a directory, or - for stdout")
@@ -96,7 +87,8 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
                 .takes(Path.class, value -> config = value);
         syntax.option("--node")
                 .label("ID")
-                .about("node to read from (default: an up-to-date follower, else the leader)")
+                .about("read only from this node (default: an up-to-date follower, else the"
+                        + " leader, and the next node if one fails or stalls)")
                 .takes(String.class, value -> node = value);
         syntax.option("--stale")
                 .about("do not ask a quorum; the file may lack the latest writes")
@@ -194,28 +186,28 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
         TransferDeadline deadline = timeouts.begin(globals());
         try (ClusterProbe probe = new ClusterProbe(globals(), Globals.REQUEST_TIMEOUT)) {
             ClusterView view = view(probe, deadline);
-            NodeView source = stale
-                    ? SnapshotNodeSelector.orFurthest(view, node)
-                    : SnapshotNodeSelector.orFollower(view, node);
-            long commit = stale
-                    ? SnapshotNodeSelector.applied(source)
+            List<NodeView> sources = stale
+                    ? SnapshotNodeSelector.furthestFirst(view, node)
+                    : SnapshotNodeSelector.followersFirst(view, node);
+            List<String> names = sources.stream().map(NodeView::name).distinct().toList();
+            ToLongFunction<String> minIndex = name -> stale
+                    ? SnapshotNodeSelector.applied(SnapshotNodeSelector.named(view, name))
                     : SnapshotNodeSelector.commit(view);
-            if (commit == 0) {
-                throw new Failure(ErrorCode.NOT_FOUND, source.name() + " has applied no entry")
-                        .withNext(RemoteSnapshots.ANOTHER_NODE);
-            }
             if (moment.isPast()) {
                 moment.setNow(globals(), ClusterLog.nowMs(view));
-                past.fromRunning(probe, candidates(view, source), commit, deadline);
+                past.fromRunning(probe, names, minIndex.applyAsLong(names.get(0)), deadline);
                 return 0;
             }
-            RemoteSnapshots snapshots = new RemoteSnapshots(probe, source.name(), deadline);
+            CurrentBackup backup = new CurrentBackup(globals(), probe, deadline);
             if (toDirectory) {
-                backUp(file, snapshots, view, probe);
+                backUp(file, to -> backup.save(names, minIndex, to).contents(), view, probe);
                 return 0;
             }
-            Contents saved = save(snapshots, commit, target);
-            SnapshotDocument document = new SnapshotDocument(file.toString(), saved);
+            CurrentBackup.Saved saved = backup.save(names, minIndex, target);
+            if (stale) {
+                sayWhatIsLeftOut(view, saved);
+            }
+            SnapshotDocument document = new SnapshotDocument(file.toString(), saved.contents());
             if (target == null) {
                 globals().say("Saved to stdout: " + document.summary());
             } else {
@@ -243,71 +235,13 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
         }
     }
 
-    /** Returns the nodes whose logs may be replayed, the preferred one first. */
-    private List<String> candidates(ClusterView view, NodeView preferred) {
-        Stream<NodeView> others = node == null && !stale
-                ? view.members().stream().filter(NodeView::isReachable)
-                : Stream.empty();
-        return Stream.concat(Stream.of(preferred), others)
-                .map(NodeView::name)
-                .distinct()
-                .toList();
-    }
-
-    /**
-     * Takes and downloads a snapshot. If the download stalls, the node may take a newer snapshot
-     * and delete the file being downloaded. This method then starts over, unless it writes to
-     * standard output.
-     *
-     * @param target the file to write, or null for standard output
-     */
-    private Contents save(RemoteSnapshots snapshots, long commit, @Nullable Path target) {
-        try (ProgressReporter progress = globals().progress()) {
-            snapshots.awaitApplied(commit, progress);
-            for (int attempt = 1; ; attempt++) {
-                SnapshotInfo taken = snapshots.take(commit, progress);
-                if (taken.getIndex() < commit) {
-                    throw new Failure(
-                                    ErrorCode.FAILED,
-                                    snapshots.name() + " ends at index " + taken.getIndex()
-                                            + ", but must reach index " + commit)
-                            .withNext(RemoteSnapshots.ANOTHER_NODE);
-                }
-                if (target == null) {
-                    return stream(snapshots, taken, progress);
-                }
-                try (AtomicFile out = OutputFiles.create(target)) {
-                    Contents contents = download(snapshots, taken, out::write, progress);
-                    verify(out, target, contents.checksum());
-                    out.publish();
-                    return contents;
-                } catch (Failure e) {
-                    if (e.code() != ErrorCode.NOT_FOUND || attempt == ATTEMPTS) {
-                        throw e;
-                    }
-                    globals().say(e.getMessage() + "; starting again");
-                }
-            }
-        }
-    }
-
-    /** Reads a written file back, and checks that it has the checksum. */
-    static Contents verify(AtomicFile file, Path target, String checksum) {
-        try (InputStream in = file.readBack()) {
-            Contents stored = SnapshotFile.read(target.toString(), in);
-            if (!stored.checksum().equals(checksum)) {
-                throw new DamageException("its content has changed", List.of());
-            }
-            return stored;
-        } catch (DamageException e) {
-            throw new Failure(
-                            ErrorCode.CORRUPT,
-                            target + " was damaged on its way to the disk; nothing was saved")
-                    .withDetails(e.details())
-                    .withNext("check that disk, and save to another one");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /** Says which entries the reachable nodes had stored beyond a backup without a quorum. */
+    private void sayWhatIsLeftOut(ClusterView view, CurrentBackup.Saved saved) {
+        view.members().stream()
+                .flatMap(member -> Stream.ofNullable(member.status()))
+                .max(Comparator.comparingLong(Status::getLastIndex))
+                .ifPresent(longest -> PastBackup.sayLeftOut(
+                        globals(), saved.node(), saved.contents().index(), longest.getLastIndex()));
     }
 
     /**
@@ -315,12 +249,11 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
      * backups.
      */
     private void backUp(
-            Path path, RemoteSnapshots snapshots, ClusterView view, ClusterProbe probe) {
+            Path path, Function<Path, Contents> save, ClusterView view, ClusterProbe probe) {
         BackupDirectory directory =
                 new BackupDirectory(path, Objects.requireNonNull(view.clusterId()));
         Path file = directory.prepare(Instant.now());
-        SnapshotDocument document = new SnapshotDocument(
-                file.toString(), save(snapshots, SnapshotNodeSelector.commit(view), file));
+        SnapshotDocument document = new SnapshotDocument(file.toString(), save.apply(file));
         globals().invocation().changed();
         if (probe.client().askAll(BACKUP_MADE, Globals.REQUEST_TIMEOUT).stream()
                 .noneMatch(reply -> reply.outcome().ok())) {
@@ -334,47 +267,5 @@ final class SnapshotSaveCommand extends Verb implements Callable<Integer> {
             document.json(json);
             json.strings("deleted", deleted.stream().map(Path::toString).toList());
         });
-    }
-
-    private Contents stream(
-            RemoteSnapshots snapshots, SnapshotInfo taken, ProgressReporter progress) {
-        Output out = globals().output().indivisible();
-        try {
-            Contents contents = download(snapshots, taken, out::write, progress);
-            out.flush();
-            return contents;
-        } catch (Failure e) {
-            List<String> details = new ArrayList<>(e.details());
-            details.add("discard the output: it is not a usable backup");
-            Failure failure = e.withDetails(details);
-            throw e.code() == ErrorCode.NOT_FOUND
-                    ? failure.withNext("run this command again")
-                    : failure;
-        }
-    }
-
-    private static Contents download(
-            RemoteSnapshots snapshots,
-            SnapshotInfo taken,
-            Consumer<byte[]> out,
-            ProgressReporter progress) {
-        try {
-            Contents contents = SnapshotFile.read(
-                    snapshots.name(), new SnapshotDownload(snapshots, taken, out, progress));
-            if (!contents.checksum().equals(taken.getDigest())) {
-                throw new DamageException(
-                        snapshots.name() + " has the wrong SHA-256",
-                        List.of(
-                                "received " + contents.checksum(),
-                                "expected " + taken.getDigest()));
-            }
-            return contents;
-        } catch (DamageException e) {
-            throw new Failure(ErrorCode.CORRUPT, e.getMessage() + "; nothing was saved")
-                    .withDetails(e.details())
-                    .withNext(RemoteSnapshots.ANOTHER_NODE);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

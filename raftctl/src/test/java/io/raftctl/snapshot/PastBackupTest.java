@@ -66,9 +66,9 @@ class PastBackupTest {
 
     @Test
     void replaysFromAnyNodeThatReachesTheMomentAndWorks() {
-        logs.begins("n2", 22).damaged.add("n1");
+        logs.begins("n2", 22).damaged.add("n3");
         Result result = save(cluster.cli(), "--before", "10");
         assertThat(result.out()).contains("as of index 9 ");
-        assertThat(result.err()).contains("n1: wrong record checksum; trying n3");
+        assertThat(result.err()).contains("n3: wrong record checksum; trying n1");
     }
 }

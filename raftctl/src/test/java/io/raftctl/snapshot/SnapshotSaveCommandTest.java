@@ -184,7 +184,7 @@ class SnapshotSaveCommandTest {
                 OpCase.STATUS,
                 (node, request, body) -> Answer.of(
                         Response.newBuilder().setStatus(node.status().setAppliedIndex(110))));
-        Result result = save("--stall-timeout", "300ms");
+        Result result = save("--stall-timeout", "300ms", "--node", "n2");
         assertThat(result.exit()).isEqualTo(5);
         assertThat(result.err())
                 .contains("no progress for 300 ms: n2 has applied only 110 of 120 entries");
@@ -264,7 +264,8 @@ class SnapshotSaveCommandTest {
         assertThat(flipped.exit()).isEqualTo(9);
         assertThat(flipped.err())
                 .contains(
-                        "the snapshot of n2 is damaged; nothing was saved\n  offset ",
+                        "the snapshot of n2 is damaged; trying n3",
+                        "the snapshot of n1 is damaged\n  offset ",
                         "wrong block checksum",
                         "next: save from another node with --node");
         Result foreign = saveOf(bytes -> Arrays.fill(bytes, (byte) 'x'));
@@ -327,7 +328,7 @@ class SnapshotSaveCommandTest {
             }
             return snapshots.read(node, request, body);
         });
-        Result result = save("--stall-timeout", "1s");
+        Result result = save("--stall-timeout", "1s", "--node", "n2");
         never.countDown();
         assertThat(result.exit()).isEqualTo(3);
         assertThat(result.err()).contains("no progress for 1 s: n2 does not answer");

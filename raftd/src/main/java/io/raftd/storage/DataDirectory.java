@@ -644,6 +644,11 @@ public final class DataDirectory implements Storage {
         return snapshots;
     }
 
+    /** See {@link SnapshotDirectory#writtenBytes}. */
+    public long snapshotWrittenBytes() {
+        return snapshots.writtenBytes();
+    }
+
     /** Returns the archive, which needs a thread of its own. */
     public Archive archive() {
         return archive;

@@ -279,6 +279,11 @@ final class ServerFixture {
         }
 
         @Override
+        public long snapshotWrittenBytes() {
+            return 0;
+        }
+
+        @Override
         public long logBytes() {
             return 4096;
         }

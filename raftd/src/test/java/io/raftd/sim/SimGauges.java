@@ -28,6 +28,11 @@ record SimGauges(
     }
 
     @Override
+    public long snapshotWrittenBytes() {
+        return storage.snapshotWrittenBytes();
+    }
+
+    @Override
     public long logBytes() {
         return storage.stats() == null ? 0 : storage.stats().bytes();
     }

@@ -26,6 +26,9 @@ public interface Gauges {
 
     long diskFreeBytes();
 
+    /** Returns how many bytes of its own snapshots the node has written since its start. */
+    long snapshotWrittenBytes();
+
     /**
      * Returns the 99th percentile of recent fsync durations, in microseconds. Returns null if there
      * was no recent fsync.

@@ -330,6 +330,7 @@ public final class StatusReport {
     private void measure(Status.Builder status) {
         status.setLogBytes(gauges.logBytes())
                 .setDiskFreeBytes(gauges.diskFreeBytes())
+                .setSnapshotWrittenBytes(gauges.snapshotWrittenBytes())
                 .setOpsPerSecond(gauges.opsPerSecond())
                 .setWallTimeMs(gauges.wallTimeMs())
                 .setUptimeMs(gauges.uptimeMs())

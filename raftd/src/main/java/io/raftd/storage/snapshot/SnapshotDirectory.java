@@ -28,6 +28,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private volatile boolean closed;
     private volatile boolean archiving;
     private final AtomicBoolean lackedRoom = new AtomicBoolean();
+    private final AtomicLong writtenBytes = new AtomicLong();
 
     /** Takes ownership of {@code files}, which {@link #close} closes. */
     public SnapshotDirectory(
@@ -96,6 +98,11 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     /** Returns whether a snapshot has not fit on the disk since the last call. */
     public boolean hasLackedRoom() {
         return lackedRoom.getAndSet(false);
+    }
+
+    /** Returns how many bytes {@link #write} has written in all. Safe for any thread. */
+    public long writtenBytes() {
+        return writtenBytes.get();
     }
 
     /** Returns the index of the newest snapshot, or 0 if there is none. Safe for any thread. */
@@ -155,6 +162,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             checkOpen();
             room.append(files, file, position, ByteBuffer.wrap(b, offset, length));
             position += length;
+            writtenBytes.addAndGet(length);
             if (position - fsynced >= STEP) {
                 files.fsync(file);
                 fsynced = position;

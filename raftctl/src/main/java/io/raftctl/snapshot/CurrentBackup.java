@@ -1,0 +1,173 @@
+package io.raftctl.snapshot;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.OutputFiles;
+import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.offline.DamageException;
+import io.raftctl.offline.SnapshotFile;
+import io.raftctl.offline.SnapshotFile.Contents;
+import io.raftctl.output.Output;
+import io.raftd.files.AtomicFile;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.SnapshotInfo;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Has a node take a snapshot and downloads it. If that node fails or stalls, tries the next. */
+final class CurrentBackup {
+    /** The maximum number of download attempts on one node. */
+    private static final int ATTEMPTS = 5;
+
+    private final Globals globals;
+    private final ClusterProbe probe;
+    private final TransferDeadline deadline;
+
+    /** Whether standard output has a part of a snapshot, which no other one can continue. */
+    private boolean streaming;
+
+    /** A saved snapshot, and the node that it came from. */
+    record Saved(String node, Contents contents) {}
+
+    CurrentBackup(Globals globals, ClusterProbe probe, TransferDeadline deadline) {
+        this.globals = globals;
+        this.probe = probe;
+        this.deadline = deadline;
+    }
+
+    /**
+     * Saves the snapshot of the first node that can supply one.
+     *
+     * @param minIndex gives the index that a node's snapshot must reach
+     * @param target the file to write, or null for standard output
+     */
+    Saved save(List<String> nodes, ToLongFunction<String> minIndex, @Nullable Path target) {
+        return NodeAttempts.first(globals, nodes, deadline, node -> {
+            RemoteSnapshots snapshots = new RemoteSnapshots(probe, node, deadline);
+            return new Saved(node, save(snapshots, minIndex.applyAsLong(node), target));
+        });
+    }
+
+    /**
+     * If the download stalls, the node may take a newer snapshot and delete the file being
+     * downloaded. This method then starts over, unless it writes to standard output.
+     */
+    private Contents save(RemoteSnapshots snapshots, long minIndex, @Nullable Path target) {
+        if (minIndex == 0) {
+            throw new Failure(ErrorCode.NOT_FOUND, snapshots.node() + " has applied no entry")
+                    .withNext(RemoteSnapshots.ANOTHER_NODE);
+        }
+        try (ProgressReporter progress = globals.progress()) {
+            snapshots.awaitApplied(minIndex, progress);
+            for (int attempt = 1; ; attempt++) {
+                SnapshotInfo taken = snapshots.take(minIndex, progress);
+                if (taken.getIndex() < minIndex) {
+                    throw new Failure(
+                                    ErrorCode.FAILED,
+                                    snapshots.name() + " ends at index " + taken.getIndex()
+                                            + ", but must reach index " + minIndex)
+                            .withNext(RemoteSnapshots.ANOTHER_NODE);
+                }
+                if (target == null) {
+                    return stream(snapshots, taken, progress);
+                }
+                try {
+                    return store(snapshots, taken, target, progress);
+                } catch (Failure e) {
+                    if (e.code() != ErrorCode.NOT_FOUND || attempt == ATTEMPTS) {
+                        throw e;
+                    }
+                    globals.say(e.getMessage() + "; starting again");
+                }
+            }
+        }
+    }
+
+    private static Contents store(
+            RemoteSnapshots snapshots, SnapshotInfo taken, Path target, ProgressReporter progress) {
+        try (AtomicFile out = AtomicFile.create(
+                target, e -> new NodeAttempts.FinalException(OutputFiles.failed(target, e)))) {
+            Contents contents = download(snapshots, taken, out::write, progress);
+            verify(out, target, contents.checksum());
+            out.publish();
+            return contents;
+        }
+    }
+
+    /** Reads a written file back, and checks that it has the checksum. */
+    static Contents verify(AtomicFile file, Path target, String checksum) {
+        try (InputStream in = file.readBack()) {
+            Contents stored = SnapshotFile.read(target.toString(), in);
+            if (!stored.checksum().equals(checksum)) {
+                throw new DamageException("its content has changed", List.of());
+            }
+            return stored;
+        } catch (DamageException e) {
+            throw new NodeAttempts.FinalException(new Failure(
+                            ErrorCode.CORRUPT,
+                            target + " was damaged on its way to the disk; nothing was saved")
+                    .withDetails(e.details())
+                    .withNext("check that disk, and save to another one"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Contents stream(
+            RemoteSnapshots snapshots, SnapshotInfo taken, ProgressReporter progress) {
+        Output out = globals.output().indivisible();
+        Consumer<byte[]> write = bytes -> {
+            streaming = true;
+            out.write(bytes);
+        };
+        try {
+            Contents contents = download(snapshots, taken, write, progress);
+            out.flush();
+            return contents;
+        } catch (Failure e) {
+            if (!streaming) {
+                throw e;
+            }
+            List<String> details = new ArrayList<>(e.details());
+            details.add("discard the output: it is not a usable backup");
+            throw new NodeAttempts.FinalException(e.withDetails(details)
+                    .withNext(
+                            e.code() == ErrorCode.NOT_FOUND
+                                    ? "run this command again"
+                                    : RemoteSnapshots.ANOTHER_NODE));
+        }
+    }
+
+    private static Contents download(
+            RemoteSnapshots snapshots,
+            SnapshotInfo taken,
+            Consumer<byte[]> out,
+            ProgressReporter progress) {
+        try {
+            Contents contents = SnapshotFile.read(
+                    snapshots.name(), new SnapshotDownload(snapshots, taken, out, progress));
+            if (!contents.checksum().equals(taken.getDigest())) {
+                throw new DamageException(
+                        snapshots.name() + " has the wrong SHA-256",
+                        List.of(
+                                "received " + contents.checksum(),
+                                "expected " + taken.getDigest()));
+            }
+            return contents;
+        } catch (DamageException e) {
+            throw new Failure(ErrorCode.CORRUPT, String.valueOf(e.getMessage()))
+                    .withDetails(e.details())
+                    .withNext(RemoteSnapshots.ANOTHER_NODE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
