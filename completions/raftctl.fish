@@ -867,7 +867,7 @@ function __raftctl_options
         case 'snapshot save'
             printf '%s\t%s\n' --keep 'keep only the newest N good backups in the directory'
             printf '%s\t%s\n' --config 'read addresses, certificate and backup settings from a node\'s configuration'
-            printf '%s\t%s\n' --node 'node to read from'
+            printf '%s\t%s\n' --node 'read only from this node'
             printf '%s\t%s\n' --stale 'do not ask a quorum; the file may lack the latest writes'
             printf '%s\t%s\n' --data-dir 'read from the data directory of a stopped node'
             printf '%s\t%s\n' --before 'save the keys as they were just before this entry of \'raftctl log show\''

@@ -3,6 +3,7 @@ package io.raftd;
 import io.netty.util.concurrent.Ticker;
 import io.raftd.metrics.Histogram;
 import io.raftd.metrics.Rate;
+import io.raftd.node.port.Archive;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TlsStatus;
@@ -118,6 +119,11 @@ final class DaemonMetrics implements Gauges, Consumer<Event> {
     @Override
     public long snapshotWrittenBytes() {
         return storage.snapshotWrittenBytes();
+    }
+
+    @Override
+    public Archive.@Nullable Usage archive() {
+        return storage.archive().usage();
     }
 
     @Override

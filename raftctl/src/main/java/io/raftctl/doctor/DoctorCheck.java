@@ -19,6 +19,7 @@ interface DoctorCheck {
             Map.entry("connections", new ConnectionCheck()),
             Map.entry("limits", new BudgetCheck()),
             Map.entry("disks", new DiskCheck()),
+            Map.entry("archives", new ArchiveCheck()),
             Map.entry("writes", new SlowWriteCheck()),
             Map.entry("clocks", new ClockCheck()),
             Map.entry("journals", new JournalCheck()),

@@ -80,6 +80,8 @@ enum FindingCode {
     /** Clients use most of a node's connections, or of its memory for requests or watches. */
     POOL_NEARLY_FULL(WARNING),
     HISTORY_SHORT(WARNING),
+    /** For want of room, no node keeps its log for as long as --keep-log asks. */
+    REACH_SHORT(WARNING),
     SLOW_DISK(WARNING),
     STORAGE_FAULT(WARNING),
     /** A lagging member makes no progress. */

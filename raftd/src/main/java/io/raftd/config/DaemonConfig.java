@@ -113,7 +113,7 @@ public record DaemonConfig(
             StateBudget state,
             Duration history) {}
 
-    /** How far back the node's archive should reach, and its size limit. */
+    /** How far back the node's archive should reach, and its size limit, or 0 for the default. */
     public record KeepLog(Duration time, long maxBytes) {}
 
     /** Which diagnostic messages the node writes, in which format, and to which file, if any. */
@@ -177,7 +177,9 @@ public record DaemonConfig(
                         options.get(
                                 Setting.KEEP_LOG,
                                 text -> Setting.KEEP_LOG.within(text, Quantities::duration)),
-                        size(options, Setting.KEEP_LOG_SIZE)),
+                        options.has(Setting.KEEP_LOG_SIZE)
+                                ? size(options, Setting.KEEP_LOG_SIZE)
+                                : 0),
                 new Logging(
                         level(options),
                         options.choice(Setting.LOG_FORMAT, List.of(LogFormat.values())),

@@ -148,11 +148,13 @@ public enum Setting {
                     + " save` can go back to any moment in that time. 0s keeps nothing."),
     KEEP_LOG_SIZE(
             "SIZE",
-            "1GiB",
+            null,
             "1MiB",
             "1024GiB",
-            "The size limit of the files that --keep-log keeps. The node also deletes them, oldest"
-                    + " first, to leave 512MiB and room for two snapshots free on the disk."),
+            "The size limit of the files that --keep-log keeps. By default, it is four snapshots"
+                    + " plus 8GiB, at most a quarter of the disk space that they could have, and at"
+                    + " least 1GiB. The node also deletes them to leave 512MiB and room for two"
+                    + " snapshots free on the disk."),
     MAX_REQUEST("SIZE", "1536KiB", "1KiB", "7MiB", "The size limit for a key plus its value."),
     MAX_STATE(
             "SIZE",

@@ -7,6 +7,7 @@ import io.raftd.metrics.RequestMeter;
 import io.raftd.metrics.RequestType;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.ArchiveUsage;
 import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.protocol.wire.PeerStatus;
 import io.raftd.protocol.wire.Status;
@@ -120,6 +121,10 @@ final class NodeMetrics {
         out.histogram(Metric.RAFTD_FSYNC_SECONDS, sample.totals().fsyncs());
         out.gauge(Metric.RAFTD_DISK_FREE_BYTES, status.getDiskFreeBytes());
         out.gauge(Metric.RAFTD_LOG_BYTES, status.getLogBytes());
+        ArchiveUsage archive = status.getArchive();
+        out.gauge(Metric.RAFTD_ARCHIVE_BYTES, archive.getBytes());
+        out.gauge(Metric.RAFTD_ARCHIVE_REACH_SECONDS, archive.getReachMs() / 1000);
+        out.gauge(Metric.RAFTD_ARCHIVE_LACKS_ROOM, archive.getLacksRoom() ? 1 : 0);
         out.gauge(Metric.RAFTD_STATE_BYTES, status.getStateSize());
         out.gauge(Metric.RAFTD_STATE_LIMIT_BYTES, status.getStateLimit());
         // A sample is a double, which holds 53 bits exactly.

@@ -17,6 +17,7 @@ import io.raftd.memory.MemoryPlan;
 import io.raftd.names.MemberState;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.LogPosition;
+import io.raftd.node.port.Archive;
 import io.raftd.node.port.Input;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
@@ -281,6 +282,11 @@ final class ServerFixture {
         @Override
         public long snapshotWrittenBytes() {
             return 0;
+        }
+
+        @Override
+        public Archive.@Nullable Usage archive() {
+            return null;
         }
 
         @Override

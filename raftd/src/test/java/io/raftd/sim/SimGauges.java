@@ -1,5 +1,6 @@
 package io.raftd.sim;
 
+import io.raftd.node.port.Archive;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Status;
@@ -30,6 +31,11 @@ record SimGauges(
     @Override
     public long snapshotWrittenBytes() {
         return storage.snapshotWrittenBytes();
+    }
+
+    @Override
+    public Archive.@Nullable Usage archive() {
+        return storage.archive().usage();
     }
 
     @Override

@@ -156,6 +156,31 @@ class ArchiveTest {
     }
 
     @Test
+    void aReplayPinsItsFilesWhileItReads() throws IOException {
+        long now = 2 * DAY + last(log).wallTimeMs();
+        archive.snapshot(31, 0, 10);
+        archive.prune(now);
+        assertThat(archive.entries(32, 32, 0)).containsExactly(log.get(31));
+        archive.prune(now + 50_000);
+        archive.prune(now + 100_000);
+        assertThat(archive.reach(61).bases())
+                .extracting(Archive.Base::index)
+                .containsExactly(31L, 61L);
+        archive.prune(now + 120_000);
+        assertThat(archived()).isEmpty();
+    }
+
+    @Test
+    void aPinEndsAfterAnHourOfReading() throws IOException {
+        long now = 2 * DAY + last(log).wallTimeMs();
+        for (int minute = 0; minute <= 61; minute++) {
+            archive.snapshot(31, 0, 10);
+            archive.prune(now + minute * 60_000L);
+        }
+        assertThat(archived()).isEmpty();
+    }
+
+    @Test
     void oldFilesGoAndTheirSpaceWithThem() throws IOException {
         archive.prune(2 * DAY + PeerSnapshot.point(last(log)).wallTimeMs());
         assertThat(archived()).isEmpty();

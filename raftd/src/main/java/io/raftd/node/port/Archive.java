@@ -1,9 +1,9 @@
 package io.raftd.node.port;
 
 import io.raftd.raft.model.Entry;
-
 import java.io.IOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a node's past: its snapshots and its log, including the files that compaction has set
@@ -37,6 +37,25 @@ public interface Archive {
      */
     record ClockRun(long firstIndex, long lastIndex, long firstMs, long lastMs, long stepMs) {}
 
+    /**
+     * How far back the node reaches, and what limits that.
+     *
+     * @param baseIndex the index of the oldest base
+     * @param reachMs the age of that base
+     * @param roomBytes the size that the archived files may have
+     * @param diskLimits whether that is due to the free space, and not to the size limit
+     * @param lacksRoom whether the reach is below {@code wantedMs} for want of room, or will be
+     *     after the next snapshot
+     */
+    record Usage(
+            long baseIndex,
+            long reachMs,
+            long wantedMs,
+            long bytes,
+            long roomBytes,
+            boolean diskLimits,
+            boolean lacksRoom) {}
+
     /** Returns the reach, given the last index that is both committed and durable. */
     Reach reach(long committed) throws IOException;
 
@@ -55,6 +74,13 @@ public interface Archive {
      */
     List<ClockRun> clockRuns(Reach reach) throws IOException;
 
-    /** Deletes the files that are too old, or for which there is no room. */
+    /**
+     * Deletes the files that are too old, or for which there is no room. Those that a replay is
+     * reading stay for a limited time.
+     */
     void prune(long wallTimeMs) throws IOException;
+
+    /** Returns what the last pruning left, or null if that is unknown. Safe for any thread. */
+    @Nullable
+    Usage usage();
 }

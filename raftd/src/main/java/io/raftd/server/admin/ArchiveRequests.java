@@ -15,9 +15,12 @@ import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.ClientRequest.Arrival;
 import io.raftd.server.call.ClientRequest.Kind;
 import io.raftd.server.call.ClientResponse;
+import io.raftd.text.Advice;
+import io.raftd.text.Phrases;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +57,9 @@ public final class ArchiveRequests {
         pruning = true;
         thread.execute(() -> {
             try {
+                Archive.Usage before = archive.usage();
                 archive.prune(System.currentTimeMillis());
+                warnOfShortage(before, archive.usage());
                 pruningFails = false;
             } catch (IOException | StorageFailure e) {
                 if (!pruningFails) {
@@ -64,6 +69,17 @@ public final class ArchiveRequests {
             }
             pruning = false;
         });
+    }
+
+    private static void warnOfShortage(
+            Archive.@Nullable Usage before, Archive.@Nullable Usage now) {
+        if (now != null && now.lacksRoom() && (before == null || !before.lacksRoom())) {
+            log.warn(Advice.join(
+                    "the archive has room for " + Phrases.size(now.roomBytes())
+                            + ", too little to reach back " + Phrases.duration(now.wantedMs()),
+                    (now.diskLimits() ? "free disk space" : "raise --keep-log-size")
+                            + ", or lower --keep-log"));
+        }
     }
 
     public void read(Arrival arrival, ArchiveRead wire, NodeStatus.LogPosition position) {

@@ -1,5 +1,6 @@
 package io.raftd.server.admin;
 
+import io.raftd.node.port.Archive;
 import io.raftd.protocol.wire.Joiner;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.TlsStatus;
@@ -25,6 +26,9 @@ public interface Gauges {
     List<LogFile> logFiles();
 
     long diskFreeBytes();
+
+    /** Returns how far back the node reaches, or null if that is unknown. */
+    Archive.@Nullable Usage archive();
 
     /** Returns how many bytes of its own snapshots the node has written since its start. */
     long snapshotWrittenBytes();

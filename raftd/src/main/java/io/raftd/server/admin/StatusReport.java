@@ -7,6 +7,7 @@ import io.raftd.node.ClusterIds;
 import io.raftd.node.FeatureLevelSupport;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.autopilot.Task;
+import io.raftd.node.port.Archive;
 import io.raftd.node.port.PeerCapabilities;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
@@ -343,6 +344,17 @@ public final class StatusReport {
                         .setAddress(peer.address())
                         .setCause(cause));
         housekeeping.backups().describe(status);
+        Archive.Usage archive = gauges.archive();
+        if (archive != null) {
+            status.getArchiveBuilder()
+                    .setBaseIndex(archive.baseIndex())
+                    .setReachMs(archive.reachMs())
+                    .setWantedMs(archive.wantedMs())
+                    .setBytes(archive.bytes())
+                    .setRoomBytes(archive.roomBytes())
+                    .setDiskLimits(archive.diskLimits())
+                    .setLacksRoom(archive.lacksRoom());
+        }
         Long fsyncP99Us = gauges.fsyncP99Us();
         if (fsyncP99Us != null) {
             status.setForceP99Us(fsyncP99Us);

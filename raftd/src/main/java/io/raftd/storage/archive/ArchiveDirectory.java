@@ -8,13 +8,14 @@ import io.raftd.storage.archive.Inventory.StateFile;
 import io.raftd.storage.file.ArchivedFiles;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.log.SegmentReader;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Implements {@link Archive} on the data directory of a running or stopped node. */
 public final class ArchiveDirectory implements Archive {
@@ -39,6 +40,9 @@ public final class ArchiveDirectory implements Archive {
     private final ClockRuns runs = new ClockRuns();
 
     private long nextToScan;
+    private final Pins pins = new Pins();
+    private boolean shortened;
+    private volatile @Nullable Usage usage;
 
     /**
      * Uses a directory that the caller keeps open.
@@ -98,6 +102,7 @@ public final class ArchiveDirectory implements Archive {
                     .filter(each -> each.index() == index && index > 0)
                     .findFirst()
                     .orElseThrow(() -> new NoSuchFileException("the snapshot at index " + index));
+            pins.read(index);
             ByteBuffer bytes = ByteBuffer.allocate(maxBytes);
             return Arrays.copyOf(bytes.array(), files.read(state.file(), offset, bytes));
         });
@@ -105,7 +110,10 @@ public final class ArchiveDirectory implements Archive {
 
     @Override
     public List<Entry> entries(long from, long to, int maxBytes) throws IOException {
-        return with((files, found) -> read(files, found, from, to, maxBytes));
+        return with((files, found) -> {
+            found.baseOf(from).ifPresent(base -> pins.read(base.index()));
+            return read(files, found, from, to, maxBytes);
+        });
     }
 
     private List<Entry> read(DataFiles files, Inventory found, long from, long to, int maxBytes)
@@ -140,7 +148,7 @@ public final class ArchiveDirectory implements Archive {
             nextToScan = runs.lastIndex() + 1;
         } catch (StorageFailure e) {
             LogFile damaged = found.segment(nextToScan);
-            if (e.kind() != StorageFailure.Kind.CORRUPT || damaged.archivedBytes() == 0) {
+            if (e.kind() != StorageFailure.Kind.CORRUPT || !damaged.archived()) {
                 throw e;
             }
             // Damage in the archive must not keep anybody from searching the entries after it.
@@ -152,17 +160,20 @@ public final class ArchiveDirectory implements Archive {
     @Override
     public void prune(long wallTimeMs) throws IOException {
         boolean pressed = lacksRoom.getAsBoolean();
-        try (DataFiles files = directory.forAnotherThread()) {
-            if (files.list(ArchivedFiles.DIRECTORY).isEmpty()) {
-                return;
-            }
-        }
+        Set<Long> pinned = pins.at(wallTimeMs);
         try {
-            with((files, found) -> {
-                Retention now = pressed ? Retention.NONE : retention;
-                return delete(files, now.expired(found, wallTimeMs, files.freeBytes()));
+            usage = with((files, found) -> {
+                // After a failed write, not even the archive's own space counts as available.
+                long freeBytes =
+                        pressed ? -found.archivedBytes(found.snapshots()) : files.freeBytes();
+                Retention.Plan plan = retention.plan(
+                        found, new Retention.Conditions(wallTimeMs, freeBytes, pinned, shortened));
+                shortened = plan.shortened();
+                delete(files, plan.expired());
+                return plan.usage();
             });
         } catch (IOException | StorageFailure e) {
+            usage = null;
             // An unreadable file must not let the archive fill the disk.
             try (DataFiles files = directory.forAnotherThread()) {
                 if (pressed || files.freeBytes() < Retention.RESERVE) {
@@ -177,11 +188,15 @@ public final class ArchiveDirectory implements Archive {
         }
     }
 
-    private static int delete(DataFiles files, List<String> some) throws IOException {
+    @Override
+    public @Nullable Usage usage() {
+        return usage;
+    }
+
+    private static void delete(DataFiles files, List<String> some) throws IOException {
         for (String file : some) {
             files.delete(file);
         }
-        return some.size();
     }
 
     private interface Work<T> {

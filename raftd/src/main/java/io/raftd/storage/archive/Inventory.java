@@ -4,6 +4,7 @@ import io.raftd.node.port.Archive;
 
 import java.nio.file.NoSuchFileException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The files from which a node's past can be replayed, archived or not.
@@ -13,12 +14,8 @@ import java.util.List;
  * @param useless archived files that a gap or damage separates from the log
  */
 record Inventory(List<LogFile> segments, List<StateFile> snapshots, List<String> useless) {
-    /**
-     * A log segment. The last index of the active segment is Long.MAX_VALUE.
-     *
-     * @param archivedBytes the file's size if it is in the archive, otherwise 0
-     */
-    record LogFile(String file, long firstIndex, long lastIndex, long archivedBytes) {}
+    /** A log segment. The last index of the active segment is Long.MAX_VALUE. */
+    record LogFile(String file, long firstIndex, long lastIndex, long bytes, boolean archived) {}
 
     /** A snapshot, or the empty state at index 0, whose file name is empty. */
     record StateFile(String file, Archive.Base base, int chain, boolean archived) {
@@ -39,12 +36,29 @@ record Inventory(List<LogFile> segments, List<StateFile> snapshots, List<String>
                 .orElseThrow(() -> new NoSuchFileException("entry " + index));
     }
 
+    /** Returns the newest state from which the entry at this index is replayed. */
+    Optional<StateFile> baseOf(long index) {
+        return snapshots.stream()
+                .filter(state -> state.index() < index)
+                .reduce((older, newer) -> newer);
+    }
+
     /** Returns the size of the archived segments that end in {@code (after, upTo]}. */
     long archivedLogBytes(long after, long upTo) {
         return segments.stream()
                 .filter(segment -> segment.lastIndex > after && segment.lastIndex <= upTo)
-                .mapToLong(LogFile::archivedBytes)
+                .filter(LogFile::archived)
+                .mapToLong(LogFile::bytes)
                 .sum();
+    }
+
+    /** Returns the size of a state and of the log after it, archived or not. */
+    long replayBytes(StateFile from) {
+        return from.base.bytes()
+                + segments.stream()
+                        .filter(segment -> segment.lastIndex > from.index())
+                        .mapToLong(LogFile::bytes)
+                        .sum();
     }
 
     /** Returns the size of the archived files that a replay from these snapshots needs. */

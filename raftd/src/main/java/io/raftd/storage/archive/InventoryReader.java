@@ -30,6 +30,9 @@ final class InventoryReader {
     private static final Pattern ARCHIVED_SEGMENT =
             Pattern.compile(ArchivedFiles.DIRECTORY + "/0(\\d{19})-0(\\d{19})\\.log");
 
+    /** The last index of the active segment. */
+    private static final long ACTIVE = Long.MAX_VALUE;
+
     private final SegmentReader segmentReader;
 
     /** What is known of files that never change, so that they are opened only once. */
@@ -88,11 +91,12 @@ final class InventoryReader {
     private List<LogFile> segments(DataFiles files, List<String> names, List<String> useless)
             throws IOException {
         List<LogFile> segments = new ArrayList<>();
-        long lastIndex = Long.MAX_VALUE;
+        long lastIndex = ACTIVE;
         for (int i = names.size() - 1; i >= 0; i--) {
             String file = names.get(i);
-            LogFile segment =
-                    isArchived(file) ? archivedSegment(files, file) : liveSegment(file, lastIndex);
+            LogFile segment = isArchived(file)
+                    ? archivedSegment(files, file)
+                    : liveSegment(files, file, lastIndex);
             if (segment != null && segment.lastIndex() == lastIndex) {
                 segments.add(segment);
                 lastIndex = segment.firstIndex() - 1;
@@ -104,11 +108,18 @@ final class InventoryReader {
         return segments;
     }
 
-    private static @Nullable LogFile liveSegment(String file, long lastIndex) {
+    private @Nullable LogFile liveSegment(DataFiles files, String file, long lastIndex)
+            throws IOException {
         long firstIndex = file.startsWith(DirectoryLayout.LOG)
                 ? DirectoryLayout.firstIndexOfSegment(baseName(file))
                 : 0;
-        return firstIndex == 0 ? null : new LogFile(file, firstIndex, lastIndex, 0);
+        LogFile known = knownSegments.get(file);
+        boolean sealed = known != null && known.lastIndex() == lastIndex && lastIndex != ACTIVE;
+        if (firstIndex != 0 && !sealed) {
+            knownSegments.put(
+                    file, new LogFile(file, firstIndex, lastIndex, files.size(file), false));
+        }
+        return knownSegments.get(file);
     }
 
     private @Nullable LogFile archivedSegment(DataFiles files, String file) throws IOException {
@@ -117,7 +128,7 @@ final class InventoryReader {
             long firstIndex = Long.parseUnsignedLong(name.group(1));
             long lastIndex = Long.parseUnsignedLong(name.group(2));
             knownSegments.put(
-                    file, new LogFile(file, firstIndex, lastIndex, Math.max(1, files.size(file))));
+                    file, new LogFile(file, firstIndex, lastIndex, files.size(file), true));
         }
         return knownSegments.get(file);
     }
@@ -125,9 +136,10 @@ final class InventoryReader {
     /** Adds the state before the first entry, unless that entry is damaged or has yet to arrive. */
     private void addEmptyState(DataFiles files, LogFile first, List<StateFile> to) {
         try {
-            long timeMs =
-                    segmentReader.read(files, first.file(), 1, 1, 0).get(0).wallTimeMs();
-            to.add(new StateFile("", new Archive.Base(0, 0, 0, timeMs), 0, false));
+            to.add(knownSnapshots.computeIfAbsent(first.file(), file -> {
+                long timeMs = segmentReader.read(files, file, 1, 1, 0).get(0).wallTimeMs();
+                return new StateFile("", new Archive.Base(0, 0, 0, timeMs), 0, false);
+            }));
         } catch (StorageFailure e) {
             if (e.kind() != StorageFailure.Kind.CORRUPT) {
                 throw e;

@@ -1,16 +1,18 @@
 package io.raftd.storage.archive;
 
+import io.raftd.node.port.Archive;
 import io.raftd.storage.archive.Inventory.StateFile;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Decides which archived files stay.
  *
  * @param time how far back the archive should reach; zero for no archive
- * @param maxBytes the size limit of the archive
+ * @param maxBytes the size limit of the archive, or 0 for one that suits the state and the disk
  */
 public record Retention(Duration time, long maxBytes) {
     public static final Retention NONE = new Retention(Duration.ZERO, 0);
@@ -24,49 +26,130 @@ public record Retention(Duration time, long maxBytes) {
      */
     private static final int STEPS = 4;
 
+    /** Without a configured limit: the room for the log, beside a snapshot for each step. */
+    private static final long LOG_BYTES = 8L << 30;
+
+    /** That limit is at most the disk's room divided by this, but at least {@link #MIN_BYTES}. */
+    private static final int DISK_DIVISOR = 4;
+
+    private static final long MIN_BYTES = 1L << 30;
+
+    /**
+     * What to do with the files.
+     *
+     * @param expired the archived files to delete. No prefix of the list leaves a gap.
+     * @param shortened whether the reach is below the time because files had to go for room, now or
+     *     earlier
+     */
+    record Plan(List<String> expired, boolean shortened, Archive.Usage usage) {}
+
+    /**
+     * The node's situation.
+     *
+     * @param freeBytes the free space of the disk
+     * @param pinned the indexes of the states that stay, with their log, while the disk allows
+     * @param shortened what the previous plan said
+     */
+    record Conditions(long nowMs, long freeBytes, Set<Long> pinned, boolean shortened) {}
+
     public boolean isOn() {
         return !time.isZero();
     }
 
-    /** Returns the archived files to delete. No prefix of the list leaves a gap. */
-    List<String> expired(Inventory files, long nowMs, long freeBytes) {
+    Plan plan(Inventory files, Conditions now) {
         List<StateFile> all = files.snapshots();
-        List<StateFile> kept = spaced(files);
         long newestBytes = all.isEmpty() ? 0 : all.get(all.size() - 1).base().bytes();
-        long spare = freeBytes + files.archivedBytes(all) - RESERVE - 2 * newestBytes;
-        long room = isOn() ? Math.max(0, Math.min(maxBytes, spare)) : 0;
-        while (kept.size() > 1
-                && (nowMs - kept.get(1).timeMs() >= time.toMillis()
-                        || files.archivedBytes(kept) > room)) {
+        long available = now.freeBytes + files.archivedBytes(all);
+        long spare = isOn() ? Math.max(0, available - RESERVE - 2 * newestBytes) : 0;
+        long room = Math.min(limit(newestBytes, available), spare);
+
+        List<StateFile> kept = spaced(files, room);
+        while (kept.size() > 1 && now.nowMs - kept.get(1).timeMs() >= time.toMillis()) {
             kept.remove(0);
         }
-        if (files.archivedBytes(kept) > room) {
-            kept.clear();
-        }
-        long oldest = kept.isEmpty() ? Long.MAX_VALUE : kept.get(0).index();
-        List<String> expired = new ArrayList<>(files.useless());
-        all.stream()
-                .filter(state -> state.archived() && !kept.contains(state))
-                .forEach(state -> expired.add(state.file()));
-        files.segments().stream()
-                .filter(segment -> segment.archivedBytes() > 0 && segment.lastIndex() <= oldest)
-                .forEach(segment -> expired.add(segment.file()));
-        return expired;
+        boolean cut = fit(files, kept, room);
+        StateFile oldest = kept.isEmpty() ? null : kept.get(0);
+        long reachMs = oldest == null ? 0 : Math.max(0, now.nowMs - oldest.timeMs());
+        boolean shortened = (cut || now.shortened) && reachMs < time.toMillis();
+        boolean tooLarge =
+                isOn() && oldest != null && newestBytes > 0 && files.replayBytes(oldest) > room;
+
+        List<StateFile> withPinned = all.stream()
+                .filter(state -> kept.contains(state) || now.pinned.contains(state.index()))
+                .toList();
+        List<StateFile> staying = files.archivedBytes(withPinned) <= spare ? withPinned : kept;
+        return new Plan(
+                expired(files, staying),
+                shortened,
+                new Archive.Usage(
+                        oldest == null ? 0 : oldest.index(),
+                        reachMs,
+                        time.toMillis(),
+                        files.archivedBytes(staying),
+                        room,
+                        room == spare,
+                        shortened || tooLarge));
+    }
+
+    private long limit(long snapshotBytes, long available) {
+        long wanted = Math.min(STEPS * snapshotBytes + LOG_BYTES, available / DISK_DIVISOR);
+        return maxBytes > 0 ? maxBytes : Math.max(MIN_BYTES, wanted);
     }
 
     /** Returns the snapshots without the archived ones that follow another too closely. */
-    private List<StateFile> spaced(Inventory files) {
+    private List<StateFile> spaced(Inventory files, long room) {
         List<StateFile> spaced = new ArrayList<>();
         StateFile last = null;
         for (StateFile next : files.snapshots()) {
             if (last == null
                     || !next.archived()
                     || next.timeMs() - last.timeMs() >= time.toMillis() / STEPS
-                    || files.archivedLogBytes(last.index(), next.index()) >= maxBytes / STEPS) {
+                    || files.archivedLogBytes(last.index(), next.index()) >= room / STEPS) {
                 spaced.add(next);
                 last = next;
             }
         }
         return spaced;
+    }
+
+    /** Removes snapshots until the rest fits, and returns whether that has cost reach. */
+    private static boolean fit(Inventory files, List<StateFile> kept, long room) {
+        boolean cut = false;
+        while (files.archivedBytes(kept) > room) {
+            int next = firstToGo(files, kept, room);
+            kept.remove(next);
+            cut |= next == 0;
+        }
+        return cut;
+    }
+
+    /**
+     * An intermediate snapshot adds no reach, so it goes before the oldest. The newest goes first,
+     * which lets the others grow old enough to take over. But one that is smaller than the log
+     * before it stays as a step, since dropping it would soon cost the whole reach for little room.
+     */
+    private static int firstToGo(Inventory files, List<StateFile> kept, long room) {
+        if (files.archivedBytes(kept.subList(0, 1)) <= room) {
+            for (int i = kept.size() - 1; i > 0; i--) {
+                StateFile state = kept.get(i);
+                long logBytes = files.archivedLogBytes(kept.get(i - 1).index(), state.index());
+                if (state.archived() && state.base().bytes() > logBytes) {
+                    return i;
+                }
+            }
+        }
+        return 0;
+    }
+
+    private static List<String> expired(Inventory files, List<StateFile> kept) {
+        long oldest = kept.isEmpty() ? Long.MAX_VALUE : kept.get(0).index();
+        List<String> expired = new ArrayList<>(files.useless());
+        files.snapshots().stream()
+                .filter(state -> state.archived() && !kept.contains(state))
+                .forEach(state -> expired.add(state.file()));
+        files.segments().stream()
+                .filter(segment -> segment.archived() && segment.lastIndex() <= oldest)
+                .forEach(segment -> expired.add(segment.file()));
+        return expired;
     }
 }

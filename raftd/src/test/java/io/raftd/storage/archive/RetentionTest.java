@@ -8,6 +8,7 @@ import io.raftd.storage.archive.Inventory.StateFile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Checks which archived files are deleted, for a node that takes a snapshot every 100 entries. */
@@ -33,30 +34,53 @@ class RetentionTest {
                     "log" + hours[i],
                     index + 1,
                     archived ? index + 100 : Long.MAX_VALUE,
-                    archived ? segmentMib * MIB : 0));
+                    archived ? segmentMib * MIB : 0,
+                    archived));
         }
         return new Inventory(segments, snapshots, List.of());
+    }
+
+    private static List<String> expired(
+            Retention retention, Inventory node, long nowMs, long freeBytes, Long... pinned) {
+        return retention
+                .plan(node, new Retention.Conditions(nowMs, freeBytes, Set.of(pinned), false))
+                .expired();
+    }
+
+    @Test
+    void dropsIntermediateSnapshotsBeforeAnyReach() {
+        Retention small = new Retention(DAY.time(), 25 * MIB);
+        assertThat(expired(small, node(1, 0, 6, 12, 18, 19), 19 * HOUR, PLENTY))
+                .containsExactly("snap12", "snap18");
+    }
+
+    @Test
+    void aPinOutlastsTheTimeAndTheSizeButNotTheDisk() {
+        Retention small = new Retention(DAY.time(), MIB);
+        Inventory node = node(1, 0, 10, 20);
+        assertThat(expired(small, node, 99 * HOUR, PLENTY, 200L)).containsExactly("snap0", "log0");
+        assertThat(expired(small, node, 99 * HOUR, 0, 200L)).contains("snap10", "log10");
     }
 
     @Test
     void keepsTheNewestSnapshotThatIsOlderThanTheTime() {
         Inventory node = node(1, 0, 10, 20, 30);
-        assertThat(DAY.expired(node, 34 * HOUR - 1, PLENTY)).isEmpty();
-        assertThat(DAY.expired(node, 34 * HOUR, PLENTY)).containsExactly("snap0", "log0");
-        assertThat(DAY.expired(node, 54 * HOUR, PLENTY))
+        assertThat(expired(DAY, node, 34 * HOUR - 1, PLENTY)).isEmpty();
+        assertThat(expired(DAY, node, 34 * HOUR, PLENTY)).containsExactly("snap0", "log0");
+        assertThat(expired(DAY, node, 54 * HOUR, PLENTY))
                 .containsExactly("snap0", "snap10", "snap20", "log0", "log10", "log20");
     }
 
     @Test
     void dropsSnapshotsThatAddNoReach() {
-        assertThat(DAY.expired(node(1, 0, 1, 5, 6, 7, 8), 8 * HOUR, PLENTY))
+        assertThat(expired(DAY, node(1, 0, 1, 5, 6, 7, 8), 8 * HOUR, PLENTY))
                 .containsExactly("snap1", "snap5", "snap7");
     }
 
     @Test
     void shrinksToItsSizeOneStepAtATime() {
-        assertThat(DAY.expired(node(300, 0, 1, 2, 3), 3 * HOUR, PLENTY)).isEmpty();
-        assertThat(DAY.expired(node(300, 0, 1, 2, 3, 4), 4 * HOUR, PLENTY))
+        assertThat(expired(DAY, node(300, 0, 1, 2, 3), 3 * HOUR, PLENTY)).isEmpty();
+        assertThat(expired(DAY, node(300, 0, 1, 2, 3, 4), 4 * HOUR, PLENTY))
                 .containsExactly("snap0", "log0");
     }
 
@@ -64,15 +88,15 @@ class RetentionTest {
     void givesRoomBackBeforeTheDiskIsFull() {
         Inventory node = node(100, 0, 10, 20);
         long enough = Retention.RESERVE + 20 * MIB;
-        assertThat(DAY.expired(node, 20 * HOUR, enough)).isEmpty();
-        assertThat(DAY.expired(node, 20 * HOUR, enough - 1)).containsExactly("snap0", "log0");
-        assertThat(DAY.expired(node, 20 * HOUR, 0))
+        assertThat(expired(DAY, node, 20 * HOUR, enough)).isEmpty();
+        assertThat(expired(DAY, node, 20 * HOUR, enough - 1)).containsExactly("snap0", "log0");
+        assertThat(expired(DAY, node, 20 * HOUR, 0))
                 .containsExactly("snap0", "snap10", "log0", "log10");
     }
 
     @Test
     void withoutRetentionDeletesTheArchiveAndNothingElse() {
-        assertThat(Retention.NONE.expired(node(1, 5, 6), 0, PLENTY))
+        assertThat(expired(Retention.NONE, node(1, 5, 6), 0, PLENTY))
                 .containsExactly("snap5", "log5");
     }
 }

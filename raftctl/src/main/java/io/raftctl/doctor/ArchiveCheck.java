@@ -1,0 +1,58 @@
+package io.raftctl.doctor;
+
+import io.raftctl.doctor.ClusterFacts.Answer;
+import io.raftd.protocol.wire.ArchiveUsage;
+import io.raftd.text.Phrases;
+import io.raftd.text.Step;
+
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * A check of {@code raftctl doctor} that finds a cluster which lacks the room to go back as far as
+ * {@code --keep-log} asks. One node that reaches back is enough, and a node that is only young is
+ * no fault.
+ */
+final class ArchiveCheck implements DoctorCheck {
+    @Override
+    public List<Finding> examine(ClusterFacts facts) {
+        List<Answer> cramped = facts.members().stream()
+                .filter(member -> usage(member).getLacksRoom())
+                .sorted(Comparator.comparingLong(member -> usage(member).getBaseIndex()))
+                .toList();
+        if (cramped.isEmpty()) {
+            return List.of();
+        }
+        ArchiveUsage best = usage(cramped.get(0));
+        boolean covered = facts.members().stream()
+                .map(ArchiveCheck::usage)
+                .filter(other -> other.getWantedMs() > 0 && !other.getLacksRoom())
+                .anyMatch(other -> other.getBaseIndex() <= best.getBaseIndex()
+                        || other.getReachMs() >= best.getWantedMs());
+        return covered ? List.of() : List.of(finding(cramped, best));
+    }
+
+    private static ArchiveUsage usage(Answer member) {
+        return member.status().getArchive();
+    }
+
+    private static Finding finding(List<Answer> cramped, ArchiveUsage best) {
+        String node = cramped.get(0).name();
+        return Finding.of(
+                        FindingCode.REACH_SHORT,
+                        cramped.stream().map(Answer::name).toList(),
+                        "no node has the room to reach back "
+                                + Phrases.duration(best.getWantedMs()),
+                        Step.run("snapshot", "list"))
+                .first(Step.of((best.getDiskLimits()
+                                ? "free disk space on " + node
+                                : "raise --keep-log-size of raftd")
+                        + ", or lower --keep-log"))
+                .explained(node + " reaches back " + Phrases.duration(best.getReachMs())
+                        + " now, and its archive may have " + Phrases.size(best.getRoomBytes())
+                        + ".")
+                .with("reachMs", best.getReachMs())
+                .with("wantedMs", best.getWantedMs())
+                .with("roomBytes", best.getRoomBytes());
+    }
+}
