@@ -129,7 +129,7 @@ public final class SnapshotFallback {
     public void apply(FailStopFiles disk) {
         for (int i = segments.size() - 1; i >= 0; i--) {
             LogFile segment = segments.get(i);
-            if (segment.archivedBytes() > 0) {
+            if (segment.archived()) {
                 restore(disk, segment.file(), SegmentHeader.file(segment.firstIndex()));
             }
         }
