@@ -35,10 +35,12 @@ _raftctl_takes() {
     'kv put:--file') values='@files' ;;
     'kv put:--ttl') values='' ;;
     'kv get:--at') values='' ;;
+    'kv get:--snapshot') values='@files' ;;
     'kv cas:--expect') values='' ;;
     'kv cas:--expect-revision') values='' ;;
     'kv cas:--file') values='@files' ;;
     'kv scan:--limit') values='' ;;
+    'kv scan:--snapshot') values='@files' ;;
     'kv incr:--by') values='' ;;
     'kv txn:--expect') values='' ;;
     'kv txn:--absent') values='' ;;
@@ -48,6 +50,7 @@ _raftctl_takes() {
     'kv watch:--resume') values='@files' ;;
     'kv watch:--settle') values='' ;;
     'kv export:--at') values='' ;;
+    'kv export:--snapshot') values='@files' ;;
     'lock:--wait') values='' ;;
     'lock:--ttl') values='' ;;
     'lock:--grace') values='' ;;
@@ -75,6 +78,7 @@ _raftctl_takes() {
     'snapshot save:--before') values='' ;;
     'snapshot save:--at') values='' ;;
     'snapshot save:--stall-timeout') values='' ;;
+    'snapshot diff:--prefix') values='' ;;
     'snapshot restore:--prefix') values='' ;;
     'snapshot restore:--data-dir') values='@directories' ;;
     'snapshot restore:--id') values='' ;;
@@ -271,7 +275,7 @@ _raftctl_place() {
         options+=' --file --ttl --no-fence'
         ;;
     'kv get')
-        options+=' --stale --at --raw'
+        options+=' --stale --at --raw --snapshot'
         ;;
     'kv del')
         options+=' --prefix --force --dry-run --no-fence'
@@ -280,7 +284,7 @@ _raftctl_place() {
         options+=' --expect --expect-revision --absent --file --no-fence'
         ;;
     'kv scan')
-        options+=' --limit --stale'
+        options+=' --limit --stale --snapshot'
         ;;
     'kv incr')
         options+=' --by --no-fence'
@@ -299,7 +303,7 @@ _raftctl_place() {
         options+=' --dry-run --no-fence'
         ;;
     'kv export')
-        options+=' --at'
+        options+=' --at --snapshot'
         ;;
     'kv import')
         options+=' --dry-run --no-fence'
@@ -356,7 +360,7 @@ _raftctl_place() {
         rest='@files'
         ;;
     'snapshot')
-        verbs='take list save inspect verify restore install'
+        verbs='take list save inspect verify diff restore install'
         ;;
     'snapshot take')
         options+=' --node --all --dry-run --stall-timeout'
@@ -375,6 +379,10 @@ _raftctl_place() {
         ;;
     'snapshot verify')
         arguments=('@files')
+        ;;
+    'snapshot diff')
+        options+=' --prefix'
+        arguments=('@files' '@files')
         ;;
     'snapshot restore')
         options+=' --prefix --data-dir --id --listen --bump-revision --dry-run --stall-timeout'
@@ -652,7 +660,7 @@ _raftctl_place() {
         verbs='show transfer step-down'
         ;;
     'help snapshot')
-        verbs='take list save inspect verify restore install'
+        verbs='take list save inspect verify diff restore install'
         ;;
     'help playground')
         verbs='up down status env kill start pause resume partition slow heal destroy'

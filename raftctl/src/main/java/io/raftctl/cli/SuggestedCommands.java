@@ -49,7 +49,8 @@ public record SuggestedCommands(@Nullable String endpoints, List<String> options
         int end = command.indexOf("--");
         List<String> words = end < 0 ? command : command.subList(0, end);
         if (words.isEmpty()
-                || !Collections.disjoint(words, List.of("--data-dir", "--help", "--replay"))) {
+                || !Collections.disjoint(
+                        words, List.of("--data-dir", "--help", "--replay", "--snapshot"))) {
             return false;
         }
         String second = words.size() > 1 ? words.get(1) : "";

@@ -1,7 +1,6 @@
 package io.raftctl.kv;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.SuggestedCommands;
@@ -12,7 +11,7 @@ import io.raftctl.output.OutputFormat;
 import io.raftd.client.Outcome;
 import io.raftd.protocol.wire.Written;
 import io.raftd.text.Step;
-
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@code raftctl kv}, which groups the subcommands that read and write keys. */
@@ -97,8 +96,11 @@ public final class KvCommand extends VerbGroup {
         }
     }
 
-    /** Explains that nothing has matched a prefix, if the prefix looks like a pattern. */
-    static void explainNoMatch(Globals globals, String prefix) {
+    /**
+     * Explains that nothing has matched a prefix, if the prefix looks like a pattern. The suggested
+     * scan repeats the options.
+     */
+    static void explainNoMatch(Globals globals, String prefix, List<String> options) {
         int wildcard = prefix.indexOf('*');
         if (wildcard >= 0) {
             hint(
@@ -107,6 +109,7 @@ public final class KvCommand extends VerbGroup {
                             .command(
                                     "kv",
                                     "scan",
+                                    options,
                                     KvFailures.argument(prefix.substring(0, wildcard))));
         }
     }

@@ -2,17 +2,18 @@ package io.raftctl.kv;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.KeyCursor;
+import io.raftctl.cluster.PinnedRange;
+import io.raftctl.snapshot.BackupKeys;
 import io.raftd.client.ClusterClient;
 import io.raftd.keys.KeyRange;
-import io.raftd.protocol.wire.Txn;
-import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Phrases;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * are read at the same revision.
  */
 final class KvExportCommand extends Verb implements Callable<Integer> {
+    private final SnapshotOption snapshot = new SnapshotOption();
     private String prefix = "";
     private @Nullable Long at;
     private long exported;
@@ -31,7 +33,10 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
                 "Print keys as JSON lines",
                 "All keys are read at one revision. Keys that expire, such as locks,"
                         + " are left out. The output is complete only if the exit code is 0."
-                        + " 'raftctl kv import' reads this format.");
+                        + " 'raftctl kv import' reads this format.",
+                SnapshotOption.HELP
+                        + " It does so before it prints any key, so input from a pipe is first"
+                        + " copied to TMPDIR (default /tmp).");
         syntax.optionalParameter("PREFIX")
                 .about("export only keys that start with this text (default: all keys)")
                 .takes(String.class, value -> prefix = value);
@@ -39,35 +44,32 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
                 .label("REVISION")
                 .about("export the keys as they were at this revision")
                 .takes(Long.class, value -> at = value);
+        snapshot.describe(syntax);
         syntax.examples(
                 "raftctl kv export config/ >config.jsonl",
-                "raftctl kv export config/ --at 1200 | raftctl kv import - --yes");
+                "raftctl kv export config/ --at 1200 | raftctl kv import - --yes",
+                "raftctl kv export config/ --snapshot backup.snap >config.jsonl");
     }
 
     @Override
     public Integer call() {
         KvCommand.checkStreamFormat(globals(), "kv export");
         globals().output().indivisible();
-        Txn.Range.Builder range = Txn.Range.newBuilder()
-                .setHold(true)
-                .setRevision(at == null ? 0 : KvCommand.revision("--at", at));
-        try (ClusterClient client = globals().clients().create()) {
-            KvRequests requests = new KvRequests(globals(), client);
-            var keys = KeyCursor.over(
-                    KeyRange.prefix(prefix.getBytes(UTF_8)),
-                    span -> page(requests, range.setKeys(span)));
-            while (keys.hasNextPage()) {
-                print(keys.nextPage(), range.getRevision());
-            }
-        }
+        snapshot.checkAbsent(false, at);
+        KeyRange range = KeyRange.prefix(prefix.getBytes(UTF_8));
+        Path path = snapshot.path();
+        long revision = path == null
+                ? exportCluster(range)
+                : BackupKeys.readVerified(
+                        globals(), path, backup -> export(backup.keys(range), backup::revision));
         if (exported + expiring == 0) {
-            KvCommand.explainNoMatch(globals(), prefix);
+            KvCommand.explainNoMatch(globals(), prefix, snapshot.words());
         }
         if (!globals().format().isJson()) {
             globals()
                     .say("Exported " + Phrases.count(exported, "key")
                             + (prefix.isEmpty() ? "" : " with the prefix '" + prefix + "'")
-                            + " at revision " + range.getRevision()
+                            + " at revision " + revision
                             + (expiring == 0
                                     ? ""
                                     : "; left out " + Phrases.count(expiring, "expiring key")));
@@ -75,20 +77,22 @@ final class KvExportCommand extends Verb implements Callable<Integer> {
         return 0;
     }
 
-    /** Reads a page. The first page fixes the revision for the others. */
-    private TxnResult.OpResult page(KvRequests requests, Txn.Range.Builder range) {
-        if (exported + expiring == 0) {
-            TxnResult.OpResult first = requests.range(range, false);
-            range.setRevision(at == null ? first.getRevision() : at);
-            return first;
+    private long exportCluster(KeyRange range) {
+        long revision = at == null ? 0 : KvCommand.revision("--at", at);
+        try (ClusterClient client = globals().clients().create()) {
+            KvRequests requests = new KvRequests(globals(), client);
+            PinnedRange pinned =
+                    new PinnedRange("export", revision, page -> requests.range(page, false));
+            return export(pinned.keys(range), pinned::revision);
         }
-        try {
-            return requests.range(range, false);
-        } catch (Failure e) {
-            throw e.withMessage("the export is incomplete: cannot read the rest of revision "
-                            + range.getRevision())
-                    .withDetails(List.of(String.valueOf(e.getMessage())));
+    }
+
+    /** Prints all keys, and returns their revision. */
+    private long export(KeyCursor<io.raftd.protocol.wire.KeyValue> keys, LongSupplier revision) {
+        while (keys.hasNextPage()) {
+            print(keys.nextPage(), revision.getAsLong());
         }
+        return revision.getAsLong();
     }
 
     private void print(List<io.raftd.protocol.wire.KeyValue> page, long revision) {

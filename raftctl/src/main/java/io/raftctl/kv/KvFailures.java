@@ -37,13 +37,16 @@ final class KvFailures {
                         .withDetails(List.of(String.valueOf(failure.getMessage())));
     }
 
-    static Failure missing(String key) {
-        Failure failure = new Failure(ErrorCode.NOT_FOUND, "key '" + key + "' does not exist");
+    static Failure missing(String key, SnapshotOption snapshot) {
+        Failure failure = new Failure(
+                ErrorCode.NOT_FOUND,
+                "key '" + key + "' does not exist"
+                        + (snapshot.path() == null ? "" : " in the backup"));
         String prefix = intendedPrefix(key);
         return prefix == null
                 ? failure
                 : failure.withNext(Step.note("to list the keys with that prefix:")
-                        .command("kv", "scan", argument(prefix)));
+                        .command("kv", "scan", snapshot.words(), argument(prefix)));
     }
 
     /** Returns the prefix that a word such as app/ or app/* probably stands for, or null. */

@@ -1,18 +1,21 @@
 package io.raftctl.kv;
 
-import com.google.protobuf.ByteString;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.output.Column;
 import io.raftctl.output.Listing;
+import io.raftctl.snapshot.BackupKeys;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
+import io.raftd.keys.KeyRange;
 import io.raftd.protocol.wire.Item;
 import io.raftd.protocol.wire.Scan;
-
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -32,6 +35,7 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
                     Column.wide("VALUE", KeyValue::valueCell)),
             KeyValue::json);
 
+    private final SnapshotOption snapshot = new SnapshotOption();
     private String prefix = "";
     private long limit = Long.MAX_VALUE;
     private boolean stale;
@@ -46,7 +50,8 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
                         + " If the node fails or the output stands still"
                         + " for 60 s, the list may continue at a newer one."
                         + " In JSON, the field 'revision' of each key"
-                        + " is the revision at which that key was read.");
+                        + " is the revision at which that key was read.",
+                SnapshotOption.HELP);
         syntax.optionalParameter("PREFIX")
                 .about("list only keys that start with this text (default: all keys)")
                 .takes(String.class, value -> prefix = value);
@@ -57,9 +62,11 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
         syntax.option("--stale")
                 .about("read from any node; the result may be stale")
                 .flag(on -> stale = on);
+        snapshot.describe(syntax);
         syntax.examples(
                 "raftctl kv scan",
                 "raftctl kv scan user/ --limit 10",
+                "raftctl kv scan user/ --snapshot backup.snap",
                 "raftctl kv scan user/ -o jsonl | jq -r .key");
     }
 
@@ -69,8 +76,35 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
             throw Failure.usage("--limit " + limit + " is less than 1")
                     .withNext("omit --limit to list all keys");
         }
+        snapshot.checkAbsent(stale, null);
+        Listing<KeyValue> listing = globals().output().listing(SHAPE);
+        Path path = snapshot.path();
+        long listed = path == null
+                ? listCluster(listing)
+                : BackupKeys.read(globals(), path, backup -> listBackup(backup, listing));
+        listing.end();
+        if (listed == 0) {
+            KvCommand.explainNoMatch(globals(), prefix, snapshot.words());
+        }
+        return 0;
+    }
+
+    private long listBackup(BackupKeys backup, Listing<KeyValue> listing) {
+        var keys = backup.keys(KeyRange.prefix(prefix.getBytes(UTF_8)));
+        long listed = 0;
+        while (keys.hasNextPage() && listed < limit) {
+            List<KeyValue> page = keys.nextPage().stream()
+                    .limit(limit - listed)
+                    .map(item -> KeyValue.of(item, backup.revision()))
+                    .toList();
+            listing.add(page);
+            listed += page.size();
+        }
+        return listed;
+    }
+
+    private long listCluster(Listing<KeyValue> listing) {
         try (ClusterClient client = globals().clients().create()) {
-            Listing<KeyValue> listing = globals().output().listing(SHAPE);
             Scan.Builder scan = Scan.newBuilder()
                     .setPrefix(ByteString.copyFromUtf8(prefix))
                     .setStale(stale)
@@ -83,11 +117,7 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
                 listing.add(items(page, scan.getRevision()));
                 left -= page.size();
             }
-            listing.end();
-            if (left == limit) {
-                KvCommand.explainNoMatch(globals(), prefix);
-            }
-            return 0;
+            return limit - left;
         }
     }
 

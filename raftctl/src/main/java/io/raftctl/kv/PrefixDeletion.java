@@ -10,6 +10,7 @@ import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -25,7 +26,7 @@ record PrefixDeletion(KvRequests requests, String prefix) {
         TxnResult.OpResult found = count(prefix);
         if (found.getCount() == 0) {
             globals.output().print("unchanged", members(0, found.getRevision(), dryRun));
-            KvCommand.explainNoMatch(globals, prefix);
+            KvCommand.explainNoMatch(globals, prefix, List.of());
             return;
         }
         String scope = " with the prefix '" + prefix + "'";

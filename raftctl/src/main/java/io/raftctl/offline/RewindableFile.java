@@ -78,7 +78,7 @@ public final class RewindableFile implements Closeable {
     }
 
     /** Returns a stream that starts at the first byte. The caller must not close it. */
-    InputStream rewind() throws IOException {
+    public InputStream rewind() throws IOException {
         return Channels.newInputStream(channel.position(0));
     }
 

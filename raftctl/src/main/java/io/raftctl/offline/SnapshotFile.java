@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Damage causes a {@link DamageException}. An IOException means that reading has failed.
  */
 public final class SnapshotFile {
-    static final String KIND = "snapshot";
+    public static final String KIND = "snapshot";
 
     private static final byte[] GZIP_MAGIC = {0x1f, (byte) 0x8b};
     private static final String ANOTHER_COPY = "copy the file again, or use another backup";

@@ -15,6 +15,7 @@ public final class Output {
     private final OutputFormat format;
     private final TextStyle style;
     private boolean indivisible;
+    private boolean begun;
     private @Nullable Consumer<TextPage> observer;
 
     public Output(OutputStream stream, OutputFormat format, TextStyle style) {
@@ -39,6 +40,11 @@ public final class Output {
     public Output indivisible() {
         indivisible = true;
         return this;
+    }
+
+    /** Returns whether anything has been written. */
+    public boolean hasBegun() {
+        return begun;
     }
 
     /** Prints and flushes one document. */
@@ -76,6 +82,7 @@ public final class Output {
 
     /** Writes raw bytes without flushing. */
     public void write(byte[] bytes) {
+        begun |= bytes.length > 0;
         try {
             stream.write(bytes);
         } catch (IOException e) {

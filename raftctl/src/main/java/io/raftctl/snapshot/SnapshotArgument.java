@@ -14,6 +14,14 @@ import java.nio.file.Path;
 final class SnapshotArgument {
     private Path path = Path.of("");
 
+    /** Returns the argument for a path, which may be that of a directory of backups. */
+    static SnapshotArgument resolved(Globals globals, Path path) {
+        SnapshotArgument argument = new SnapshotArgument();
+        argument.path = path;
+        argument.resolveDirectory(globals);
+        return argument;
+    }
+
     void describe(Syntax syntax) {
         describe(syntax, "snapshot file, or - for stdin");
     }
@@ -36,7 +44,7 @@ final class SnapshotArgument {
         return new SnapshotDocument(path.toString(), SnapshotFile.read(file));
     }
 
-    /** Opens the file for a restore. */
+    /** Opens the file, to be read more than once. */
     RewindableFile open(Globals globals) {
         String scratch = globals.console().environment().getOrDefault("TMPDIR", "");
         return RewindableFile.open(input(globals), Path.of(scratch.isEmpty() ? "/tmp" : scratch));

@@ -20,6 +20,7 @@ public final class SnapshotCommand extends VerbGroup {
         syntax.examples(
                 "raftctl snapshot save backup.snap",
                 "raftctl snapshot verify backup.snap",
+                "raftctl snapshot diff backup.snap",
                 "raftctl snapshot restore backup.snap",
                 "raftctl snapshot take --all",
                 "raftctl snapshot list");
@@ -32,6 +33,7 @@ public final class SnapshotCommand extends VerbGroup {
         if (name.is("save")) return new SnapshotSaveCommand();
         if (name.is("inspect")) return new SnapshotInspectCommand();
         if (name.is("verify")) return new SnapshotVerifyCommand();
+        if (name.is("diff")) return new SnapshotDiffCommand();
         if (name.is("restore")) return new SnapshotRestoreCommand();
         if (name.is("install")) return new SnapshotInstallCommand();
         return null;

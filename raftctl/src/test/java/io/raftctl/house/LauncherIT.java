@@ -90,10 +90,14 @@ class LauncherIT {
         "bench put, true",
         "-e a:1 bench put, true",
         "-qe a:1 -ojson --tls=pki bench, true",
+        "snapshot -q diff a, true",
+        "kv get k --snapshot a, true",
+        "kv scan --snapshot=a, true",
+        "kv get diff, false",
         "--context bench status, false",
         "-q lock bench, false"
     })
-    void onlyBenchGetsOptimizingCompiler(String line, boolean optimized) throws Exception {
+    void onlyLongWorkGetsOptimizingCompiler(String line, boolean optimized) throws Exception {
         checkout.built();
         checkout.java("jvm/a", "17", PRINT_ARGS);
 

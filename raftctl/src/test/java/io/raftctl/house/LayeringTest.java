@@ -226,7 +226,7 @@ class LayeringTest {
             Map.entry(DOCTOR, Set.of(EVENTS, TIMELINE, PLAYGROUND)),
             Map.entry(DRILL, Set.of(PLAYGROUND, OFFLINE)),
             Map.entry(EVENTS, Set.of(TIMELINE, OFFLINE)),
-            Map.entry(KV_VERBS, Set.of(OFFLINE)),
+            Map.entry(KV_VERBS, Set.of(OFFLINE, SNAPSHOT)),
             Map.entry(IMPORT, Set.of(ETCD)),
             Map.entry("io.raftctl.leader", Set.of(MEMBER)),
             Map.entry("io.raftctl.readlease", Set.of(MEMBER)),
@@ -235,7 +235,7 @@ class LayeringTest {
             Map.entry(PLAYGROUND, Set.of(TLS_VERBS)),
             Map.entry(RECOVER, Set.of(OFFLINE, RAFT, NODE, STORAGE, KV)),
             Map.entry(SHELL, Set.of(PLAYGROUND, LOCK)),
-            Map.entry(SNAPSHOT, Set.of(OFFLINE)));
+            Map.entry(SNAPSHOT, Set.of(OFFLINE, KV)));
 
     /**
      * Matches the classes of verb packages: all subpackages of raftctl that are not in

@@ -64,6 +64,11 @@ public final class SampleLog {
         return this;
     }
 
+    public SampleLog put(String key, String value) {
+        command(new Command.Put(bytes(key), bytes(value)));
+        return this;
+    }
+
     /** Appends a number of writes, each a minute after the entry before it. */
     public SampleLog minutes(int count) {
         for (int i = 0; i < count; i++) {

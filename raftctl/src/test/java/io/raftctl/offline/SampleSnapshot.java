@@ -1,5 +1,6 @@
 package io.raftctl.offline;
 
+import io.raftd.kv.BulkState;
 import io.raftd.kv.KeyValueStore;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.raft.model.ConfigurationCodec;
@@ -10,7 +11,10 @@ import io.raftd.storage.snapshot.SnapshotWriter;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 
@@ -53,6 +57,18 @@ public record SampleSnapshot(SnapshotInfo info, byte[] bytes) {
             return new SampleSnapshot(info(snapshot), bytes.toByteArray());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Writes a snapshot file whose values all end with {@code mark}. */
+    public static void write(Path file, BulkState state, char mark) throws IOException {
+        Entry genesis = new SampleLog(new UUID(3, 3)).entries().get(0);
+        SnapshotPoint point = new SnapshotPoint(
+                BulkState.INDEX, 1, 0, 0, 0, 1, ConfigurationCodec.decode(genesis.payload()));
+        try (OutputStream out = Files.newOutputStream(file)) {
+            SnapshotWriter writer = new SnapshotWriter(out, SampleLog.CLUSTER, point);
+            state.writeTo(writer, mark);
+            writer.end();
         }
     }
 

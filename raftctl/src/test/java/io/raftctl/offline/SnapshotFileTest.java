@@ -1,10 +1,12 @@
 package io.raftctl.offline;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftctl.offline.SnapshotFile.Contents;
 import io.raftctl.offline.SnapshotFile.MemberInfo;
+import io.raftd.kv.BulkState;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.ConfigurationCodec;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
@@ -128,6 +131,22 @@ class SnapshotFileTest {
             }
         };
         assertThatThrownBy(() -> SnapshotFile.read("x", failing)).isSameAs(failure);
+    }
+
+    @Test
+    void restoreLeavesOutExpiringKeys() throws IOException {
+        Path path = dir.resolve("file");
+        SampleSnapshot.write(path, new BulkState(512, 512), 'a');
+        List<byte[]> restored = new ArrayList<>();
+        try (RewindableFile file = RewindableFile.open(input(path), dir)) {
+            RestoreSource source = RestoreSource.read(file);
+            source.forEachBatch(batch -> restored.addAll(batch.keys()));
+            assertThat(source.contents().keys()).isEqualTo(5);
+            assertThat(source.keys()).isEqualTo(3);
+        }
+        assertThat(restored)
+                .map(key -> new String(key, UTF_8))
+                .containsExactly("large/100000000", "small/100000000", "small/100000002");
     }
 
     private static InputFile input(Path path) {

@@ -91,6 +91,7 @@ final class Programs {
         String label = arg.paramLabel();
         return switch (path + " " + label) {
             case "member add ID", "snapshot restore ID", "kv cas OLD" -> ValueCompletion.UNKNOWN;
+            case "snapshot diff A", "snapshot diff B" -> ValueCompletion.FILES;
             case "member promote ID" -> ValueCompletion.LEARNERS;
             case "member demote ID", "leader transfer ID" -> ValueCompletion.VOTERS;
             default ->

@@ -1,0 +1,99 @@
+package io.raftctl.snapshot;
+
+import com.google.protobuf.ByteString;
+
+import io.raftctl.cluster.KeyCursor;
+import io.raftctl.output.Json;
+import io.raftctl.output.Listing;
+import io.raftctl.snapshot.Difference.Type;
+import io.raftd.protocol.wire.KeyValue;
+import io.raftd.text.Phrases;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+
+/** Walks two sorted lists of keys side by side, and prints and counts their differences. */
+final class KeyDiff {
+    /** Rows are printed in batches of this size, so that the columns of a table line up. */
+    private static final int BATCH_BYTES = 256 << 10;
+
+    private final Listing<Difference> listing;
+    private final List<Difference> batch = new ArrayList<>();
+    private final Map<Type, Long> counts = new EnumMap<>(Type.class);
+    private long batchBytes;
+    private long unchanged;
+    private long expiring;
+
+    KeyDiff(Listing<Difference> listing) {
+        this.listing = listing;
+    }
+
+    /** Compares all keys. The last rows are held back until {@link #flush}. */
+    void compare(KeyCursor<KeyValue> before, KeyCursor<KeyValue> after) {
+        while (before.peek() != null || after.peek() != null) {
+            int order = order(before, after);
+            add(new Difference(
+                    order <= 0 ? before.advance() : null, order >= 0 ? after.advance() : null));
+        }
+    }
+
+    /** Compares the next keys. The end of a list comes after every key. */
+    private static int order(KeyCursor<KeyValue> before, KeyCursor<KeyValue> after) {
+        KeyValue left = before.peek();
+        KeyValue right = after.peek();
+        if (left == null || right == null) {
+            return left == null ? 1 : -1;
+        }
+        return ByteString.unsignedLexicographicalComparator()
+                .compare(left.getKey(), right.getKey());
+    }
+
+    private void add(Difference row) {
+        if (row.before() != null
+                && row.after() != null
+                && row.before().getValue().equals(row.after().getValue())) {
+            unchanged++;
+            return;
+        }
+        counts.merge(row.type(), 1L, Long::sum);
+        expiring += row.isExpiring() ? 1 : 0;
+        batch.add(row);
+        batchBytes += row.bytes();
+        if (batchBytes >= BATCH_BYTES) {
+            flush();
+        }
+    }
+
+    void flush() {
+        listing.add(batch);
+        batch.clear();
+        batchBytes = 0;
+    }
+
+    /** Returns whether neither list had a key. */
+    boolean isEmpty() {
+        return counts.isEmpty() && unchanged == 0;
+    }
+
+    String summary() {
+        StringJoiner text = new StringJoiner(", ");
+        for (Type type : Type.values()) {
+            text.add(counts.getOrDefault(type, 0L) + " " + type.word());
+        }
+        return text
+                + (expiring == 0
+                        ? ""
+                        : " (" + Phrases.count(expiring, "expiring key") + " among them)")
+                + ", " + unchanged + " unchanged";
+    }
+
+    void json(Json json) {
+        for (Type type : Type.values()) {
+            json.put(type.word(), counts.getOrDefault(type, 0L));
+        }
+        json.put("unchanged", unchanged);
+    }
+}
