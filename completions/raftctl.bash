@@ -117,6 +117,7 @@ _raftctl_takes() {
     'log show:--last') values='' ;;
     'log show:--since') values='' ;;
     'log show:--prefix') values='' ;;
+    'log show:--by') values='' ;;
     'log stats:--node') values='@members' ;;
     'log stats:--data-dir') values='@directories' ;;
     'log compare:--data-dir') values='@directories' ;;
@@ -133,6 +134,8 @@ _raftctl_takes() {
     'once:--ttl') values='' ;;
     'once:--grace') values='' ;;
     'leases revoke:--owner') values='' ;;
+    'undo:--prefix') values='' ;;
+    'undo:--by') values='' ;;
     'import etcd:--user') values='' ;;
     'import etcd:--prefix') values='' ;;
     'import etcd:--to') values='' ;;
@@ -248,7 +251,7 @@ _raftctl_place() {
     verbs='' options='-e --endpoints --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key -h --help' arguments=() rest=''
     case $1 in
     '')
-        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events log trace debug wait elect once locks leases import tls feature-level read-lease recover drill bench context shell completion version help'
+        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events log trace debug wait elect once locks leases undo import tls feature-level read-lease recover drill bench context shell completion version help'
         ;;
     'status')
         options+=' --watch --interval'
@@ -449,7 +452,7 @@ _raftctl_place() {
         verbs='show stats compare verify repair rebuild'
         ;;
     'log show')
-        options+=' --node --data-dir --from --to --last --since --prefix --follow'
+        options+=' --node --data-dir --from --to --last --since --prefix --by --values --follow'
         arguments=('@members')
         ;;
     'log stats')
@@ -507,6 +510,9 @@ _raftctl_place() {
     'leases revoke')
         options+=' --empty --owner --dry-run'
         rest=''
+        ;;
+    'undo')
+        options+=' --prefix --by --dry-run'
         ;;
     'import')
         verbs='etcd'
@@ -645,7 +651,7 @@ _raftctl_place() {
         arguments=('bash zsh fish')
         ;;
     'help')
-        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events log trace debug wait elect once locks leases import tls feature-level read-lease recover drill bench context shell completion version help exit-codes recovery'
+        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events log trace debug wait elect once locks leases undo import tls feature-level read-lease recover drill bench context shell completion version help exit-codes recovery'
         ;;
     'help elections')
         verbs='history watch'

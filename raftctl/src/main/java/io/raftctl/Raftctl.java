@@ -36,6 +36,7 @@ import io.raftctl.shell.ShellCommand;
 import io.raftctl.snapshot.SnapshotCommand;
 import io.raftctl.tls.TlsCommand;
 import io.raftctl.trace.TraceCommand;
+import io.raftctl.undo.UndoCommand;
 import java.time.Clock;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +73,7 @@ public final class Raftctl extends VerbGroup {
         if (name.is("once")) return new OnceCommand(Clock.systemUTC());
         if (name.is("locks")) return new LocksCommand();
         if (name.is("leases")) return new LeasesCommand();
+        if (name.is("undo")) return new UndoCommand();
         if (name.is("import")) return new ImportCommand();
 
         name.heading("Administer");

@@ -258,6 +258,7 @@ final class Daemon {
         requests = new RequestDispatcher(
                 nodeLoop,
                 report,
+                node::featureLevels,
                 services,
                 faults,
                 journal,

@@ -11,11 +11,8 @@ import io.raftctl.offline.LogTimes;
 import io.raftctl.offline.RecordDecoder;
 import io.raftctl.offline.StoppedArchive;
 import io.raftctl.offline.StoppedNode;
-import io.raftctl.output.Column;
-import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
 import io.raftctl.output.OutputFormat;
-import io.raftctl.output.Text;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.LogStatsResult;
 import io.raftd.text.Phrases;
@@ -35,78 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code raftctl log show}: lists the log entries of a running or stopped node. */
 final class LogShowCommand extends Verb implements Callable<Integer> {
-    /**
-     * An entry and whether it is known to be committed. For a stopped node, {@code committed} is
-     * null.
-     */
-    private record Row(LogEntry entry, @Nullable Boolean committed) {
-        static void json(Json json, Row row) {
-            json.put("index", row.entry.index())
-                    .put("term", row.entry.term())
-                    .put("type", row.entry.type())
-                    .put("sizeBytes", row.entry.sizeBytes())
-                    .put("committed", row.committed)
-                    .time("time", row.entry.timeMs())
-                    .put("summary", row.entry.summary());
-        }
-
-        @Nullable
-        String committedText() {
-            return committed == null ? null : committed ? "yes" : "no";
-        }
-
-        String summary() {
-            return Text.printable(entry.summary().getBytes(StandardCharsets.UTF_8));
-        }
-
-        String shortSummary() {
-            String text = summary();
-            return text.codePointCount(0, text.length()) <= SUMMARY_WIDTH
-                    ? text
-                    : text.substring(0, text.offsetByCodePoints(0, SUMMARY_WIDTH - 3)) + "...";
-        }
-    }
-
-    /**
-     * The width of the WHAT column: the space that the other columns leave in an 80-character line.
-     */
-    private static final int SUMMARY_WIDTH = 36;
-
     private static final int BATCH = 500;
     private static final Duration INTERVAL = Duration.ofMillis(200);
-    private static final Listing.Shape<Row> SHAPE = new Listing.Shape<>(
-            "entries",
-            List.of(
-                    Column.of("INDEX", row -> row.entry.index()),
-                    Column.of("TERM", row -> row.entry.term()),
-                    Column.of("TYPE", row -> row.entry.type()),
-                    Column.of("SIZE", row -> Text.size(row.entry.sizeBytes())),
-                    Column.of("COMMITTED", Row::committedText),
-                    Column.wide(
-                            "TIME",
-                            row -> Text.clockWithMillis(
-                                    row.entry.timeMs(), System.currentTimeMillis())),
-                    Column.narrow("WHAT", Row::shortSummary),
-                    Column.wide("WHAT", Row::summary)),
-            Row::json);
-
-    /** Somebody who searches by time or key wants to see the time. */
-    private static final Listing.Shape<Row> SEARCH_SHAPE = new Listing.Shape<>(
-            "entries",
-            List.of(
-                    Column.of("INDEX", row -> row.entry.index()),
-                    Column.of(
-                            "TIME",
-                            row -> Text.clockWithMillis(
-                                    row.entry.timeMs(), System.currentTimeMillis())),
-                    Column.of("TERM", row -> row.entry.term()),
-                    Column.of("TYPE", row -> row.entry.type()),
-                    Column.wide("SIZE", row -> Text.size(row.entry.sizeBytes())),
-                    Column.wide("COMMITTED", Row::committedText),
-                    Column.narrow("WHAT", Row::shortSummary),
-                    Column.wide("WHAT", Row::summary)),
-            Row::json);
-
     private final LogSourceOptions source = new LogSourceOptions();
 
     private @Nullable Long from;
@@ -115,6 +42,8 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
     private @Nullable String sinceText;
     private @Nullable TypedTime since;
     private byte @Nullable [] prefix;
+    private List<String> by = List.of();
+    private boolean values;
     private boolean follow;
 
     /** Supplies the entries before a running node's log, if the options ask for them. */
@@ -126,8 +55,10 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 "List the entries of a log",
                 "The oldest entry comes first. The column WHAT summarizes each entry."
                         + " -o wide shows that column in full and adds the time of each entry.",
+                "The column BY names the caller: the name in its certificate, or without TLS the"
+                        + " address from which it connected. That needs feature level 4.",
                 "For a stopped node, the column COMMITTED shows '-', which means unknown.",
-                "--from, --to, --since and --prefix also search the older entries that nodes keep"
+                "--from, --to, --since, --prefix and --by also search the entries that nodes keep"
                         + " because of raftd's --keep-log. Unless you name a node, they come from"
                         + " whichever node still has them.",
                 "--since goes by the leader's clock. If that clock was changed, the list starts at"
@@ -154,6 +85,13 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 .about("show only the entries that may change a key with this prefix; the end of a"
                         + " lease does not count. --key PREFIX works too, unless PREFIX is a file")
                 .takes(String.class, value -> prefix = value.getBytes(StandardCharsets.UTF_8));
+        syntax.option("--by")
+                .label("NAME")
+                .about("show only the entries of this caller, or of this session (see -o json)")
+                .takesAll(String.class, names -> by = names);
+        syntax.option("--values")
+                .about("show every operation of an entry, with its value")
+                .flag(on -> values = on);
         syntax.option("--follow")
                 .about("keep printing entries as they are committed")
                 .flag(on -> follow = on);
@@ -222,7 +160,11 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
     }
 
     private boolean isSearch() {
-        return since != null || prefix != null;
+        return since != null || isFiltered();
+    }
+
+    private boolean isFiltered() {
+        return prefix != null || !by.isEmpty();
     }
 
     private void showRunning(RemoteLog log) {
@@ -238,12 +180,12 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
         }
         long end = follow ? stats.getCommitIndex() : Math.min(stats.getLastIndex(), end());
         long first = Math.max(
-                oldest, last == null || prefix != null ? begin() : stats.getLastIndex() - last + 1);
+                oldest, last == null || isFiltered() ? begin() : stats.getLastIndex() - last + 1);
         if (since != null) {
             LogTimes times = times(log, first, stats);
             first = firstSince(since, source.nowMs(globals(), log), times, first);
         }
-        Rows rows = new Rows(prefix == null ? null : last);
+        Rows rows = new Rows(isFiltered() ? last : null);
         long next = print(log, rows, first, end, stats);
         rows.flush();
         while (follow) {
@@ -290,7 +232,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
             byte[] records = records(log, next, RemoteLog.PAGE_BYTES, stats);
             long after = RecordDecoder.read(records, next, prefix, entry -> {
                 if (entry.index() <= end) {
-                    rows.add(new Row(entry, entry.index() <= stats.getCommitIndex()));
+                    rows.add(new LogRow(entry, entry.index() <= stats.getCommitIndex()));
                 }
             });
             next = Math.min(after, end + 1);
@@ -325,7 +267,7 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
                 since == null ? new Start(begin(), Long.MAX_VALUE, 0) : start(directory, since);
         Consumer<LogEntry> show = entry -> {
             if (start.includes(entry) && entry.index() <= end()) {
-                rows.add(new Row(entry, null));
+                rows.add(new LogRow(entry, null));
             }
             if (rows.waiting.size() >= BATCH) {
                 rows.endPage();
@@ -379,16 +321,19 @@ final class LogShowCommand extends Verb implements Callable<Integer> {
 
     /** Prints rows page by page, or holds back the newest ones until {@link #flush}. */
     private final class Rows {
-        private final Listing<Row> listing =
-                globals().output().listing(isSearch() ? SEARCH_SHAPE : SHAPE);
-        private final Deque<Row> waiting = new ArrayDeque<>();
+        private final Listing<LogRow> listing =
+                globals().output().listing(LogRow.shape(isSearch(), values));
+        private final Deque<LogRow> waiting = new ArrayDeque<>();
         private @Nullable Integer onlyNewest;
 
         Rows(@Nullable Integer onlyNewest) {
             this.onlyNewest = onlyNewest;
         }
 
-        void add(Row row) {
+        void add(LogRow row) {
+            if (!row.entry().isByAnyOf(by)) {
+                return;
+            }
             waiting.add(row);
             if (onlyNewest != null && waiting.size() > onlyNewest) {
                 waiting.remove();

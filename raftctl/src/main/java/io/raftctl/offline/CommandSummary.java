@@ -77,7 +77,7 @@ final class CommandSummary implements Command.Handler<String> {
                 : "a nested txn";
     }
 
-    private static String expiry(TransactionOp.Put put) {
+    static String expiry(TransactionOp.Put put) {
         return switch (put.expiry()) {
             case TTL -> " for " + Phrases.duration(put.operand());
             case LEASE -> " with lease " + Long.toHexString(put.operand());

@@ -24,7 +24,7 @@ public final class RecordDecoder {
 
     /**
      * Works like {@link #read}, but passes only the entries that may change a key with the prefix,
-     * or all entries if it is null. Returns the index after the last record.
+     * or all entries if it is null, with their details. Returns the index after the last record.
      */
     public static long read(
             byte[] bytes, long first, byte @Nullable [] prefix, Consumer<LogEntry> to) {
@@ -37,7 +37,7 @@ public final class RecordDecoder {
         WrittenKeys keys = prefix == null ? null : new WrittenKeys(prefix);
         return entry -> {
             if (keys == null || keys.matches(entry)) {
-                to.accept(LogEntry.of(entry));
+                to.accept(LogEntry.detailed(entry));
             }
         };
     }

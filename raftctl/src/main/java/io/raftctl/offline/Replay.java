@@ -1,6 +1,7 @@
 package io.raftctl.offline;
 
 import io.raftd.kv.KeyValueStore;
+import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.node.port.StateMachine;
 import io.raftd.protocol.wire.SnapshotInfo;
 import io.raftd.raft.model.ConfigurationCodec;
@@ -125,11 +126,20 @@ public final class Replay {
         }
     }
 
-    private long index() {
+    /** Returns the index of the last entry applied. */
+    public long index() {
         return point == null ? 0 : point.index();
     }
 
-    private void apply(Entry entry) {
+    StoreReader reader() {
+        return (StoreReader) store.query(StoreReader.QUERY);
+    }
+
+    void checkRoom() {
+        room.checkForGrowth();
+    }
+
+    void apply(Entry entry) {
         if (entry.previousCrc() != (point == null ? Entry.chainSeed(cluster) : point.chain())) {
             throw new DamageException(
                     "entry " + entry.index() + " of " + source.node()

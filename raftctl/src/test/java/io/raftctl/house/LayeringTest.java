@@ -207,7 +207,7 @@ class LayeringTest {
             Map.entry(CLIENT, Set.of(TLS, PROTOCOL)),
             Map.entry(OUTPUT, Set.of()),
             Map.entry(CLI, Set.of(TLS, PROTOCOL, CLIENT, OUTPUT, FILES, UNITS, SIGNALS)),
-            Map.entry(OFFLINE, Set.of(RAFT, NODE, STORAGE, KV, FILES, PROTOCOL, CLI)),
+            Map.entry(OFFLINE, Set.of(RAFT, NODE, STORAGE, KV, WORK, FILES, PROTOCOL, CLI)),
             Map.entry(TIMELINE, Set.of()),
             Map.entry(PROCESS, Set.of(CLI, FILES, PROTOCOL, SIGNALS)),
             Map.entry(
@@ -231,6 +231,7 @@ class LayeringTest {
             Map.entry("io.raftctl.leader", Set.of(MEMBER)),
             Map.entry("io.raftctl.readlease", Set.of(MEMBER)),
             Map.entry(LOG, Set.of(OFFLINE)),
+            Map.entry("io.raftctl.undo", Set.of(OFFLINE, SNAPSHOT)),
             Map.entry(TRACE_VERBS, Set.of(KV_VERBS, TIMELINE)),
             Map.entry(PLAYGROUND, Set.of(TLS_VERBS)),
             Map.entry(RECOVER, Set.of(OFFLINE, RAFT, NODE, STORAGE, KV)),
@@ -250,6 +251,7 @@ class LayeringTest {
             "com.google.protobuf",
                     in(
                                     BUDGET,
+                                    OFFLINE,
                                     READ,
                                     ETCD,
                                     SECURITY,

@@ -125,13 +125,16 @@ public final class RequestRouter {
         connection.send(request, receiver);
     }
 
-    /** The leader cannot see the caller's certificate, but checks the leases of a transaction. */
-    private static Request withPrefix(Caller caller, Request request) {
-        return caller.prefix().isEmpty() || !request.hasTxn()
-                ? request
-                : request.toBuilder()
-                        .setTxn(request.getTxn().toBuilder().setPrefix(caller.prefix()))
-                        .build();
+    /**
+     * The leader cannot see the caller's certificate, but logs its name and checks the leases of a
+     * transaction.
+     */
+    private static Request onBehalfOf(Caller caller, Request request) {
+        Request.Builder forwarded = request.toBuilder().setCaller(caller.name());
+        if (!caller.prefix().isEmpty() && request.hasTxn()) {
+            forwarded.getTxnBuilder().setPrefix(caller.prefix());
+        }
+        return forwarded.build();
     }
 
     private static boolean needsLeader(Request request) {
@@ -179,7 +182,7 @@ public final class RequestRouter {
                 counted = true;
                 serveHere.accept(this);
             } else {
-                forward(leader, withPrefix(caller, request), this);
+                forward(leader, onBehalfOf(caller, request), this);
             }
         }
 

@@ -581,6 +581,15 @@ public final class Node {
         return cluster == null ? outsider.term() : cluster.raft.term();
     }
 
+    /** Returns the levels that a command may ask for. This is cheaper than {@link #status}. */
+    public FeatureLevels featureLevels() {
+        return cluster == null
+                ? FeatureLevels.FIRST
+                : new FeatureLevels(
+                        cluster.raft.configuration().featureLevel(),
+                        cluster.levelRaiser.usableLevel());
+    }
+
     /** Returns the leader, or null if none is known. This is cheaper than {@link #status}. */
     public @Nullable ReplicaId leader() {
         return cluster == null ? null : cluster.raft.leader();

@@ -7,6 +7,7 @@ import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.metrics.RequestMeter;
 import io.raftd.metrics.RequestType;
 import io.raftd.names.EventType;
+import io.raftd.node.FeatureLevels;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Inbox;
 import io.raftd.node.port.Input;
@@ -45,6 +46,7 @@ import io.raftd.server.store.StoreServices;
 import io.raftd.server.store.TxnDecoder;
 import io.raftd.text.Phrases;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +77,7 @@ public final class RequestDispatcher {
     public RequestDispatcher(
             Inbox inbox,
             StatusReport report,
+            Supplier<FeatureLevels> levels,
             StoreServices services,
             @Nullable FaultInjection faults,
             EventJournal journal,
@@ -90,8 +93,8 @@ public final class RequestDispatcher {
         this.archive = archive;
         this.addresses = addresses;
         this.logs = new LogRequests(report);
-        this.calls =
-                new StoreCalls(inbox, report::node, services.readers(), journal, maxBytes, served);
+        this.calls = new StoreCalls(
+                inbox, report::node, levels, services.readers(), journal, maxBytes, served);
         this.coordination = new MvccRequests(calls, services, report::node);
         this.maxBytes = maxBytes;
     }

@@ -24,7 +24,6 @@ import io.raftd.protocol.wire.Hello;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.security.Caller;
 import io.raftd.security.NodeTls;
-import io.raftd.tls.AccessRole;
 import io.raftd.tls.TlsException;
 import io.raftd.transport.accept.ProtocolDetector;
 import java.io.IOException;
@@ -107,10 +106,9 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         if (hello.getPurpose() != Hello.Purpose.CLIENT && !relay) {
             checkNodeIdentity(ctx, sender, hello);
         } else if (!hello.getNode().isEmpty()) {
-            // This client is a member that forwards writes. It is given the writer role here,
-            // because a certificate from an external certificate authority names no role.
+
             checkNodeIdentity(ctx, sender, hello);
-            sender = sender.withRole(AccessRole.WRITER);
+            sender = sender.forwarding();
         }
         listener.onHello(hello);
         checkTarget(hello);

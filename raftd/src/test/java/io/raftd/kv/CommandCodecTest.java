@@ -75,6 +75,29 @@ class CommandCodecTest {
                 golden("08", new RestoreStep.Abort(RESTORE), RESTORE_HEX));
     }
 
+    @ParameterizedTest
+    @MethodSource("commands")
+    void callerFollowsTheStampAndTakesOneMoreByte(Command command, String unnamed) {
+        Proposal proposal = new Proposal(STAMP, command, bytes("web"));
+
+        byte[] encoded = CommandCodec.encode(proposal);
+
+        assertThat(HexFormat.of().formatHex(encoded))
+                .isEqualTo("02" + unnamed.substring(2).replace(STAMP_HEX, STAMP_HEX + "03776562"));
+        assertThat(CommandCodec.decode(encoded, 0, encoded.length))
+                .usingRecursiveComparison()
+                .isEqualTo(proposal);
+        assertThat(proposal.featureLevel()).isEqualTo(4);
+    }
+
+    @Test
+    void longCallerIsCut() {
+        byte[] encoded =
+                CommandCodec.encode(new Proposal(STAMP, new Delete(bytes("k")), new byte[400]));
+
+        assertThat(CommandCodec.decode(encoded, 0, encoded.length).caller()).hasSize(255);
+    }
+
     private static Arguments golden(String kind, Command command, String keyAndBody) {
         return Arguments.of(command, "01" + kind + STAMP_HEX + keyAndBody.replace(" ", ""));
     }
@@ -147,7 +170,7 @@ class CommandCodecTest {
     @ValueSource(
             strings = {
                 "0 00 this raftd does not know command version 0",
-                "0 02 this raftd does not know command version 2",
+                "0 03 this raftd does not know command version 3",
                 "1 00 command kind 0 is not known to this version",
                 "1 0a command kind 10 is not known to this version",
                 "25 00 the first incomplete sequence number is 258, but must be between 1"

@@ -225,6 +225,7 @@ class RequestDispatcherTest {
                         "bootstrap",
                         "damage",
                         "snapshot_damage",
+                        "archive",
                         "uptime_ms");
         assertThat(status.getLearnersCount()).isZero();
         assertThat(status.getSnapshotIndex()).isEqualTo(12);

@@ -15,6 +15,7 @@ import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.memory.MemoryPlan;
 import io.raftd.names.MemberState;
+import io.raftd.node.FeatureLevels;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.NodeStatus.LogPosition;
 import io.raftd.node.port.Archive;
@@ -150,6 +151,7 @@ final class ServerFixture {
         RequestDispatcher requests = new RequestDispatcher(
                 input -> !inboxFull && inputs.add(input),
                 report,
+                () -> new FeatureLevels(Configuration.FIRST_LEVEL, usableLevel),
                 services,
                 faults,
                 new EventJournal(

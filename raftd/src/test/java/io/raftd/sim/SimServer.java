@@ -84,6 +84,7 @@ public final class SimServer {
         requests = new RequestDispatcher(
                 process::offer,
                 report,
+                node::featureLevels,
                 process.services(),
                 null,
                 journal,

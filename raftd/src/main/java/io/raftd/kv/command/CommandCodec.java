@@ -25,7 +25,8 @@ import java.util.UUID;
  * parentheses are in bytes.
  *
  * <pre>
- *   proposal         = version(1, = 1) kind(1) stamp [key | restore id(16)] body
+ *   proposal         = version(1) kind(1) stamp [caller] [key | restore id(16)] body
+ *   caller           = length(1) byte*                              in version 2, and not in 1
  *   stamp            = session id(16) sequence(8) first incomplete(8) cluster time in ms(8)
  *   key              = length(2) byte*
  *   bytes            = length(4) byte*
@@ -44,6 +45,7 @@ import java.util.UUID;
  */
 public final class CommandCodec {
     static final byte VERSION = 1;
+    static final byte VERSION_WITH_CALLER = 2;
     static final byte PUT = 1;
     static final byte DELETE = 2;
     static final byte COMPARE_AND_SET = 3;
@@ -80,7 +82,9 @@ public final class CommandCodec {
     private CommandCodec() {}
 
     public static byte[] encode(Proposal proposal) {
-        return proposal.command().accept(new CommandEncoder(proposal.stamp())).toArray();
+        return proposal.command()
+                .accept(new CommandEncoder(proposal.stamp(), proposal.caller()))
+                .toArray();
     }
 
     /**
@@ -109,12 +113,14 @@ public final class CommandCodec {
 
     private static Proposal decode(ByteBuffer in) {
         byte version = in.get();
-        if (version != VERSION) {
+        if (version != VERSION && version != VERSION_WITH_CALLER) {
             throw new IllegalArgumentException(
                     "this raftd does not know command version " + version);
         }
         byte kind = in.get();
         SessionStamp stamp = new SessionStamp(id(in), in.getLong(), in.getLong(), in.getLong());
+        byte[] caller =
+                version == VERSION ? Proposal.NO_CALLER : bytes(in, Byte.toUnsignedInt(in.get()));
         Command command = switch (kind) {
             case PUT -> new Put(key(in), bytes(in, in.getInt()));
             case DELETE -> new Delete(key(in));
@@ -129,7 +135,7 @@ public final class CommandCodec {
                 throw new IllegalArgumentException(
                         "command kind " + kind + " is not known to this version");
         };
-        return new Proposal(stamp, command);
+        return new Proposal(stamp, command, caller);
     }
 
     private static byte[] key(ByteBuffer in) {

@@ -31,9 +31,11 @@ final class CommandEncoder implements Command.Handler<CommandEncoder> {
     private static final ByteBuffer NOT_BEGUN = ByteBuffer.allocate(0);
 
     private final SessionStamp stamp;
+    private final byte[] caller;
     private ByteBuffer out = NOT_BEGUN;
 
-    CommandEncoder(SessionStamp stamp) {
+    CommandEncoder(SessionStamp stamp, byte[] caller) {
+        this.caller = caller;
         this.stamp = stamp;
     }
 
@@ -168,13 +170,18 @@ final class CommandEncoder implements Command.Handler<CommandEncoder> {
 
     /** Begins the proposal. If {@code size} is exact, the result needs no copy. */
     private CommandEncoder head(byte kind, int size) {
-        out = ByteBuffer.allocate(size);
-        return code(CommandCodec.VERSION)
+        boolean named = caller.length > 0;
+        out = ByteBuffer.allocate(size + (named ? 1 + caller.length : 0));
+        code(named ? CommandCodec.VERSION_WITH_CALLER : CommandCodec.VERSION)
                 .code(kind)
                 .id(stamp.session())
                 .number(stamp.sequence())
                 .number(stamp.firstIncomplete())
                 .number(stamp.clusterTimeMs());
+        if (named) {
+            code(caller.length).room(caller.length).put(caller);
+        }
+        return this;
     }
 
     private CommandEncoder inner(Command command) {

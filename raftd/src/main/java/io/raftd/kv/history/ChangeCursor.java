@@ -84,6 +84,11 @@ public final class ChangeCursor {
         return current().index();
     }
 
+    /** Returns the index of the entry that made the change, or 0 if that is unknown. */
+    public long logIndex() {
+        return current().logIndex();
+    }
+
     /** Returns whether this is the last change of its revision. */
     public boolean endsRevision() {
         return next < changes.size()

@@ -214,7 +214,12 @@ public final class History {
 
     /** Records a change at position {@link #end}. */
     public void add(
-            byte[] key, long revision, long timeMs, @Nullable Cell before, @Nullable Cell after) {
+            byte[] key,
+            long revision,
+            long logIndex,
+            long timeMs,
+            @Nullable Cell before,
+            @Nullable Cell after) {
         long position = log.end();
         long previous = before == null ? tombstones.take(key) : before.position();
         index = revision == newest ? index + 1 : 0;
@@ -228,6 +233,7 @@ public final class History {
                 position,
                 revision,
                 index,
+                logIndex,
                 timeMs,
                 previous,
                 tombstones.since(),

@@ -42,7 +42,7 @@ public final class HistoryLoader {
             byte[] key, long revision, long timeMs, @Nullable Cell before, @Nullable Cell after) {
         long position = copy.end();
         firstChanged = Math.min(firstChanged, revision);
-        copy.add(key, revision, timeMs, before == null ? null : link(key, before), after);
+        copy.add(key, revision, 0, timeMs, before == null ? null : link(key, before), after);
         if (after != null) {
             copy.tombstones().add(key, revision, position);
             copy.limitTombstones();

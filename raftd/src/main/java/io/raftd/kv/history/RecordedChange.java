@@ -10,13 +10,14 @@ import org.jspecify.annotations.Nullable;
  * One change of the history. In the files, it can be read from either end:
  *
  * <pre>
- *   change = length(4) revision(8) index(4) time(8) distance(8) linked after(8)
+ *   change = length(4) revision(8) index(4) log index(8) time(8) distance(8) linked after(8)
  *            length(2) key cell cell CRC32C(4) length(4)
  *   cell   = -1(4) | length(4) value create revision(8) mod revision(8) version(8) lease(8)
  * </pre>
  *
  * @param position where the change starts in this node's files
  * @param index how many changes of the same revision come before this one
+ * @param logIndex the entry that made the change, or 0 if it came from a snapshot that does not say
  * @param timeMs the cluster time of the change
  * @param previous the position of the key's previous change, or {@link Cell#NOWHERE}. It is stored
  *     as a distance, so that the bytes are valid at any position.
@@ -26,13 +27,14 @@ public record RecordedChange(
         long position,
         long revision,
         int index,
+        long logIndex,
         long timeMs,
         long previous,
         long linkedAfter,
         byte[] key,
         @Nullable Cell before,
         @Nullable Cell after) {
-    static final int MIN_BYTES = 58;
+    static final int MIN_BYTES = 66;
     private static final int CELL_BYTES = 32;
     static final int MAX_BYTES = MIN_BYTES + 2 * (CELL_BYTES + CommandCodec.MAX_ITEM_BYTES);
 
@@ -67,7 +69,7 @@ public record RecordedChange(
 
     void encode(ByteBuffer out) {
         int start = out.position();
-        out.putInt(length()).putLong(revision).putInt(index).putLong(timeMs);
+        out.putInt(length()).putLong(revision).putInt(index).putLong(logIndex).putLong(timeMs);
         out.putLong(previous == Cell.NOWHERE ? 0 : position - previous).putLong(linkedAfter);
         out.putShort((short) key.length).put(key);
         encode(before, out);
@@ -92,13 +94,23 @@ public record RecordedChange(
         }
         long revision = in.getLong();
         int index = in.getInt();
+        long logIndex = in.getLong();
         long timeMs = in.getLong();
         long distance = in.getLong();
         long previous = distance == 0 ? Cell.NOWHERE : position - distance;
         long linkedAfter = in.getLong();
         byte[] key = bytes(in, in.getShort());
         return new RecordedChange(
-                position, revision, index, timeMs, previous, linkedAfter, key, cell(in), cell(in));
+                position,
+                revision,
+                index,
+                logIndex,
+                timeMs,
+                previous,
+                linkedAfter,
+                key,
+                cell(in),
+                cell(in));
     }
 
     /** Decodes a cell. It has no hash, which only the keys and the {@link Ledger} need. */

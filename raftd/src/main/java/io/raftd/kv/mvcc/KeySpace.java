@@ -301,7 +301,7 @@ public final class KeySpace {
                 shrunk.add(oldLease);
             }
         }
-        history.add(key, revision, nowMs, before, after);
+        history.add(key, revision, index, nowMs, before, after);
         return after;
     }
 

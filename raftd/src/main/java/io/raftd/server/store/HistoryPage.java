@@ -43,6 +43,7 @@ public final class HistoryPage extends PageAnswer {
 
     private long index;
     private int examined;
+    private int taken;
 
     /** The encoded changes of the revisions before {@link #revision}, and of that revision. */
     private ByteString complete = ByteString.EMPTY;
@@ -81,15 +82,17 @@ public final class HistoryPage extends PageAnswer {
             if (cursor.isIn(keys)) {
                 Change change = cursor.change();
                 long size = change.bytes(read.getPrevious());
-                if (bytes() + size > MAX_BYTES) {
+                if (bytes() + size > MAX_BYTES
+                        || read.getFragments() && taken > 0 && taken == read.getLimit()) {
                     return endEarly();
                 }
                 if (!admit(size, quota)) {
                     return null;
                 }
-                begun = begun.concat(ResultEncoder.changes(List.of(change), read.getPrevious())
-                        .build()
-                        .toByteString());
+                ChangePage.Builder one = ResultEncoder.changes(List.of(change), read.getPrevious());
+                one.getChangesBuilder(0).setLogIndex(cursor.logIndex());
+                begun = begun.concat(one.build().toByteString());
+                taken++;
             }
             examined += 1 + cursor.storedBytes() / EXAMINED_BYTES;
             quota.spend(Quota.KEY / 4);

@@ -1,11 +1,14 @@
 package io.raftd.server.store;
 
+import com.google.protobuf.ByteString;
+
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.kv.mvcc.StoreReader;
+import io.raftd.node.FeatureLevels;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Inbox;
 import io.raftd.node.port.Input;
@@ -13,6 +16,7 @@ import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
 import io.raftd.node.port.StateMachine;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.CallerName;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Session;
 import io.raftd.read.Readers;
@@ -38,6 +42,7 @@ import java.util.function.Supplier;
 public record StoreCalls(
         Inbox inbox,
         Supplier<NodeStatus> node,
+        Supplier<FeatureLevels> levels,
         Readers readers,
         EventJournal journal,
         int maxBytes,
@@ -83,7 +88,11 @@ public record StoreCalls(
                         request.getFence().getToken(),
                         write)
                 : write;
-        byte[] encoded = CommandCodec.encode(new Proposal(stamp(request, write), command));
+        Proposal proposal = new Proposal(
+                stamp(request, write),
+                command,
+                logged(arrival.connection().caller().nameFor(request), command).toByteArray());
+        byte[] encoded = CommandCodec.encode(proposal);
         if (write instanceof MvccCommand && encoded.length > maxBytes + TRANSACTION_OVERHEAD) {
             arrival.answer(ClientResponse.failed(
                     ErrorCode.TOO_LARGE,
@@ -101,7 +110,19 @@ public record StoreCalls(
                     onRestored.accept(written);
                     return traced ? locate(written, node.get()) : written;
                 });
-        pending.submit(inbox, new Input.Propose(encoded, command.featureLevel(), visits, pending));
+        pending.submit(inbox, new Input.Propose(encoded, proposal.featureLevel(), visits, pending));
+    }
+
+    /**
+     * Returns the name for the log, if the feature level allows one. A mere address is no reason to
+     * raise the level, unless the command leaves the first level anyway.
+     */
+    private ByteString logged(CallerName caller, Command command) {
+        FeatureLevels now = levels.get();
+        boolean mayRaise = caller.getProven() || command instanceof MvccCommand;
+        return (mayRaise ? now.usable() : now.present()) >= Proposal.CALLER_LEVEL
+                ? caller.getNameBytes()
+                : ByteString.EMPTY;
     }
 
     /** Answers with a page that is begun once the store is recent enough. */

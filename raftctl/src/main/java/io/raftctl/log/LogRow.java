@@ -1,0 +1,126 @@
+package io.raftctl.log;
+
+import io.raftctl.offline.LogEntry;
+import io.raftctl.offline.Operation;
+import io.raftctl.output.Column;
+import io.raftctl.output.Json;
+import io.raftctl.output.Listing;
+import io.raftctl.output.Text;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An entry as {@code log show} lists it.
+ *
+ * @param committed whether it is known to be committed, or null for a stopped node
+ */
+record LogRow(LogEntry entry, @Nullable Boolean committed) {
+    /** The width of the column WHAT: about what the other columns leave of 80 characters. */
+    private static final int SUMMARY_WIDTH = 32;
+
+    /**
+     * Returns the layout of the list.
+     *
+     * @param search whether the user searches, and so wants to see the time
+     * @param values whether to show each operation with its value
+     */
+    static Listing.Shape<LogRow> shape(boolean search, boolean values) {
+        List<Column<LogRow>> columns = new ArrayList<>();
+        columns.add(Column.of("INDEX", row -> row.entry.index()));
+        if (search) {
+            columns.add(Column.of("TIME", LogRow::time));
+        }
+        columns.add(Column.of("TERM", row -> row.entry.term()));
+        columns.add(Column.of("TYPE", row -> row.entry.type()));
+        if (search) {
+            columns.add(Column.wide("SIZE", LogRow::size));
+            columns.add(Column.wide("COMMITTED", LogRow::committedText));
+        } else {
+            columns.add(Column.of("SIZE", LogRow::size));
+            columns.add(Column.of("COMMITTED", LogRow::committedText));
+            columns.add(Column.wide("TIME", LogRow::time));
+        }
+        columns.add(
+                Column.of("BY", row -> row.entry.by() == null ? null : printable(row.entry.by())));
+        if (values) {
+            columns.add(Column.of("WHAT", LogRow::withValues));
+        } else {
+            columns.add(Column.narrow("WHAT", LogRow::shortSummary));
+            columns.add(Column.wide("WHAT", row -> printable(row.entry.summary())));
+        }
+        return new Listing.Shape<>("entries", columns, (json, row) -> row.json(json, values));
+    }
+
+    private static String printable(String text) {
+        return Text.printable(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private String time() {
+        return Text.clockWithMillis(entry.timeMs(), System.currentTimeMillis());
+    }
+
+    private String size() {
+        return Text.size(entry.sizeBytes());
+    }
+
+    private @Nullable String committedText() {
+        return committed == null ? null : committed ? "yes" : "no";
+    }
+
+    private String shortSummary() {
+        String text = printable(entry.summary());
+        return text.codePointCount(0, text.length()) <= SUMMARY_WIDTH
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, SUMMARY_WIDTH - 3)) + "...";
+    }
+
+    private List<Operation> operations() {
+        return entry.write() == null ? List.of() : entry.write().operations();
+    }
+
+    private String withValues() {
+        return operations().isEmpty()
+                ? printable(entry.summary())
+                : operations().stream().map(LogRow::text).collect(Collectors.joining("; "));
+    }
+
+    private static String text(Operation op) {
+        return (op.branch() != null && op.branch().endsWith("else") ? "else " : "")
+                + op.op() + " " + Text.printable(op.key())
+                + (op.end() == null ? "" : "...")
+                + (op.detail().isEmpty() ? "" : " " + op.detail())
+                + (op.value() == null ? "" : " '" + Text.printable(op.value()) + "'");
+    }
+
+    private void json(Json json, boolean values) {
+        json.put("index", entry.index())
+                .put("term", entry.term())
+                .put("type", entry.type())
+                .put("sizeBytes", entry.sizeBytes())
+                .put("committed", committed)
+                .time("time", entry.timeMs())
+                .put("summary", entry.summary())
+                .put("by", entry.by())
+                .put("session", entry.write() == null ? null : entry.write().session())
+                .array("operations", operations(), (each, op) -> json(each, op, values));
+    }
+
+    private static void json(Json json, Operation op, boolean values) {
+        json.put("op", op.op()).put("branch", op.branch()).bytes("key", op.key());
+        if (op.end() != null) {
+            json.bytes("end", op.end());
+        }
+        if (op.value() != null) {
+            json.put("valueBytes", op.value().length);
+            if (values) {
+                json.bytes("value", op.value());
+            }
+        }
+        if (!op.detail().isEmpty()) {
+            json.put("detail", op.detail());
+        }
+    }
+}

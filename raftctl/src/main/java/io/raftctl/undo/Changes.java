@@ -1,0 +1,127 @@
+package io.raftctl.undo;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cluster.ClusterLog;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.offline.Replay;
+import io.raftctl.offline.ReplayedChanges;
+import io.raftctl.snapshot.PastState;
+import io.raftd.client.view.ClusterView;
+import io.raftd.keys.KeyRange;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.ChangePage;
+import io.raftd.protocol.wire.ChangePage.KeyChange;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All changes of some keys since a log entry, in order. They come from the cluster's history if
+ * that reaches back so far. Otherwise a replay of the log supplies them until the history takes
+ * over.
+ */
+final class Changes {
+    private final Globals globals;
+    private final ClusterProbe probe;
+    private final History history;
+    private final KeyRange keys;
+    private final IndexRange entries;
+    private final Consumer<KeyChange> to;
+    private @Nullable ReplayedChanges replay;
+    private boolean keepsHistory;
+    private long nextRevision;
+
+    /** Whether all changes of the entries have been passed on. Later ones need no old state. */
+    private boolean passed;
+
+    Changes(
+            Globals globals,
+            ClusterProbe probe,
+            KeyRange keys,
+            IndexRange entries,
+            Consumer<KeyChange> to) {
+        this.globals = globals;
+        this.probe = probe;
+        this.history = new History(probe.client());
+        this.keys = keys;
+        this.entries = entries;
+        this.to = to;
+    }
+
+    /** Returns the log as the nodes have it after every write that was answered so far. */
+    static ClusterLog log(Globals globals, ClusterProbe probe) {
+        Failure.check(probe.client().barrier());
+        ClusterView view =
+                probe.view(ClusterProbe.MAX_LAG, globals.timeout(Globals.REQUEST_TIMEOUT));
+        return new ClusterLog(globals, probe, ClusterLog.nodes(view));
+    }
+
+    /** Passes on the changes up to now. */
+    void begin(ClusterLog log, boolean hasHistory) {
+        keepsHistory = hasHistory;
+        Long revision = hasHistory ? history.revisionOf(entries.from()) : null;
+        if (revision == null) {
+            Replay before = PastState.at(globals, probe, log, entries.from() - 1);
+            replay = new ReplayedChanges(before, keys, to);
+        } else {
+            nextRevision = revision;
+        }
+        catchUp();
+    }
+
+    /** Makes sure that no change from now on is missed. */
+    void keepHistory() {
+        if (!keepsHistory) {
+            history.enable();
+            keepsHistory = true;
+        }
+    }
+
+    /** Passes on the changes since the last call. */
+    void catchUp() {
+        if (replay != null) {
+            advance(replay, log(globals, probe));
+            nextRevision = replay.revision() + 1;
+            passed = true;
+        }
+        if (!keepsHistory) {
+            return;
+        }
+        Long next = history.read(keys, nextRevision, () -> !passed, this::pass);
+        if (next != null) {
+            nextRevision = next;
+            passed = true;
+        } else if (replay != null) {
+            catchUp();
+        } else {
+            throw new Failure(
+                            ErrorCode.NOT_FOUND,
+                            "the history has dropped changes that the undo needs")
+                    .withNext("run this command again, which then reads them from the log");
+        }
+    }
+
+    private void pass(ChangePage page) {
+        replay = null;
+        for (KeyChange change : page.getChangesList()) {
+            passed |= change.getLogIndex() > entries.to();
+            to.accept(change);
+        }
+    }
+
+    private void advance(ReplayedChanges changes, ClusterLog log) {
+        try (ProgressReporter progress = globals.progress()) {
+            while (changes.index() < log.lastIndex()) {
+                Failure.checkInterrupted();
+                changes.apply(log.records(changes.index() + 1, Mistake.PAGE_BYTES));
+                if (changes.index() < log.lastIndex()) {
+                    progress.show(
+                            changes.index() - entries.from(),
+                            log.lastIndex() - entries.from(),
+                            "Replaying entry " + (changes.index() + 1));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package io.raftctl.undo;
+
+import com.google.protobuf.ByteString;
+import io.raftctl.cli.Failure;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.Outcome;
+import io.raftd.client.view.UpgradeAdvice;
+import io.raftd.keys.KeyRange;
+import io.raftd.protocol.wire.ChangePage;
+import io.raftd.protocol.wire.Rejection;
+import io.raftd.protocol.wire.Request;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the cluster's history of changes. */
+final class History {
+    private static final KeyRange ALL = KeyRange.prefix(new byte[0]);
+
+    /** A page of a large revision must not take a busy node longer than a request may. */
+    private static final int PAGE_CHANGES = 8192;
+
+    private final ClusterClient client;
+
+    History(ClusterClient client) {
+        this.client = client;
+    }
+
+    /** Makes sure that the cluster keeps a history. */
+    void enable() {
+        Request.Builder request = Request.newBuilder();
+        request.getHistoryBuilder().getEnableBuilder();
+        Failure.check(call(request));
+    }
+
+    /**
+     * Returns a revision from which on the history has all changes of the entries from an index on,
+     * or null if it does not reach back so far or does not know its entries.
+     */
+    @Nullable
+    Long revisionOf(long index) {
+        ChangePage oldest = page(ALL, 0, 0, 1, false);
+        if (oldest == null || !begins(oldest, index)) {
+            return null;
+        }
+        long low = oldest.getChanges(0).getItem().getModRevision();
+        long high = oldest.getRevision();
+        while (low < high && oldest.getChanges(0).getLogIndex() < index) {
+            long middle = low + (high - low + 1) / 2;
+            ChangePage page = page(ALL, middle, 0, 1, false);
+            if (page == null) {
+                return null;
+            } else if (begins(page, index)) {
+                low = middle;
+                oldest = page;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low;
+    }
+
+    /** Returns whether a page begins with a change by an entry up to this index. */
+    private static boolean begins(ChangePage page, long index) {
+        long first = page.getChangesCount() == 0 ? 0 : page.getChanges(0).getLogIndex();
+        return first > 0 && first <= index;
+    }
+
+    /**
+     * Passes on the changes from a revision up to now.
+     *
+     * @param previous whether each change needs the key's state before
+     * @return the revision to continue with, or null if the history has dropped some of them
+     */
+    @Nullable
+    Long read(KeyRange keys, long from, BooleanSupplier previous, Consumer<ChangePage> to) {
+        long next = from;
+        long end = Long.MAX_VALUE;
+        for (int skip = 0; next <= end; ) {
+            ChangePage page = page(keys, next, skip, PAGE_CHANGES, previous.getAsBoolean());
+            if (page == null) {
+                return null;
+            }
+            to.accept(page);
+            end = Math.min(end, page.getRevision());
+            next = Math.max(next, page.getThrough() + 1);
+            skip = page.getSkip();
+        }
+        return next;
+    }
+
+    /** Returns null if the history has dropped that revision. */
+    private @Nullable ChangePage page(
+            KeyRange keys, long from, int skip, int limit, boolean previous) {
+        Request.Builder request = Request.newBuilder();
+        request.getHistoryBuilder()
+                .getReadBuilder()
+                .setFrom(from)
+                .setSkip(skip)
+                .setLimit(limit)
+                .setPrevious(previous)
+                .setFragments(true)
+                .getKeysBuilder()
+                .setKey(ByteString.copyFrom(keys.key()))
+                .setEnd(ByteString.copyFrom(keys.end()));
+        Outcome outcome = call(request);
+        return outcome.response().getRejection().getCause() == Rejection.Cause.COMPACTED
+                ? null
+                : Failure.check(outcome).response().getChanges();
+    }
+
+    private Outcome call(Request.Builder request) {
+        Failure.checkInterrupted();
+        return UpgradeAdvice.explain(client, client.call(request.build(), ByteString.EMPTY));
+    }
+}

@@ -1,0 +1,102 @@
+package io.raftctl.undo;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cluster.ClusterLog;
+import io.raftctl.offline.LogEntry;
+import io.raftctl.offline.RecordDecoder;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Phrases;
+import io.raftd.text.Step;
+import java.util.BitSet;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The log entries that an operator wants undone: those of a range, or only some callers' there. */
+final class Mistake {
+    static final int PAGE_BYTES = 1 << 20;
+
+    private final IndexRange range;
+    private final BitSet selected = new BitSet();
+    private final SortedSet<String> callers = new TreeSet<>();
+    private final SortedSet<String> others = new TreeSet<>();
+    private @Nullable LogEntry first;
+
+    private Mistake(IndexRange range) {
+        this.range = range;
+    }
+
+    /** Reads the entries. Fails if they are not all there, or none is by one of the callers. */
+    static Mistake read(
+            ClusterLog log, IndexRange range, List<String> by, ProgressReporter progress) {
+        if (range.to() > log.lastIndex()) {
+            throw new Failure(
+                            ErrorCode.NOT_FOUND,
+                            "no entry " + range.to() + ": the last committed one is "
+                                    + log.lastIndex())
+                    .withNext(Step.run("log", "show", "--last", "10"));
+        }
+        Mistake mistake = new Mistake(range);
+        for (long next = range.from(); next <= range.to(); ) {
+            Failure.checkInterrupted();
+            int bytes = next == range.to() ? 1 : PAGE_BYTES;
+            next = RecordDecoder.read(
+                    log.records(next, bytes), next, null, e -> mistake.add(e, by));
+            if (next <= range.to()) {
+                progress.show(
+                        next - range.from(), range.to() - range.from(), "Reading entry " + next);
+            }
+        }
+        if (mistake.first == null && !by.isEmpty()) {
+            throw new Failure(
+                            ErrorCode.NOT_FOUND,
+                            "no entry of " + range + " is by " + Phrases.or(by))
+                    .withDetails(List.of(
+                            mistake.others.isEmpty()
+                                    ? "they name no caller, which needs feature level 4"
+                                    : "their callers are "
+                                            + Phrases.and(mistake.others.stream()
+                                                    .limit(10)
+                                                    .toList())))
+                    .withNext(Step.run(
+                            "log", "show", "--from", "" + range.from(), "--to", "" + range.to()));
+        }
+        return mistake;
+    }
+
+    private void add(LogEntry entry, List<String> by) {
+        if (entry.index() > range.to() || entry.write() == null || entry.write().isExpiry()) {
+            return;
+        }
+        boolean chosen = entry.isByAnyOf(by);
+        if (chosen) {
+            selected.set(Math.toIntExact(entry.index() - range.from()));
+            first = first == null ? entry : first;
+        }
+        if (entry.by() != null) {
+            (chosen ? callers : others).add(entry.by());
+        }
+    }
+
+    IndexRange range() {
+        return range;
+    }
+
+    boolean includes(long index) {
+        return index >= range.from()
+                && index <= range.to()
+                && selected.get((int) (index - range.from()));
+    }
+
+    SortedSet<String> callers() {
+        return callers;
+    }
+
+    /** Returns when its first entry was written, or null if it has no command. */
+    @Nullable
+    Long timeMs() {
+        return first == null ? null : first.timeMs();
+    }
+}

@@ -1,0 +1,181 @@
+package io.raftctl.undo;
+
+import com.google.protobuf.ByteString;
+
+import io.raftd.keys.LockKeys;
+import io.raftd.protocol.wire.ChangePage.KeyChange;
+import io.raftd.protocol.wire.KeySpan;
+import io.raftd.protocol.wire.KeyValue;
+import io.raftd.protocol.wire.Txn;
+
+import org.jspecify.annotations.Nullable;
+
+/** What an undo does about one key that the mistake has changed. */
+final class Reversal {
+    /** The write that reverses the change. */
+    enum Action {
+        BRING_BACK("+"),
+        REVERT("~"),
+        DELETE("-");
+
+        final String sign;
+
+        Action(String sign) {
+            this.sign = sign;
+        }
+    }
+
+    /** Why a key is left out. */
+    enum Obstacle {
+        WRITTEN_SINCE("was written since, and stays", "were written since, and stay"),
+        ALREADY_UNDONE("is already as before", "are already as before"),
+        LEASE_ENDED(
+                "is left out, because its lease has ended",
+                "are left out, because their leases have ended"),
+        LOCK(
+                "is left out, because it belongs to a lock",
+                "are left out, because they belong to locks");
+
+        final String one;
+        final String many;
+
+        Obstacle(String one, String many) {
+            this.one = one;
+            this.many = many;
+        }
+    }
+
+    private static final ByteString LOCKS = ByteString.copyFromUtf8(LockKeys.PREFIX);
+
+    /** The key before the mistake. Version 0 means that it did not exist. */
+    private final KeyValue before;
+
+    /** The key as the mistake has left it. */
+    private KeyValue after;
+
+    /** The key after the last write of somebody else, or null if there was none. */
+    private @Nullable KeyValue later;
+
+    private boolean leaseEnded;
+    private boolean done;
+
+    Reversal(KeyChange change) {
+        before = change.getPrevious();
+        after = change.getItem();
+    }
+
+    ByteString key() {
+        return after.getKey();
+    }
+
+    /** Returns the lease that the key needs to come back, or 0. */
+    long lease() {
+        return before.getLease();
+    }
+
+    /** Returns whether the key, as the mistake has left it, expires and nobody has written it. */
+    boolean mayExpire() {
+        return later == null && !done && after.getLease() != 0;
+    }
+
+    boolean isWrittenSince() {
+        return later != null;
+    }
+
+    /** Records a further change that is part of the mistake. */
+    void continued(KeyValue item) {
+        after = item;
+    }
+
+    void writtenSince(KeyValue item) {
+        later = item;
+    }
+
+    void leaseEnded() {
+        leaseEnded = true;
+    }
+
+    void done() {
+        done = true;
+    }
+
+    boolean isDone() {
+        return done;
+    }
+
+    /** Returns whether the key had this value and lease before the mistake. */
+    boolean restoredBy(KeyValue item) {
+        return item.getVersion() == 0
+                ? before.getVersion() == 0
+                : before.getVersion() != 0
+                        && before.getValue().equals(item.getValue())
+                        && before.getLease() == item.getLease();
+    }
+
+    /** Returns whether the mistake has left the key as it found it. */
+    boolean isEmpty() {
+        return restoredBy(after);
+    }
+
+    Action action() {
+        return before.getVersion() == 0
+                ? Action.DELETE
+                : after.getVersion() == 0 ? Action.BRING_BACK : Action.REVERT;
+    }
+
+    /** Returns null if the change is reversed, or is going to be. */
+    @Nullable
+    Obstacle obstacle() {
+        if (done) {
+            return null;
+        }
+        if (isLock(before) || isLock(after)) {
+            return Obstacle.LOCK;
+        }
+        if (later != null) {
+            return restoredBy(later) ? Obstacle.ALREADY_UNDONE : Obstacle.WRITTEN_SINCE;
+        }
+        return leaseEnded ? Obstacle.LEASE_ENDED : null;
+    }
+
+    /** A key of etcd's locks and elections ends with the id of its lease. */
+    private static boolean isLock(KeyValue item) {
+        ByteString key = item.getKey();
+        return key.startsWith(LOCKS)
+                || item.getLease() != 0
+                        && key.endsWith(
+                                ByteString.copyFromUtf8("/" + Long.toHexString(item.getLease())));
+    }
+
+    /** Returns the write that reverses the change, unless the key has changed again. */
+    Txn.Op write() {
+        return before.getVersion() == 0
+                ? deletion(after.getModRevision())
+                : onlyAt(after.getVersion() == 0 ? 0 : after.getModRevision(), put());
+    }
+
+    private Txn.Op.Builder put() {
+        Txn.Put.Builder put = Txn.Put.newBuilder().setKey(key()).setValue(before.getValue());
+        return Txn.Op.newBuilder().setPut(lease() == 0 ? put : put.setLease(lease()));
+    }
+
+    /** Returns a write that deletes the key if it was last written at this revision. */
+    Txn.Op deletion(long revision) {
+        return onlyAt(
+                revision, Txn.Op.newBuilder().setDelete(Txn.Delete.newBuilder().setKeys(span())));
+    }
+
+    private Txn.Op onlyAt(long revision, Txn.Op.Builder write) {
+        Txn.Compare.Builder unchanged = Txn.Compare.newBuilder()
+                .setKeys(span())
+                .setTarget(Txn.Compare.Target.MOD_REVISION)
+                .setNumber(revision);
+        return Txn.Op.newBuilder()
+                .setTxn(Txn.newBuilder().addCompares(unchanged).addThen(write))
+                .build();
+    }
+
+    private KeySpan.Builder span() {
+        return KeySpan.newBuilder().setKey(key());
+    }
+}

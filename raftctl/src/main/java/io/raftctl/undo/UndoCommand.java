@@ -1,0 +1,153 @@
+package io.raftctl.undo;
+
+import io.raftctl.cli.CodedException;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.cli.Interrupts;
+import io.raftctl.cli.ProgressReporter;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.Verb;
+import io.raftctl.cluster.ClusterLog;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.offline.MemoryException;
+import io.raftctl.output.Document;
+import io.raftctl.output.Json;
+import io.raftctl.output.OutputFormat;
+import io.raftctl.output.TextPage;
+import io.raftd.client.view.ClusterView;
+import io.raftd.keys.KeyRange;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.text.Phrases;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+/** {@code raftctl undo}: reverses what some log entries did to the keys. */
+public final class UndoCommand extends Verb implements Callable<Integer> {
+    private String entries = "";
+    private String prefix = "";
+    private List<String> by = List.of();
+    private boolean dryRun;
+
+    @Override
+    public void describe(Syntax syntax) {
+        syntax.about(
+                "Reverse a wrong write, and keep the later ones",
+                "Shows what the entries did, asks for confirmation, and writes each key back as it"
+                        + " was. This works for puts, deletes, transactions, and the entry that"
+                        + " commits a restore. 'raftctl log show' finds the entries.",
+                "A key that was written since stays, also if that happens during the undo. An"
+                        + " expiring key comes back if its lease still lives. A lock never does.",
+                "Up to 127 keys change in one write. If the command stops partway, run it again.",
+                "If the history no longer has the change, raftctl replays the log, which takes as"
+                        + " much memory as a node's state.",
+                "Exit code 7: no node reaches back to the entries.",
+                "Exit code 11: only some of the keys were written back.");
+        syntax.parameter("INDEX")
+                .about("index of the entry, or FROM..TO for several")
+                .takes(String.class, value -> entries = value);
+        syntax.option("--prefix")
+                .label("PREFIX")
+                .about("reverse only the changes of the keys with this prefix")
+                .takes(String.class, value -> prefix = value);
+        syntax.option("--by")
+                .label("NAME")
+                .about("reverse only the entries of this caller, or of this session")
+                .takesAll(String.class, names -> by = names);
+        syntax.option("--dry-run")
+                .about("show the plan and change nothing")
+                .flag(on -> dryRun = on);
+        syntax.examples(
+                "raftctl undo 8214",
+                "raftctl undo 8214..9000 --by web --prefix app/",
+                "raftctl undo 8214 --dry-run -o wide");
+    }
+
+    @Override
+    public Integer call() {
+        IndexRange range = IndexRange.parse(entries);
+        Duration timeout = globals().timeout(Globals.REQUEST_TIMEOUT);
+        try (ClusterProbe probe = new ClusterProbe(globals(), timeout)) {
+            KeyRange keys = KeyRange.prefix(prefix.getBytes(StandardCharsets.UTF_8));
+            Undo undo = new Undo(globals(), probe, range, by, keys);
+            ClusterView view = probe.view(ClusterProbe.MAX_LAG, timeout);
+            UndoPlan plan = undo.plan(keepsHistory(view));
+            UndoReport report = new UndoReport(
+                    undo.mistake(),
+                    plan,
+                    ClusterLog.nowMs(view),
+                    globals().format() == OutputFormat.WIDE);
+            if (plan.reversed().isEmpty()) {
+                report.lines().forEach(globals()::say);
+                print(List.of("unchanged"), report, undo, List.of());
+            } else if (dryRun) {
+                print(report.lines(), report, undo, List.of());
+            } else {
+                globals()
+                        .confirmation()
+                        .ask(report.question(), report.lines().toArray(String[]::new));
+                run(undo, plan.reversed().size());
+                List<String> lines = new ArrayList<>(List.of(report.result(undo.writes())));
+                report.leftOut().forEach(line -> lines.add("  " + line));
+                print(lines, report, undo, undo.inverse());
+            }
+            return 0;
+        } catch (OutOfMemoryError e) {
+            throw MemoryException.heapIsFull();
+        }
+    }
+
+    private static boolean keepsHistory(ClusterView view) {
+        return view.nodes().stream()
+                .flatMap(node -> Stream.ofNullable(node.status()))
+                .anyMatch(status -> status.getCoordination().getHistoryLimitBytes() > 0);
+    }
+
+    private void run(Undo undo, long keys) {
+        Interrupts interrupts = Interrupts.ofThisThread();
+        try (interrupts;
+                ProgressReporter progress = globals().progress()) {
+            undo.run(done -> {
+                if (done < keys) {
+                    progress.show(done, keys, "Writing key " + done + " of " + keys);
+                }
+            });
+        } catch (CodedException e) {
+            if (undo.writes() == 0) {
+                throw e;
+            }
+            throw new Failure(
+                            ErrorCode.PARTLY_DONE,
+                            "the undo stopped after about " + undo.reversed() + " of "
+                                    + Phrases.count(keys, "key"),
+                            Failure.of(e).endpoints())
+                    .withDetails(List.of(String.valueOf(e.getMessage())))
+                    .withNext("remove the cause, and run this command again");
+        }
+    }
+
+    private void print(List<String> lines, UndoReport report, Undo undo, List<String> inverse) {
+        globals().output().print(new Document() {
+            @Override
+            public void text(TextPage page) {
+                lines.forEach(page::line);
+                if (!inverse.isEmpty()) {
+                    page.line("  to reverse this: raftctl " + String.join(" ", inverse));
+                }
+            }
+
+            @Override
+            public void json(Json json) {
+                report.json(json);
+                json.put("dryRun", dryRun)
+                        .put("changed", undo.reversed() > 0)
+                        .put("writes", undo.writes())
+                        .strings("inverse", inverse);
+            }
+        });
+    }
+}

@@ -1,0 +1,67 @@
+package io.raftctl.undo;
+
+import com.google.protobuf.ByteString;
+
+import io.raftd.protocol.wire.ChangePage.KeyChange;
+import io.raftd.protocol.wire.KeyValue;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
+
+/**
+ * The keys that a mistake has changed, and what has happened to them since. Where somebody else has
+ * written a key between two changes of the mistake, only the later one is reversed.
+ */
+final class UndoPlan {
+    private final SortedMap<ByteString, Reversal> keys =
+            new TreeMap<>(ByteString.unsignedLexicographicalComparator());
+    private final LongPredicate isMistake;
+    private final LongPredicate isExpiry;
+
+    /** Both predicates take the index of an entry. */
+    UndoPlan(LongPredicate isMistake, LongPredicate isExpiry) {
+        this.isMistake = isMistake;
+        this.isExpiry = isExpiry;
+    }
+
+    /**
+     * Takes the next change. If a key expires because the mistake gave it a lease, that is part of
+     * it.
+     */
+    void accept(KeyChange change) {
+        KeyValue item = change.getItem();
+        Reversal known = keys.get(item.getKey());
+        if (isMistake.test(change.getLogIndex())) {
+            if (known == null || known.isWrittenSince()) {
+                keys.put(item.getKey(), new Reversal(change));
+            } else {
+                known.continued(item);
+            }
+        } else if (known != null) {
+            if (item.getVersion() == 0
+                    && known.mayExpire()
+                    && isExpiry.test(change.getLogIndex())) {
+                known.continued(item);
+            } else {
+                known.writtenSince(item);
+            }
+        }
+    }
+
+    /** Returns the keys that differ because of the mistake, in order. */
+    Stream<Reversal> changed() {
+        return keys.values().stream().filter(reversal -> !reversal.isEmpty());
+    }
+
+    /** Returns the keys whose change is reversed, or is going to be. */
+    List<Reversal> reversed() {
+        return changed().filter(reversal -> reversal.obstacle() == null).toList();
+    }
+
+    List<Reversal> leftOut(Reversal.Obstacle why) {
+        return changed().filter(reversal -> reversal.obstacle() == why).toList();
+    }
+}

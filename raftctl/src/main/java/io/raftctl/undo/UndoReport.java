@@ -1,0 +1,144 @@
+package io.raftctl.undo;
+
+import static java.util.Objects.requireNonNull;
+
+import io.raftctl.output.Json;
+import io.raftctl.output.Text;
+import io.raftctl.undo.Reversal.Action;
+import io.raftctl.undo.Reversal.Obstacle;
+import io.raftd.text.Phrases;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/**
+ * Tells what a mistake did, and what the undo does about it.
+ *
+ * @param nowMs the time by the leader's clock
+ * @param wide whether to name every key
+ */
+record UndoReport(Mistake mistake, UndoPlan plan, long nowMs, boolean wide) {
+    private static final int SHOWN = 3;
+
+    /** Returns the lines that describe the mistake and the plan. */
+    List<String> lines() {
+        List<String> lines = new ArrayList<>(List.of(headline()));
+        List<Reversal> reversed = plan.reversed();
+        if (wide) {
+            reversed.forEach(r -> lines.add("  " + r.action().sign + " " + printable(r)));
+        } else if (!reversed.isEmpty()) {
+            lines.add(reversed.stream()
+                            .limit(SHOWN)
+                            .map(r -> "  " + r.action().sign + " " + Text.start(printable(r)))
+                            .collect(Collectors.joining())
+                    + (reversed.size() > SHOWN
+                            ? "  and " + number(reversed.size() - SHOWN)
+                                    + " more (-o wide lists them)"
+                            : ""));
+        }
+        leftOut().forEach(line -> lines.add("  " + line));
+        return lines;
+    }
+
+    private String headline() {
+        IndexRange range = mistake.range();
+        Long timeMs = mistake.timeMs();
+        List<String> deeds = new ArrayList<>();
+        for (Action action : Action.values()) {
+            long keys = plan.changed().filter(r -> r.action() == action).count();
+            if (keys > 0) {
+                deeds.add(switch (action) {
+                            case BRING_BACK -> "deleted ";
+                            case REVERT -> "changed ";
+                            case DELETE -> "created ";
+                        }
+                        + keys(keys));
+            }
+        }
+        List<String> callers = mistake.callers().stream()
+                .map(name -> Text.printable(name.getBytes(StandardCharsets.UTF_8)))
+                .toList();
+        return (range.from() == range.to() ? "Entry " : "Entries ") + range
+                + (callers.isEmpty() ? "" : " by " + some(callers, " and "))
+                + (timeMs == null
+                        ? ""
+                        : ", " + Phrases.duration(Math.max(1, (nowMs - timeMs) / 1000) * 1000)
+                                + " ago,")
+                + " "
+                + (deeds.isEmpty() ? "left all keys in question as they were" : Phrases.and(deeds));
+    }
+
+    /** Returns a line for each reason to leave keys out. */
+    List<String> leftOut() {
+        List<String> lines = new ArrayList<>();
+        for (Obstacle why : Obstacle.values()) {
+            List<String> keys = plan.leftOut(why).stream()
+                    .map(r -> wide ? printable(r) : Text.start(printable(r)))
+                    .toList();
+            if (!keys.isEmpty()) {
+                lines.add(keys(keys.size()) + " " + (keys.size() == 1 ? why.one : why.many) + ": "
+                        + some(keys, ", "));
+            }
+        }
+        return lines;
+    }
+
+    private String some(List<String> names, String separator) {
+        return wide || names.size() <= SHOWN
+                ? String.join(separator, names)
+                : String.join(", ", names.subList(0, SHOWN)) + " and "
+                        + number(names.size() - SHOWN) + " more";
+    }
+
+    String question() {
+        return (bringsBack() ? "Bring back " : "Undo the changes of ")
+                + keys(plan.reversed().size()) + "?";
+    }
+
+    String result(long writes) {
+        return (bringsBack() ? "Brought back " : "Undid the changes of ")
+                + keys(plan.reversed().size()) + " in " + Phrases.count(writes, "write");
+    }
+
+    private boolean bringsBack() {
+        return plan.reversed().stream().allMatch(r -> r.action() == Action.BRING_BACK);
+    }
+
+    void json(Json json) {
+        json.put("from", mistake.range().from())
+                .put("to", mistake.range().to())
+                .strings("by", mistake.callers())
+                .time("time", mistake.timeMs())
+                .array(
+                        "keys",
+                        plan.reversed(),
+                        (each, r) -> key(each, r).put("action", word(r.action())))
+                .array(
+                        "leftOut",
+                        plan.changed().filter(r -> r.obstacle() != null).toList(),
+                        (each, r) ->
+                                key(each, r).put("reason", word(requireNonNull(r.obstacle()))));
+    }
+
+    private static Json key(Json json, Reversal reversal) {
+        return json.bytes("key", reversal.key().toByteArray());
+    }
+
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static String printable(Reversal reversal) {
+        return Text.printable(reversal.key().toByteArray());
+    }
+
+    private static String keys(long count) {
+        return number(count) + (count == 1 ? " key" : " keys");
+    }
+
+    private static String number(long count) {
+        return String.format(Locale.ROOT, "%,d", count);
+    }
+}

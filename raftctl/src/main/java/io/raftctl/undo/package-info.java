@@ -1,0 +1,9 @@
+/**
+ * {@code raftctl undo}. The log says which entries are the {@link io.raftctl.undo.Mistake}. The
+ * history or a replay gives all {@link io.raftctl.undo.Changes} since, from which the
+ * {@link io.raftctl.undo.UndoPlan} has a {@link io.raftctl.undo.Reversal} for each key.
+ */
+@NullMarked
+package io.raftctl.undo;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,255 @@
+package io.raftctl.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.gson.JsonObject;
+import com.google.protobuf.ByteString;
+import io.raftd.client.ClusterClient;
+import io.raftd.client.api.HeldLease;
+import io.raftd.client.api.Keys;
+import io.raftd.client.api.RaftdClient;
+import io.raftd.client.api.TxnOp;
+import io.raftd.client.api.TxnRequest;
+import io.raftd.etcd.client.GrpcClient;
+import io.raftd.etcd.wire.DeleteRangeRequest;
+import io.raftd.etcd.wire.DeleteRangeResponse;
+import io.raftd.protocol.Endpoint;
+import io.raftd.protocol.wire.Put;
+import io.raftd.protocol.wire.Request;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Finds and undoes mistakes on real nodes. */
+@Tag("slow")
+class UndoIT {
+    private static final Duration BOUND = Duration.ofSeconds(60);
+    private static final int KEYS = 100_000;
+
+    @RegisterExtension
+    final OperatedCluster daemons = new OperatedCluster(SecuredCluster.LONG_ELECTION_TIMEOUT);
+
+    @TempDir
+    Path temp;
+
+    private static JsonObject newest(ProcessCluster cluster, String... options) {
+        String[] words = Stream.concat(Stream.of("log", "show", "--last", "1"), Stream.of(options))
+                .toArray(String[]::new);
+        return cluster.look(words).getAsJsonArray("entries").get(0).getAsJsonObject();
+    }
+
+    private static String newestIndex(ProcessCluster cluster, String prefix) {
+        return newest(cluster, "--prefix", prefix).get("index").getAsString();
+    }
+
+    private static void dropHistory(ProcessCluster cluster) {
+        String revision = cluster.look("kv", "put", "mark", "").get("revision").getAsString();
+        cluster.look("kv", "compact", revision, "--yes");
+    }
+
+    private static Map<String, String> scan(RaftdClient client) {
+        return client.list(Keys.prefix("app/")).items().stream()
+                .collect(Collectors.toMap(
+                        item -> item.key().toString(), item -> item.value().toString()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void namesWhoDeletedKeysAtAFollowerAndBringsTheRestBack(boolean historyDropped)
+            throws Exception {
+        SecuredCluster cluster = SecuredCluster.start(daemons, temp);
+        cluster.tls("client", "web", "--role", "writer");
+        Endpoint follower = Endpoint.parse(
+                daemons.get(daemons.othersThan(cluster.awaitLeader()).get(0)).address());
+        try (RaftdClient client = RaftdClient.connect(cluster.reach(BOUND));
+                GrpcClient web = GrpcClient.connect(
+                        follower, cluster.as("web").reach(BOUND).tls(), BOUND)) {
+            Map<String, String> expected = fill(client);
+            web.call(
+                    "/etcdserverpb.KV/DeleteRange",
+                    DeleteRangeRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("app/"))
+                            .setRangeEnd(ByteString.copyFromUtf8("app0"))
+                            .build(),
+                    DeleteRangeResponse.parser());
+            JsonObject entry = newest(cluster, "--prefix", "app/");
+            assertThat(entry.get("by").getAsString()).isEqualTo("web");
+            AtomicBoolean done = new AtomicBoolean();
+            CompletableFuture<Void> others =
+                    CompletableFuture.runAsync(() -> write(client, expected, done));
+            if (historyDropped) {
+                dropHistory(cluster);
+            }
+
+            String index = entry.get("index").getAsString();
+            killHalfway(cluster, client, "undo", index, "--yes");
+            String said = cluster.inside("undo", index, "--yes").out();
+
+            done.set(true);
+            others.join();
+            assertThat(said)
+                    .contains("Brought back", "written since, and stay", "already as before");
+            assertThat(scan(client)).containsExactlyInAnyOrderEntriesOf(expected);
+        }
+    }
+
+    private static Map<String, String> fill(RaftdClient client) {
+        Map<String, String> written = new HashMap<>();
+        for (int first = 0; first < KEYS; first += 125) {
+            TxnOp[] puts = IntStream.range(first, first + 125)
+                    .mapToObj(i -> {
+                        written.put("app/" + i, "old " + i);
+                        return TxnOp.put("app/" + i, "old " + i);
+                    })
+                    .toArray(TxnOp[]::new);
+            client.txn(TxnRequest.of(puts));
+        }
+        return written;
+    }
+
+    /** Writes keys, and deletes some of them again. */
+    private static void write(
+            RaftdClient client, Map<String, String> expected, AtomicBoolean done) {
+        for (Random random = new Random(1); !done.get(); ) {
+            String key = "app/" + random.nextInt(KEYS);
+            client.put(key, "new");
+            expected.put(key, "new");
+            if (random.nextBoolean()) {
+                client.delete(key);
+                expected.remove(key);
+            }
+        }
+    }
+
+    private static void killHalfway(SecuredCluster cluster, RaftdClient client, String... words)
+            throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(Stream.concat(
+                                Stream.of(Launchers.ROOT
+                                        .resolve("raftctl/bin/raftctl")
+                                        .toString()),
+                                Stream.of(words))
+                        .toList())
+                .redirectErrorStream(true);
+        builder.environment().putAll(cluster.environment());
+        builder.environment().put("RAFTCTL_ENDPOINTS", cluster.endpoints());
+        Process undo = builder.start();
+        try {
+            await().atMost(BOUND.multipliedBy(3))
+                    .failFast(() -> assertThat(
+                                    undo.isAlive()
+                                            ? ""
+                                            : new String(
+                                                    undo.getInputStream().readAllBytes(),
+                                                    StandardCharsets.UTF_8))
+                            .isEmpty())
+                    .until(() -> client.list(Keys.prefix("app/100")).items().stream()
+                            .anyMatch(item -> item.value().toString().startsWith("old")));
+        } finally {
+            undo.destroyForcibly().waitFor();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void bringsExpiringKeysBackWhileTheirLeasesLiveAndLocksNever(boolean historyDropped)
+            throws InterruptedException {
+        daemons.bootstrap(1);
+        daemons.awaitHealthy();
+        try (RaftdClient client = RaftdClient.connect(daemons.endpoints());
+                HeldLease lease = client.lease(BOUND)) {
+            client.put("app/leased", "v", lease);
+            client.put("app/timed", "v", BOUND);
+            client.put("app/lock/" + Long.toHexString(lease.id()), "", lease);
+            client.put("app/plain", "v");
+            client.delete(Keys.prefix("app/"));
+            String deletion = newestIndex(daemons, "app/");
+            client.put("kept", "right");
+            client.put("kept", "wrong", Duration.ofSeconds(1));
+            String expiring = newestIndex(daemons, "kept");
+            await().atMost(BOUND).until(() -> client.get("kept").isEmpty());
+            if (historyDropped) {
+                dropHistory(daemons);
+            }
+
+            assertThat(daemons.succeed("undo", deletion, "--yes").out())
+                    .contains(
+                            "Brought back 2 keys",
+                            "its lease has ended: app/timed",
+                            "a lock: app/lock/");
+            daemons.succeed("undo", expiring, "--yes");
+
+            assertThat(scan(client)).containsOnlyKeys("app/leased", "app/plain");
+            assertThat(daemons.look("kv", "get", "kept").get("value").getAsString())
+                    .isEqualTo("right");
+            client.revoke(lease.id());
+            assertThat(scan(client)).containsOnlyKeys("app/plain");
+        }
+    }
+
+    @Test
+    void reversesARestoreAndAWriteOfTheFirstFeatureLevel() {
+        daemons.bootstrap(1);
+        daemons.awaitHealthy();
+        String backup = temp.resolve("old.snap").toString();
+        daemons.look("kv", "put", "app/a", "1");
+        daemons.look("kv", "put", "app/b", "1");
+        daemons.look("snapshot", "save", backup);
+        daemons.look("kv", "put", "app/a", "2");
+        daemons.look("kv", "del", "app/b");
+        daemons.look("kv", "put", "app/c", "2");
+        daemons.look("kv", "put", "app/c", "wrong");
+        String put = newestIndex(daemons, "app/c");
+        assertThat(daemons.succeed("undo", put, "--dry-run").out())
+                .contains("changed 1 key", "~ app/c");
+        assertThat(daemons.status().get("featureLevel").getAsInt()).isEqualTo(1);
+        daemons.look("undo", put, "--yes");
+        daemons.look("snapshot", "restore", backup, "--yes");
+
+        daemons.look("undo", newestIndex(daemons, "app/"), "--yes");
+
+        try (RaftdClient client = RaftdClient.connect(daemons.endpoints())) {
+            assertThat(scan(client)).isEqualTo(Map.of("app/a", "2", "app/c", "2"));
+        }
+    }
+
+    @Test
+    void onlyAMemberSpeaksForAnotherCallerAndAStoppedNodeKnowsTheNames() throws IOException {
+        SecuredCluster cluster = SecuredCluster.start(daemons, temp);
+        Request.Builder forged =
+                Request.newBuilder().setPut(Put.newBuilder().setKey(ByteString.copyFromUtf8("k")));
+        forged.getCallerBuilder().setName("somebody else").setProven(true);
+        try (ClusterClient client = cluster.client(BOUND)) {
+            assertThat(client.call(forged.build(), ByteString.copyFromUtf8("v")).ok())
+                    .isTrue();
+        }
+        cluster.awaitAll("caught-up=n1");
+        daemons.get("n1").stop();
+
+        JsonObject entry = newest(
+                cluster,
+                "--by",
+                "admin",
+                "--values",
+                "--data-dir",
+                daemons.get("n1").data().toString());
+
+        assertThat(entry.get("operations").toString())
+                .contains("\"op\":\"put\"", "\"value\":\"v\"");
+    }
+}

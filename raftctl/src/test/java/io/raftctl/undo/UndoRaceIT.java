@@ -1,0 +1,74 @@
+package io.raftctl.undo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.raftctl.cli.Cli;
+import io.raftctl.cli.Globals;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.e2e.OperatedCluster;
+import io.raftd.client.api.HeldLease;
+import io.raftd.client.api.Keys;
+import io.raftd.client.api.RaftdClient;
+import io.raftd.keys.KeyRange;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Writes keys between two batches of an undo, on a real node. */
+@Tag("smoke")
+class UndoRaceIT {
+    private static final int KEYS = 200;
+
+    @RegisterExtension
+    final OperatedCluster cluster = new OperatedCluster();
+
+    @Test
+    void writesDuringTheUndoStayAndSoDoDeletions() {
+        cluster.bootstrap(1);
+        cluster.awaitHealthy();
+        Globals globals =
+                new Cli().with("RAFTCTL_ENDPOINTS", cluster.endpoints()).globals();
+        try (RaftdClient client = RaftdClient.connect(cluster.endpoints());
+                HeldLease lease = client.lease(Duration.ofMinutes(1));
+                ClusterProbe probe = new ClusterProbe(globals, Duration.ofMinutes(1))) {
+            IntStream.range(100, 100 + KEYS).forEach(i -> client.put("k" + i, "old"));
+            client.put("k297", "old", lease);
+            client.delete(Keys.prefix("k"));
+            long index = cluster.look("log", "show", "--prefix", "k", "--last", "1")
+                    .getAsJsonArray("entries")
+                    .get(0)
+                    .getAsJsonObject()
+                    .get("index")
+                    .getAsLong();
+            Undo undo = new Undo(
+                    globals,
+                    probe,
+                    new IndexRange(index, index),
+                    List.of(),
+                    KeyRange.prefix(new byte[0]));
+            UndoPlan plan = undo.plan(true);
+
+            undo.run(done -> {
+                if (undo.writes() == 1) {
+                    client.revoke(lease.id());
+                    client.put("k298", "new");
+                    client.put("k299", "new");
+                    client.delete("k299");
+                }
+            });
+
+            assertThat(client.list(Keys.prefix("k")).items()).hasSize(KEYS - 2);
+            assertThat(client.get("k298").orElseThrow().value()).hasToString("new");
+            assertThat(client.get("k299")).isEmpty();
+            assertThat(plan.leftOut(Reversal.Obstacle.WRITTEN_SINCE)).hasSize(2);
+            assertThat(plan.leftOut(Reversal.Obstacle.LEASE_ENDED)).hasSize(1);
+        }
+        assertThat(Stream.of("x", "5..3", "0", "999999")
+                        .map(range -> cluster.inside("undo", range).exit()))
+                .containsExactly(2, 2, 2, 7);
+    }
+}
