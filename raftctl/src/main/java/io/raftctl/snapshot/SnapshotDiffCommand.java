@@ -14,11 +14,13 @@ import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.UpgradeAdvice;
 import io.raftd.keys.KeyRange;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Step;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +90,10 @@ final class SnapshotDiffCommand extends Verb implements Callable<Integer> {
         if (InputFile.isStream(first) && first.equals(second)) {
             throw Failure.usage("A and B cannot both be read from stdin")
                     .withNext("name a file for one of them");
+        }
+        if (second != null && !InputFile.isStream(second) && Files.notExists(second)) {
+            throw new Failure(ErrorCode.NOT_FOUND, second + " does not exist")
+                    .withNext("check the name of the file; a prefix of keys needs --prefix");
         }
         Listing<Difference> listing = globals().output().listing(Difference.SHAPE);
         KeyDiff diff = new KeyDiff(listing);

@@ -123,6 +123,7 @@ class BackupKeysTest {
         assertFails(run(command, dir + "/none"), 7, dir + "/none does not exist");
         assertFails(run(command, dir + "/other/below"), 1, "cannot read " + dir + "/other/below");
         assertFails(run(command, dir), 7, dir + " has no intact backup");
+        assertFails(run(command, ""), 2, "the name of the backup is empty");
         Path export = file("export", run("kv export --snapshot OTHER", "").bytes());
         assertFails(run(command, export), 9, export + " looks like JSON");
         cli.with("RAFTCTL_STDIN_TTY", "1");
@@ -138,6 +139,11 @@ class BackupKeysTest {
             assertFails(run("kv " + command + " --snapshot OTHER", ""), 2, "omit --at");
         }
         assertFails(run("snapshot diff - -", ""), 2, "cannot both be read from stdin");
+    }
+
+    @Test
+    void prefixInPlaceOfTheSecondBackupLeadsToTheOption() {
+        assertFails(run("snapshot diff OTHER app/", ""), 7, "a prefix of keys needs --prefix");
     }
 
     @Test
