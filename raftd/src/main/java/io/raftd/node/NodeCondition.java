@@ -9,7 +9,8 @@ import io.raftd.raft.model.ReplicaId;
  * status.
  *
  * @param lag the number of entries that the leader has committed and this node has not applied
- * @param caughtUp whether the node knows a leader and keeps up with its commits
+ * @param caughtUp whether the node knows a leader and keeps up with its commits. A node that still
+ *     waits for its vote has not caught up, so that no supervisor counts it as a voter.
  * @param canLose how many more voters can fail before the cluster loses its quorum. Only the leader
  *     computes this number. Other nodes report 0.
  * @param writesRefused whether this node is the leader and refuses all writes because disks are
@@ -25,9 +26,11 @@ public record NodeCondition(
         Raft raft = cluster.raft;
         Voters<ReplicaId> voters = cluster.health.view().voters();
         boolean leads = raft.self().equals(raft.leader());
+        boolean awaitsVote = raft.isRebuilding()
+                || raft.configuration().current().staging().contains(raft.self());
         return new NodeCondition(
                 commitLag.entries(),
-                raft.leader() != null && !raft.isRebuilding() && commitLag.isCaughtUp(now),
+                raft.leader() != null && !awaitsVote && commitLag.isCaughtUp(now),
                 leads ? voters.canLose() : 0,
                 leads && !raft.diskSpace().blocking().isEmpty(),
                 leads && !cluster.health.isUncertain() && !voters.canCommit());

@@ -67,6 +67,16 @@ class AutopilotScenarioTest {
     }
 
     @Test
+    void admittedNodeIsReadyOnlyOnceItVotes() {
+        spare.start();
+        world.run(9 * SECOND);
+        Incarnation process = requireNonNull(spare.process());
+        assertThat(process.condition().caughtUp()).isFalse();
+        awaitVoter(spare);
+        assertThat(process.condition().caughtUp()).isTrue();
+    }
+
+    @Test
     @Case("S57")
     void wipedVoterIsReplacedAfterTenSecondsOfSilence() {
         SimNode node = follower();

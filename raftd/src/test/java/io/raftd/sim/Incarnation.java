@@ -9,6 +9,7 @@ import io.raftd.kv.mvcc.KeyCursor;
 import io.raftd.names.EventType;
 import io.raftd.names.MemberState;
 import io.raftd.node.Node;
+import io.raftd.node.NodeCondition;
 import io.raftd.node.NodeOptions;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Input;
@@ -387,6 +388,10 @@ final class Incarnation {
     @Nullable
     NodeStatus status() {
         return status;
+    }
+
+    NodeCondition condition() {
+        return node.condition();
     }
 
     boolean isStopping() {
