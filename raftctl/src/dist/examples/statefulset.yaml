@@ -1,5 +1,8 @@
-# Three nodes with TLS. The secrets raftd-0, raftd-1 and raftd-2 hold their certificates.
-# Nothing here changes the membership: use `raftctl member` before you change the number of pods.
+# Three to seven nodes with TLS. Each pod's certificate is in the Secret with the pod's name.
+# To grow, create those Secrets and then scale. To shrink, run `raftctl member remove` and then scale.
+# The section "Kubernetes" of install.md has the commands.
+
+# Gives each pod the name at which the other pods reach it.
 apiVersion: v1
 kind: Service
 metadata:
@@ -13,6 +16,17 @@ spec:
     - {name: raft, port: 7001}
     - {name: metrics, port: 9101}
 ---
+# Clients use this name, which leads only to pods that are ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: raftd-client
+spec:
+  selector: {app: raftd}
+  ports:
+    - {name: raft, port: 7001}
+---
+# A pod that waits for its admission or its rebuild is not ready, and so uses up this budget.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -28,7 +42,10 @@ metadata:
   name: raftd
 spec:
   serviceName: raftd
+  # Keep this equal to the number that you have scaled to.
   replicas: 3
+  # With Delete, scaling to 0 would destroy all data.
+  persistentVolumeClaimRetentionPolicy: {whenScaled: Retain, whenDeleted: Retain}
   # The first pod cannot become ready alone.
   podManagementPolicy: Parallel
   # A rolling update would delete a pod even while another is down, and so lose the quorum.
@@ -77,7 +94,8 @@ spec:
             - --tls=/etc/raftd/tls/$(POD)
             # The top directory of the volume belongs to root, so raftd could not make it private.
             - --data=/var/lib/raftd/data
-            # Once the cluster exists, replace this with --join and the three addresses.
+            - --autopilot
+            # These three found the cluster, and every later pod finds it through them.
             - --bootstrap=raftd-0=raftd-0.$(DOMAIN):7001,raftd-1=raftd-1.$(DOMAIN):7001,raftd-2=raftd-2.$(DOMAIN):7001
           ports:
             - {name: raft, containerPort: 7001}
@@ -131,6 +149,35 @@ spec:
                     - {key: ca.crt, path: raftd-2/ca.crt}
                     - {key: tls.crt, path: raftd-2/tls.crt}
                     - {key: tls.key, path: raftd-2/tls.key}
+              # Pods start without the following Secrets, so create them only when you grow.
+              - secret:
+                  name: raftd-3
+                  optional: true
+                  items:
+                    - {key: ca.crt, path: raftd-3/ca.crt}
+                    - {key: tls.crt, path: raftd-3/tls.crt}
+                    - {key: tls.key, path: raftd-3/tls.key}
+              - secret:
+                  name: raftd-4
+                  optional: true
+                  items:
+                    - {key: ca.crt, path: raftd-4/ca.crt}
+                    - {key: tls.crt, path: raftd-4/tls.crt}
+                    - {key: tls.key, path: raftd-4/tls.key}
+              - secret:
+                  name: raftd-5
+                  optional: true
+                  items:
+                    - {key: ca.crt, path: raftd-5/ca.crt}
+                    - {key: tls.crt, path: raftd-5/tls.crt}
+                    - {key: tls.key, path: raftd-5/tls.key}
+              - secret:
+                  name: raftd-6
+                  optional: true
+                  items:
+                    - {key: ca.crt, path: raftd-6/ca.crt}
+                    - {key: tls.crt, path: raftd-6/tls.crt}
+                    - {key: tls.key, path: raftd-6/tls.key}
   volumeClaimTemplates:
     - metadata:
         name: data
