@@ -33,17 +33,18 @@ record Bash(List<String> prefix) {
 
     /** Returns a shell that runs scripts in the same place as this shell, but as another user. */
     Bash as(String user) {
-        return new Bash(with("runuser", "-u", user, "--", "env", "--chdir=/"));
+        return through("runuser", "-u", user, "--", "env", "--chdir=/");
+    }
+
+    /** Returns a shell that runs scripts through a command such as {@code env}. */
+    Bash through(String... command) {
+        return new Bash(with(command));
     }
 
     /** Returns the output and the errors of a script. Fails if any of its commands fails. */
     String run(String script) throws IOException, InterruptedException {
         Path log = Files.createTempFile("bash", ".log");
-        Process process = new ProcessBuilder(with("bash", "-euo", "pipefail", "-c", script))
-                .redirectInput(Path.of("/dev/null").toFile())
-                .redirectOutput(log.toFile())
-                .redirectErrorStream(true)
-                .start();
+        Process process = start(script, log);
         try {
             int exit = process.waitFor();
             String output = Files.readString(log).strip();
@@ -56,6 +57,15 @@ record Bash(List<String> prefix) {
             process.destroy();
             Files.delete(log);
         }
+    }
+
+    /** Starts a script whose output and errors go to {@code log}. */
+    Process start(String script, Path log) throws IOException {
+        return new ProcessBuilder(with("bash", "-euo", "pipefail", "-c", script))
+                .redirectInput(Path.of("/dev/null").toFile())
+                .redirectOutput(log.toFile())
+                .redirectErrorStream(true)
+                .start();
     }
 
     /** Repeats a script until it succeeds. */

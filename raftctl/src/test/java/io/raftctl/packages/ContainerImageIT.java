@@ -1,6 +1,5 @@
 package io.raftctl.packages;
 
-import io.raftctl.house.Sources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Builds the example Dockerfile, and runs the image as the example StatefulSet would. */
 @Tag("packages")
 class ContainerImageIT {
-    private static final Path EXAMPLES = Sources.ROOT.resolve("raftctl/src/dist/examples");
     private static final String DOMAIN = "raftd.default.svc";
 
     @TempDir
@@ -23,27 +21,26 @@ class ContainerImageIT {
     @Test
     void threePodsFormASecuredCluster() throws Exception {
         Bash host = Bash.in(directory);
-        Path image = buildImage(host);
+        ContainerImage image = ContainerImage.build(directory);
         String commands = PageScript.of("install.md", "Kubernetes").replaceAll(".*kubectl.*", "");
-        host.run("export PATH=" + image + "/opt/raftd/bin:$PATH RAFTCTL_JAVA_OPTS=-Xshare:auto\n"
-                + commands);
+        host.run("export PATH=" + image.root()
+                + "/opt/raftd/bin:$PATH RAFTCTL_JAVA_OPTS=-Xshare:auto\n" + commands);
         // Use the owners and modes that Kubernetes gives volumes and secrets if fsGroup is set.
         host.run("""
                 chgrp -R 10001 pki; chmod -R g+rX pki
                 install -d -m 2775 -g 10001 data{0,1,2} run{0,1,2}
                 for i in 0 1 2; do echo 10.0.0.1$i raftd-$i.%s; done >hosts""".formatted(DOMAIN));
-        List<String> entrypoint = host.run("cat entrypoint").lines().toList();
         ContainerNetwork network = new ContainerNetwork(directory);
         try {
             List<ProcessHandle> pods = new ArrayList<>();
             for (int i = 0; i < 3; i++) {
-                pods.add(network.start(10 + i, image, pod(i, entrypoint), "java"));
+                pods.add(network.start(10 + i, image.root(), pod(i, image.entrypoint()), "java"));
                 Bash pod = Bash.inside(pods.get(i));
                 pod.eventually(probe("/livez", 200));
                 pod.eventually(probe("/readyz", i < 2 ? 503 : 200));
             }
             Bash user = Bash.inside(pods.get(0)).as("raftd");
-            user.run("raftctl wait healthy; " + host.run("cat healthcheck"));
+            user.run("raftctl wait healthy; " + image.healthCheck());
 
             pods.get(2).destroy();
             pods.get(2).onExit().get(60, TimeUnit.SECONDS);
@@ -51,29 +48,6 @@ class ContainerImageIT {
         } finally {
             network.destroy();
         }
-    }
-
-    /**
-     * Builds the image and returns the directory with its files. The base image is the minimal
-     * Debian that all package tests use.
-     */
-    private static Path buildImage(Bash host) throws Exception {
-        host.run("""
-                b() {
-                    unshare --mount --net sh -c 'ip link set lo up; exec buildah "$@"' - \\
-                        --root "$PWD/images" --runroot "$PWD/run" --storage-driver vfs "$@"
-                }
-                b from --name base scratch
-                b add base '%s' /
-                b commit --rm base localhost/base
-                b build --isolation chroot --format docker --pull-never -t localhost/raftd \\
-                    --build-arg BASE=localhost/base -f '%s/Dockerfile' '%s'
-                show() { b inspect --format "{{range $1}}{{.}}$2{{end}}" localhost/raftd; }
-                show .Docker.Config.Entrypoint $'\\n' >entrypoint
-                show 'slice .Docker.Config.Healthcheck.Test 1' ' ' >healthcheck
-                b mount $(b from --pull-never localhost/raftd) >image
-                """.formatted(ContainerNetwork.debian(), EXAMPLES, BuiltPackages.directory()));
-        return Path.of(host.run("cat image"));
     }
 
     private List<String> pod(int number, List<String> entrypoint) throws IOException {
@@ -88,7 +62,8 @@ class ContainerImageIT {
                 "--regid=10001",
                 "--clear-groups"));
         words.addAll(entrypoint);
-        for (String line : Files.readAllLines(EXAMPLES.resolve("statefulset.yaml"))) {
+        for (String line :
+                Files.readAllLines(ContainerImage.EXAMPLES.resolve("statefulset.yaml"))) {
             if (line.strip().startsWith("- --")) {
                 words.add(line.strip()
                         .substring(2)

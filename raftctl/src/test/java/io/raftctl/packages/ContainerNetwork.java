@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.raftctl.house.Sources;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import java.util.Optional;
  * has its own network namespace, and can reach only the other containers.
  */
 final class ContainerNetwork {
-    private static final Path SCRIPTS = Sources.ROOT.resolve("raftctl/src/test/resources/packages");
+    static final Path SCRIPTS = Sources.ROOT.resolve("raftctl/src/test/resources/packages");
 
     private final String name = "raftd-" + ProcessHandle.current().pid();
     private final List<Process> containers = new ArrayList<>();
@@ -47,13 +48,30 @@ final class ContainerNetwork {
         return machine;
     }
 
-    /**
-     * Starts a container with systemd-nspawn. Waits until the container's process 1 runs
-     * {@code program}, and returns that process.
-     */
+    /** Gives this machine the address 10.0.0.{@code number}, for the returned shell's scripts. */
+    Bash attach(int number) throws IOException, InterruptedException {
+        Bash host = Bash.in(directory).through("nsenter", "--net=/run/netns/" + name);
+        host.run("ip link set lo up; ip address add 10.0.0.%d/24 dev switch".formatted(number));
+        return host;
+    }
+
+    /** Starts a container. Waits until its process 1 runs {@code program}, and returns that. */
     ProcessHandle start(int number, Path image, List<String> arguments, String program)
             throws IOException {
-        Path log = directory.resolve(number + ".log");
+        Process container = launch(number, image, arguments);
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(init(container)
+                                .flatMap(init -> init.info().command())
+                                .orElse(""))
+                        .as("process 1, after the output%n%s", Files.readString(log(number)))
+                        .endsWith("/" + program));
+        return init(container).orElseThrow();
+    }
+
+    /**
+     * Starts a container with systemd-nspawn. The result ends as the container's process 1 does.
+     */
+    Process launch(int number, Path image, List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 "unshare",
                 "--mount",
@@ -64,29 +82,29 @@ final class ContainerNetwork {
                 directory + "/" + number));
         command.addAll(arguments);
         Process container = new ProcessBuilder(command)
-                .redirectOutput(log.toFile())
+                .redirectOutput(Redirect.appendTo(log(number).toFile()))
                 .redirectErrorStream(true)
                 .start();
         containers.add(container);
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(init(container)
-                                .flatMap(init -> init.info().command())
-                                .orElse(""))
-                        .as("process 1, after the output%n%s", Files.readString(log))
-                        .endsWith("/" + program));
-        return init(container).orElseThrow();
+        return container;
+    }
+
+    private Path log(int number) {
+        return directory.resolve(number + ".log");
     }
 
     /** Process 1 is the child of systemd-nspawn, which is the child of the script. */
-    private static Optional<ProcessHandle> init(Process container) {
+    static Optional<ProcessHandle> init(Process container) {
         return container.children().flatMap(ProcessHandle::children).findFirst();
     }
 
     /** Kills all containers and deletes the network. */
     void destroy() throws IOException, InterruptedException {
-        containers.forEach(container -> init(container).ifPresent(ProcessHandle::destroyForcibly));
-        await().atMost(Duration.ofMinutes(2))
-                .until(() -> containers.stream().noneMatch(Process::isAlive));
+        await().atMost(Duration.ofMinutes(2)).until(() -> {
+            // A container that has just been launched has no process 1 yet.
+            containers.forEach(each -> init(each).ifPresent(ProcessHandle::destroyForcibly));
+            return containers.stream().noneMatch(Process::isAlive);
+        });
         Bash.in(directory).run("ip netns delete " + name);
         // JUnit would warn about each absolute link in the containers' files.
         Bash.in(directory).run("find . -xdev -type l -delete");

@@ -17,10 +17,10 @@ final class PageScript {
 
     private PageScript() {}
 
-    /** Returns all {@code sh} blocks of one section as a script. */
+    /** Returns all {@code sh} blocks of one section, without its subsections, as a script. */
     static String of(String page, String heading) throws IOException {
         String text = Files.readString(Sources.ROOT.resolve("raftctl/docs").resolve(page));
-        String section = Stream.of(text.split("\n## ", -1))
+        String section = Stream.of(text.split("\n###? ", -1))
                 .filter(part -> part.startsWith(heading + "\n"))
                 .findFirst()
                 .orElseThrow();
