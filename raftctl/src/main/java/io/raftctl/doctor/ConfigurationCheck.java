@@ -56,14 +56,14 @@ final class ConfigurationCheck implements DoctorCheck {
     /**
      * Describes how the member's configuration differs from the leader's, or returns null. A
      * configuration that appeared after the first poll is ignored, because it may not have reached
-     * every member yet.
+     * every member yet. A damaged node has read none.
      */
     private static @Nullable String difference(ClusterFacts facts, Answer member) {
         Long first = facts.first().configIndex();
         Long now = facts.now().configIndex();
         Status before = facts.statusBefore(member.node());
         long memberIndex = member.status().getConfigIndex();
-        if (first == null || now == null || before == null) {
+        if (first == null || now == null || before == null || member.node().isDamaged()) {
             return null;
         }
         if (memberIndex < first || memberIndex > now && before.getConfigIndex() > first) {

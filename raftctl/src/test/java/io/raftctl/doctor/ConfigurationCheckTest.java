@@ -23,6 +23,17 @@ class ConfigurationCheckTest {
     }
 
     @Test
+    void damagedNodeHasNoConfigurationToCompare() {
+        FactsFixture fixture = new FactsFixture()
+                .node(
+                        "n2",
+                        status -> status.setState("damaged").setConfigIndex(0).clearVoters());
+        assertThat(fixture.codes())
+                .contains(FindingCode.DAMAGED)
+                .doesNotContain(FindingCode.OTHER_CONFIGURATION);
+    }
+
+    @Test
     void ignoresConfigurationStillReplicating() {
         FactsFixture fixture = new FactsFixture()
                 .at(1, "n1", status -> status.setConfigIndex(9))
