@@ -104,10 +104,10 @@ class StatefulSetIT {
 
     private void damageLog() throws Exception {
         lead("raftd-2");
-        machine.run("""
-                log=volumes/%s/data/log
-                kill -KILL $(cat raftd-2.pid)
-                LC_ALL=C sed -i 's,write/1,WRITE/1,' $log/*.log""".formatted(get("pvc data-raftd-2", "{.metadata.uid}")));
+        String volume = "volumes/" + get("pvc data-raftd-2", "{.metadata.uid}");
+
+        machine.run("kill -KILL $(cat raftd-2.pid)");
+        machine.run("LC_ALL=C sed -i s,write/1,WRITE/1, " + volume + "/data/log/*.log");
 
         awaitPod("raftd-2", "restartCount", "1");
         awaitPod("raftd-2", "ready", "true");
