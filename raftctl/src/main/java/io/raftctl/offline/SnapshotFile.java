@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -165,7 +166,7 @@ public final class SnapshotFile {
     /** Returns the next key in byte order, or null after the last one. */
     public @Nullable Item next() throws IOException {
         try {
-            return reader.parsePart(in -> state.next());
+            return reader.parsePart(in -> Optional.ofNullable(state.next())).orElse(null);
         } catch (DamagedSnapshotException e) {
             throw damaged(name, e);
         }

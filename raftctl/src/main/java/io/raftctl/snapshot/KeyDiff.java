@@ -5,7 +5,6 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.output.Json;
 import io.raftctl.output.Listing;
-import io.raftctl.snapshot.Difference.Type;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;
 
@@ -22,7 +21,7 @@ final class KeyDiff {
 
     private final Listing<Difference> listing;
     private final List<Difference> batch = new ArrayList<>();
-    private final Map<Type, Long> counts = new EnumMap<>(Type.class);
+    private final Map<Difference.Type, Long> counts = new EnumMap<>(Difference.Type.class);
     private long batchBytes;
     private long unchanged;
     private long expiring;
@@ -80,7 +79,7 @@ final class KeyDiff {
 
     String summary() {
         StringJoiner text = new StringJoiner(", ");
-        for (Type type : Type.values()) {
+        for (Difference.Type type : Difference.Type.values()) {
             text.add(counts.getOrDefault(type, 0L) + " " + type.word());
         }
         return text
@@ -91,7 +90,7 @@ final class KeyDiff {
     }
 
     void json(Json json) {
-        for (Type type : Type.values()) {
+        for (Difference.Type type : Difference.Type.values()) {
             json.put(type.word(), counts.getOrDefault(type, 0L));
         }
         json.put("unchanged", unchanged);

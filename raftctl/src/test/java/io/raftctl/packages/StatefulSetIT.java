@@ -45,7 +45,10 @@ class StatefulSetIT {
 
     private LocalKubernetes kubernetes;
     private Bash machine;
+
+    @SuppressWarnings("NullAway.Init") // The test starts it once the cluster runs.
     private Process writer;
+
     private boolean passed;
 
     @BeforeEach

@@ -106,7 +106,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         if (hello.getPurpose() != Hello.Purpose.CLIENT && !relay) {
             checkNodeIdentity(ctx, sender, hello);
         } else if (!hello.getNode().isEmpty()) {
-
+            // This client is a member that forwards writes.
             checkNodeIdentity(ctx, sender, hello);
             sender = sender.forwarding();
         }

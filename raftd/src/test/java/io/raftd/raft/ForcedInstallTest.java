@@ -1,5 +1,6 @@
 package io.raftd.raft;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftd.acceptance.Case;
@@ -74,7 +75,7 @@ class ForcedInstallTest {
         cluster.takeSnapshot("n1");
         cluster.elapse(6 * TestCluster.HEARTBEAT);
 
-        assertThat(cluster.answer("n3", read).index()).isEqualTo(barrier);
+        assertThat(requireNonNull(cluster.answer("n3", read)).index()).isEqualTo(barrier);
     }
 
     @Test
