@@ -101,7 +101,8 @@ class DetachIT {
     @Test
     @Tag("smoke")
     void returnsWhenReadyAndHoldsNoStreamOfTheCaller() throws IOException {
-        Ended started = succeed("yes | " + node + " --ready-file ready --detach 2>&1 | cat");
+        Ended started = succeed("yes | env --default-signal=HUP " + node
+                + " --ready-file ready --detach 2>&1 | cat");
 
         long pid = Long.parseLong(Files.readString(dir.resolve("pid")).strip());
         assertThat(nodes()).containsExactly(pid);

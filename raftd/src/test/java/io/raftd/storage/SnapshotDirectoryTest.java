@@ -1,5 +1,6 @@
 package io.raftd.storage;
 
+import io.raftd.storage.snapshot.DamagedSnapshotException;
 import static io.raftd.storage.TestDirectory.open;
 import static io.raftd.storage.TestDirectory.refused;
 import static io.raftd.storage.TestRecords.CLUSTER;
@@ -124,7 +125,8 @@ class SnapshotDirectoryTest {
         assertThat(all.toByteArray()).isEqualTo(taken(7).bytes());
         assertThat(snapshots.read(snapshot, snapshot.bytes(), 100)).isEmpty();
         assertThatThrownBy(() -> snapshots.read(taken(6).snapshot(), 0, 100))
-                .isInstanceOf(NoSuchFileException.class);
+                .hasMessageStartingWith(taken(6).file())
+                .hasCauseInstanceOf(NoSuchFileException.class);
         d.files.put(taken(7).file(), new byte[50]);
         assertThatThrownBy(() -> snapshots.read(snapshot, 0, 100))
                 .isInstanceOf(IOException.class)
@@ -585,10 +587,9 @@ class SnapshotDirectoryTest {
         snapshots.verify(seventh);
         String file = taken(7).file();
         d.files.bytes(file)[200] ^= 1;
-        StorageFailure failure =
-                catchThrowableOfType(StorageFailure.class, () -> snapshots.verify(seventh));
-        assertThat(failure.kind()).isEqualTo(Kind.CORRUPT);
-        assertThat(failure.getMessage()).contains(file + ": offset ");
+        assertThatThrownBy(() -> snapshots.verify(seventh))
+                .hasMessageContaining(file + ": offset ")
+                .hasCauseInstanceOf(DamagedSnapshotException.class);
         d.files.put(
                 file,
                 PeerSnapshot.of(CLUSTER, PeerSnapshot.point(entry(7)), BlobMachine.of(1, 1))

@@ -231,7 +231,8 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         return new IOException(
                 cause instanceof DamagedSnapshotException e
                         ? Defect.damage(file, e.offset(), e.reason()).toString()
-                        : file + ": " + FileProblem.reason(cause));
+                        : file + ": " + FileProblem.reason(cause),
+                cause);
     }
 
     @Override
