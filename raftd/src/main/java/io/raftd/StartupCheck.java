@@ -23,6 +23,8 @@ import io.raftd.security.LocalClient;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DirectoryInspection;
 import io.raftd.storage.Identity;
+import io.raftd.storage.archive.SnapshotFallback;
+import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskFiles;
@@ -30,6 +32,7 @@ import io.raftd.storage.log.FsyncMark;
 import io.raftd.storage.log.LogVisitor;
 import io.raftd.storage.log.SegmentHeader;
 import io.raftd.storage.offline.OfflineReplica;
+import io.raftd.storage.offline.StartPreview;
 import io.raftd.text.Advice;
 import io.raftd.text.Phrases;
 import io.raftd.text.TerminalText;
@@ -145,7 +148,11 @@ final class StartupCheck {
             if (DataDirectory.isEmpty(files)) {
                 withoutCluster("data directory " + data + " is empty");
             } else {
-                inspect(files);
+                SnapshotFallback fallback = StartPreview.fallback(files);
+                if (fallback != null) {
+                    good(data + ": " + fallback);
+                }
+                inspect(fallback == null ? files : StartPreview.of(files));
             }
         } catch (StorageFailure e) {
             if (e.kind() == StorageFailure.Kind.IN_USE) {
@@ -171,7 +178,7 @@ final class StartupCheck {
         }
     }
 
-    private void inspect(DiskFiles files) throws IOException {
+    private void inspect(DataFiles files) throws IOException {
         Identity identity = DirectoryInspection.of(files, new DefectReporter()).identity();
         if (identity != null && !identity.node().equals(config.id())) {
             String owner = identity.node();
@@ -192,12 +199,12 @@ final class StartupCheck {
     }
 
     /** Rebuilds the state as a start would, unless its files are far smaller than the heap. */
-    private void heap(DiskFiles files) throws IOException {
+    private void heap(DataFiles files) throws IOException {
         MemoryPlan memory = MemoryPlan.ofThisProcess();
         long stored = 0;
         for (String folder : List.of(DirectoryLayout.LOG, DirectoryLayout.SNAPSHOTS)) {
             for (String name : files.list(folder)) {
-                stored += Files.size(config.data().resolve(folder).resolve(name));
+                stored += files.size(folder + "/" + name);
             }
         }
         OfflineReplica replica = stored < memory.ceiling() / 8 ? null : OfflineReplica.read(files);

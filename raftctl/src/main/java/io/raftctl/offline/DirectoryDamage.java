@@ -1,6 +1,7 @@
 package io.raftctl.offline;
 
 import io.raftd.storage.file.Defect;
+import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.text.Step;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +20,16 @@ final class DirectoryDamage {
             message = "the log of " + node + " is damaged at index " + record.index();
         }
         return new DamageException(message, describe(defects), remedy(directory, defects));
+    }
+
+    /** Builds the error for a damaged snapshot that the node can do without. */
+    static DamageException mendedByStart(Path directory, List<Defect> defects) {
+        return new DamageException(
+                "the data directory " + directory + " has a damaged snapshot",
+                describe(defects.stream()
+                        .filter(defect -> defect.file().startsWith(DirectoryLayout.SNAPSHOTS))
+                        .toList()),
+                "start the node: it loses nothing, because older files stand in for that one");
     }
 
     /** Recommends {@code raftctl log rebuild}, unless a defect needs a different remedy. */

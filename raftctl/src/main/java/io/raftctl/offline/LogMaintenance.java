@@ -8,6 +8,7 @@ import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.offline.LogRebuild;
 import io.raftd.storage.offline.LogRebuild.Verdict;
 import io.raftd.storage.offline.LogRepair;
+import io.raftd.storage.offline.StartPreview;
 import io.raftd.text.Advice;
 import java.io.Closeable;
 import java.io.IOException;
@@ -115,6 +116,9 @@ public final class LogMaintenance implements Closeable {
      * nodes have the log.
      */
     private DamageException beyondRepair(LogRepair found) {
+        if (StoppedDirectory.translated(directory, () -> StartPreview.mendsAll(files))) {
+            return DirectoryDamage.mendedByStart(directory, found.damage());
+        }
         LogRebuild rebuild = guarded(() -> LogRebuild.find(files));
         DamageException damage = DirectoryDamage.of(directory, found.node(), found.damage());
         if (!found.canBeRebuilt() || rebuild.verdict() == Verdict.READY) {

@@ -8,6 +8,7 @@ import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,19 @@ public record Operation(
         List<Operation> all = new ArrayList<>();
         add(command, all);
         return all;
+    }
+
+    /** Returns whether this is the condition that the key was last written before the revision. */
+    public boolean isWrittenBefore(byte[] other, long revision) {
+        return op.equals("if")
+                && end == null
+                && Arrays.equals(key, other)
+                && detail.equals(words(Comparison.Target.MOD_REVISION, Comparison.Relation.LESS)
+                        + " " + revision);
+    }
+
+    private static String words(Comparison.Target target, Comparison.Relation relation) {
+        return (target + " " + relation).toLowerCase(Locale.ROOT);
     }
 
     private static Operation on(String op, byte[] key, byte @Nullable [] value, String detail) {
@@ -85,7 +99,7 @@ public record Operation(
     }
 
     private static Operation condition(Comparison c, @Nullable String branch) {
-        String words = (c.target() + " " + c.relation()).toLowerCase(Locale.ROOT);
+        String words = words(c.target(), c.relation());
         return c.target() == Comparison.Target.VALUE
                 ? over("if", branch, c.keys(), c.value(), words)
                 : over("if", branch, c.keys(), null, words + " " + c.number());

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Continues a {@link Replay}, and tells how each entry changes some keys, as the history would. A
- * restore and the writes of feature level 1 leave no history, so there it compares two views.
+ * restore and the writes of feature level 1 leave no history, and a huge change does not fit into
+ * it, so there it compares two views.
  */
 public final class ReplayedChanges {
     private final Replay replay;
@@ -58,16 +59,15 @@ public final class ReplayedChanges {
         StoreReader before = replay.reader();
         long next = before.revision() + 1;
         KeyRange compared = entry.type() == EntryType.COMMAND ? compared(entry, before) : null;
-        if (compared == null) {
-            before.retainFrom(next);
-            replay.apply(entry);
-            readHistory(next, entry.index());
-            return;
-        }
+        before.retainFrom(next);
         try (KeyView old = before.keys(0)) {
             replay.apply(entry);
+            if (compared == null && readHistory(next, entry.index())) {
+                return;
+            }
+            KeyRange range = compared == null ? keys : compared;
             try (KeyView now = replay.reader().keys(0)) {
-                compare(old.cursor(compared), now.cursor(compared), entry.index());
+                compare(old.cursor(range), now.cursor(range), entry.index());
             }
         }
     }
@@ -95,18 +95,23 @@ public final class ReplayedChanges {
                 : KeyRange.of(operations.get(0).key());
     }
 
-    private void readHistory(long revision, long index) {
+    /** Passes on the changes from a revision on. Returns false if the history has dropped some. */
+    private boolean readHistory(long revision, long index) {
         StoreReader store = replay.reader();
         if (!store.keepsHistory() || store.revision() < revision) {
-            return;
+            return true;
         }
-        ChangeCursor cursor = store.changes(Math.max(revision, store.oldestRetained()), 0);
+        if (store.oldestRetained() > revision) {
+            return false;
+        }
+        ChangeCursor cursor = store.changes(revision, 0);
         while (cursor.advance(new Quota(Long.MAX_VALUE))) {
             if (cursor.isIn(keys)) {
                 Change change = cursor.change();
                 tell(change.key(), change.previous(), change.item(), index);
             }
         }
+        return true;
     }
 
     private void compare(KeyCursor old, KeyCursor now, long index) {

@@ -7,8 +7,10 @@ import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.storage.archive.ArchiveDirectory;
 import io.raftd.storage.archive.Retention;
 import io.raftd.storage.file.ArchivedFiles;
+import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.offline.OfflineReplica;
+import io.raftd.storage.offline.StartPreview;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -24,11 +26,11 @@ public final class StoppedArchive implements ArchiveSource, Closeable {
     private static final int PAGE_BYTES = 1 << 20;
 
     private final Path directory;
-    private final DiskFiles files;
+    private final DataFiles files;
     private final OfflineReplica replica;
     private final Archive archive;
 
-    private StoppedArchive(Path directory, DiskFiles files, OfflineReplica replica) {
+    private StoppedArchive(Path directory, DataFiles files, OfflineReplica replica) {
         this.directory = directory;
         this.files = files;
         this.replica = replica;
@@ -45,8 +47,9 @@ public final class StoppedArchive implements ArchiveSource, Closeable {
         return StoppedDirectory.translated(directory, () -> {
             DiskFiles files = DiskFiles.openToRead(directory);
             try {
-                return new StoppedArchive(directory, files, OfflineReplica.read(files));
-            } catch (RuntimeException e) {
+                DataFiles usable = StartPreview.of(files);
+                return new StoppedArchive(directory, usable, OfflineReplica.read(usable));
+            } catch (IOException | RuntimeException e) {
                 files.close();
                 throw e;
             }

@@ -4,11 +4,13 @@ import io.raftd.node.port.StorageFailure;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.storage.DirectoryInspection;
+import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.log.FsyncMark;
 import io.raftd.storage.log.LogVisitor;
 import io.raftd.storage.log.SegmentHeader;
+import io.raftd.storage.offline.StartPreview;
 import io.raftd.storage.snapshot.StoredSnapshot;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -67,7 +69,8 @@ public final class StoppedNode {
     private StoppedNode() {}
 
     /**
-     * Reads the directory and passes each valid entry to {@code entries}, oldest first.
+     * Reads the directory, as a start would leave it, and passes each valid entry to
+     * {@code entries}, oldest first.
      *
      * @throws DirectoryException if the directory is unreadable or its node is running
      */
@@ -78,20 +81,21 @@ public final class StoppedNode {
     /** Passes only the entries that may change a key with the prefix, unless it is null. */
     public static Contents read(
             Path directory, byte @Nullable [] prefix, Consumer<LogEntry> entries) {
-        return scan(directory, RecordDecoder.decoding(prefix, entries));
+        return scan(directory, true, RecordDecoder.decoding(prefix, entries));
     }
 
-    /** Works like {@link #read}, but does not decode the entries. */
+    /** Verifies the directory as it is. */
     public static Contents check(Path directory) {
-        return scan(directory, entry -> {});
+        return scan(directory, false, entry -> {});
     }
 
-    private static Contents scan(Path directory, Consumer<Entry> entries) {
+    private static Contents scan(Path directory, boolean asStarted, Consumer<Entry> entries) {
         StoppedDirectory.checkIsDataDirectory(directory);
         try (DiskFiles files = DiskFiles.openToRead(directory)) {
             Collector collector = new Collector(entries);
-            DirectoryInspection inspected = DirectoryInspection.of(files, collector);
-            return collector.contents(directory, inspected);
+            DirectoryInspection inspected =
+                    DirectoryInspection.of(asStarted ? StartPreview.of(files) : files, collector);
+            return collector.contents(directory, inspected, files);
         } catch (NoSuchFileException e) {
             throw StoppedDirectory.missing(e);
         } catch (StorageFailure e) {
@@ -150,7 +154,8 @@ public final class StoppedNode {
             }
         }
 
-        Contents contents(Path directory, DirectoryInspection inspected) {
+        Contents contents(Path directory, DirectoryInspection inspected, DataFiles files)
+                throws IOException {
             endSegment();
             String node =
                     inspected.identity() == null ? null : inspected.identity().node();
@@ -160,7 +165,11 @@ public final class StoppedNode {
                     first == 0 ? 0 : last,
                     List.copyOf(segments),
                     inspected.snapshots().stream().map(StoppedNode::snapshot).toList(),
-                    damage.isEmpty() ? null : DirectoryDamage.of(directory, node, damage),
+                    damage.isEmpty()
+                            ? null
+                            : StartPreview.mendsAll(files)
+                                    ? DirectoryDamage.mendedByStart(directory, damage)
+                                    : DirectoryDamage.of(directory, node, damage),
                     List.copyOf(crashLeftovers));
         }
     }

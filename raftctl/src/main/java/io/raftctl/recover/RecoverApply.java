@@ -11,9 +11,11 @@ import io.raftd.node.port.StateMachine;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.storage.Identity;
+import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.offline.OfflineReplica;
 import io.raftd.storage.offline.RestoredCluster;
+import io.raftd.storage.offline.StartPreview;
 import io.raftd.text.Step;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,7 +101,7 @@ final class RecoverApply implements AutoCloseable {
     private final Path dataDir;
     private final Path staging;
     private final Path backup;
-    private @Nullable DiskFiles files;
+    private @Nullable DataFiles files;
     private @Nullable OfflineReplica replica;
     private Action action = Action.NOTHING;
     private String node;
@@ -159,6 +161,7 @@ final class RecoverApply implements AutoCloseable {
                             + (identity.cluster() == null ? "" : " of cluster " + cluster)),
                     "check --data-dir, or survey this node too and plan again");
         }
+        files = StartPreview.of(files);
         replica = checkUnchanged(survivor, OfflineReplica.read(files));
         action = survivor.equals(instructions.chosen) ? Action.FOUND : Action.LEAVE;
         if (Directories.isOccupied(backup)) {
@@ -325,7 +328,7 @@ final class RecoverApply implements AutoCloseable {
 
     @Override
     public void close() {
-        DiskFiles open = files;
+        DataFiles open = files;
         if (open != null) {
             StoppedDirectory.translated(dataDir, () -> {
                 open.close();

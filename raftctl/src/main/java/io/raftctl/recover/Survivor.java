@@ -13,6 +13,7 @@ import io.raftd.storage.Identity;
 import io.raftd.storage.file.Defect;
 import io.raftd.storage.file.DiskFiles;
 import io.raftd.storage.offline.OfflineReplica;
+import io.raftd.storage.offline.StartPreview;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -177,7 +178,7 @@ record Survivor(
                     directory + " has no data: " + identity.node() + " never joined a cluster",
                     "survey the other nodes, and plan without this one");
         }
-        OfflineReplica stored = OfflineReplica.read(files);
+        OfflineReplica stored = OfflineReplica.read(StartPreview.of(files));
         HardState hardState = stored.hardState();
         Snapshot snapshot = stored.snapshot();
         return new Survivor(

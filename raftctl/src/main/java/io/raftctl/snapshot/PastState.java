@@ -7,6 +7,7 @@ import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterLog.Reach;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.ArchiveSource;
+import io.raftctl.offline.DamageException;
 import io.raftctl.offline.MemoryException;
 import io.raftctl.offline.Replay;
 import io.raftd.protocol.ErrorCode;
@@ -73,23 +74,42 @@ public final class PastState {
             throw outOfReach("index " + index, source.node(), reach);
         }
         try {
-            return replay(globals, new Replay(source, cluster), source.node(), base, index);
+            Replay replay = load(globals, source, cluster, reach, base);
+            return advance(globals, replay, index);
         } catch (OutOfMemoryError e) {
             throw MemoryException.heapIsFull();
         }
     }
 
-    private static Replay replay(
-            Globals globals, Replay replay, String node, SnapshotInfo base, long index) {
+    /** Loads the base, or an older one if that is damaged. */
+    private static Replay load(
+            Globals globals,
+            ArchiveSource source,
+            UUID cluster,
+            ArchiveListed reach,
+            SnapshotInfo base) {
         try (ProgressReporter progress = globals.progress()) {
-            TransferMeter meter = new TransferMeter(progress, "Reading the snapshot of " + node);
+            TransferMeter meter =
+                    new TransferMeter(progress, "Reading the snapshot of " + source.node());
+            Replay replay = new Replay(source, cluster);
             replay.load(base, bytes -> meter.show(bytes, base.getBytes()));
+            return replay;
+        } catch (DamageException e) {
+            SnapshotInfo older = base(reach, base.getIndex() - 1);
+            if (older == null) {
+                throw e;
+            }
+            globals.say(e.getMessage() + "; starting from index " + older.getIndex());
+            return load(globals, source, cluster, reach, older);
+        }
+    }
+
+    private static Replay advance(Globals globals, Replay replay, long index) {
+        long first = replay.index();
+        try (ProgressReporter progress = globals.progress()) {
             replay.advance(index, reached -> {
                 Failure.checkInterrupted();
-                progress.show(
-                        reached - base.getIndex(),
-                        index - base.getIndex(),
-                        "Replaying entry " + (reached + 1));
+                progress.show(reached - first, index - first, "Replaying entry " + (reached + 1));
             });
         }
         return replay;

@@ -23,6 +23,8 @@ final class Mistake {
     private final SortedSet<String> callers = new TreeSet<>();
     private final SortedSet<String> others = new TreeSet<>();
     private @Nullable LogEntry first;
+    private boolean hasExpiry;
+    private boolean hasRestore;
 
     private Mistake(IndexRange range) {
         this.range = range;
@@ -55,7 +57,7 @@ final class Mistake {
                             "no entry of " + range + " is by " + Phrases.or(by))
                     .withDetails(List.of(
                             mistake.others.isEmpty()
-                                    ? "they name no caller, which needs feature level 4"
+                                    ? "they name no caller; clients' writes do from feature level 4 on"
                                     : "their callers are "
                                             + Phrases.and(mistake.others.stream()
                                                     .limit(10)
@@ -67,9 +69,14 @@ final class Mistake {
     }
 
     private void add(LogEntry entry, List<String> by) {
-        if (entry.index() > range.to() || entry.write() == null || entry.write().isExpiry()) {
+        if (entry.index() > range.to() || entry.write() == null) {
             return;
         }
+        if (entry.write().isExpiry()) {
+            hasExpiry = true;
+            return;
+        }
+        hasRestore |= entry.write().operations().stream().anyMatch(op -> op.op().equals("restore"));
         boolean chosen = entry.isByAnyOf(by);
         if (chosen) {
             selected.set(Math.toIntExact(entry.index() - range.from()));
@@ -88,6 +95,16 @@ final class Mistake {
         return index >= range.from()
                 && index <= range.to()
                 && selected.get((int) (index - range.from()));
+    }
+
+    /** Says what the entries did, if there is no change to reverse. */
+    String withoutEffect() {
+        if (hasRestore) {
+            return "only staged keys for a restore; undo the later entry that commits it";
+        }
+        return hasExpiry
+                ? "let leases expire, which cannot be undone"
+                : "left all keys in question as they were";
     }
 
     SortedSet<String> callers() {

@@ -1,13 +1,13 @@
 package io.raftctl.undo;
 
 import com.google.protobuf.ByteString;
-
+import io.raftctl.offline.Operation;
 import io.raftd.keys.LockKeys;
 import io.raftd.protocol.wire.ChangePage.KeyChange;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.protocol.wire.Txn;
-
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What an undo does about one key that the mistake has changed. */
@@ -56,12 +56,41 @@ final class Reversal {
     /** The key after the last write of somebody else, or null if there was none. */
     private @Nullable KeyValue later;
 
+    /** Whether the change is that of an earlier undo, which has overtaken somebody's deletion. */
+    private boolean corrects;
+
     private boolean leaseEnded;
     private boolean done;
 
     Reversal(KeyChange change) {
         before = change.getPrevious();
         after = change.getItem();
+    }
+
+    /** Returns the reversal of a write by which an undo brought a key back too late. */
+    static Reversal correcting(KeyChange change) {
+        Reversal reversal = new Reversal(change);
+        reversal.corrects = true;
+        return reversal;
+    }
+
+    /** Returns whether this change may be the write of this reversal, after others' deletion. */
+    boolean mayBeOvertakenBy(KeyValue item) {
+        return action() == Action.BRING_BACK
+                && later != null
+                && later.getVersion() == 0
+                && restoredBy(item);
+    }
+
+    /** Returns whether the operations of a log entry include the condition of {@link #write}. */
+    boolean isAmong(List<Operation> operations) {
+        return operations.stream()
+                .anyMatch(op -> op.isWrittenBefore(key().toByteArray(), after.getModRevision()));
+    }
+
+    /** Returns the action that the mistake itself has called for. */
+    Action original() {
+        return corrects ? Action.BRING_BACK : action();
     }
 
     ByteString key() {
@@ -133,7 +162,9 @@ final class Reversal {
             return Obstacle.LOCK;
         }
         if (later != null) {
-            return restoredBy(later) ? Obstacle.ALREADY_UNDONE : Obstacle.WRITTEN_SINCE;
+            return restoredBy(later) && !corrects
+                    ? Obstacle.ALREADY_UNDONE
+                    : Obstacle.WRITTEN_SINCE;
         }
         return leaseEnded ? Obstacle.LEASE_ENDED : null;
     }
@@ -147,11 +178,17 @@ final class Reversal {
                                 ByteString.copyFromUtf8("/" + Long.toHexString(item.getLease())));
     }
 
-    /** Returns the write that reverses the change, unless the key has changed again. */
+    /**
+     * Returns the write that reverses the change, unless the key has changed again. Only a missing
+     * key is older than its deletion, and that condition tells later runs which deletion the write
+     * was for.
+     */
     Txn.Op write() {
-        return before.getVersion() == 0
-                ? deletion(after.getModRevision())
-                : onlyAt(after.getVersion() == 0 ? 0 : after.getModRevision(), put());
+        return switch (action()) {
+            case DELETE -> deletion(after.getModRevision());
+            case REVERT -> onlyIf(Txn.Compare.Relation.EQUAL, after.getModRevision(), put());
+            case BRING_BACK -> onlyIf(Txn.Compare.Relation.LESS, after.getModRevision(), put());
+        };
     }
 
     private Txn.Op.Builder put() {
@@ -161,14 +198,17 @@ final class Reversal {
 
     /** Returns a write that deletes the key if it was last written at this revision. */
     Txn.Op deletion(long revision) {
-        return onlyAt(
-                revision, Txn.Op.newBuilder().setDelete(Txn.Delete.newBuilder().setKeys(span())));
+        return onlyIf(
+                Txn.Compare.Relation.EQUAL,
+                revision,
+                Txn.Op.newBuilder().setDelete(Txn.Delete.newBuilder().setKeys(span())));
     }
 
-    private Txn.Op onlyAt(long revision, Txn.Op.Builder write) {
+    private Txn.Op onlyIf(Txn.Compare.Relation relation, long revision, Txn.Op.Builder write) {
         Txn.Compare.Builder unchanged = Txn.Compare.newBuilder()
                 .setKeys(span())
                 .setTarget(Txn.Compare.Target.MOD_REVISION)
+                .setRelation(relation)
                 .setNumber(revision);
         return Txn.Op.newBuilder()
                 .setTxn(Txn.newBuilder().addCompares(unchanged).addThen(write))

@@ -10,6 +10,7 @@ import io.raftctl.cluster.ClusterLog;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.WriteBatches;
 import io.raftctl.offline.LogEntry;
+import io.raftctl.offline.Operation;
 import io.raftctl.offline.RecordDecoder;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>No condition can tell a key that is still deleted from one that was written and deleted again.
  * So the undo follows the history between its batches, and if that shows such a key to have been
- * brought back, deletes it again.
+ * brought back, deletes it again. If it is interrupted before that, the next run does.
  */
 final class Undo {
     private final Globals globals;
@@ -72,7 +73,7 @@ final class Undo {
         try (ProgressReporter progress = globals.progress()) {
             mistake = Mistake.read(log, range, by, progress);
         }
-        plan = new UndoPlan(mistake::includes, this::isExpiry);
+        plan = new UndoPlan(mistake::includes, this::isExpiry, this::operations);
         changes = new Changes(globals, probe, keys, range, this::observe);
     }
 
@@ -95,6 +96,11 @@ final class Undo {
                     LogEntry.Write write = write(index);
                     return write != null && write.isExpiry();
                 });
+    }
+
+    private List<Operation> operations(long index) {
+        LogEntry.Write write = index > 0 ? write(index) : null;
+        return write == null ? List.of() : write.operations();
     }
 
     private LogEntry.@Nullable Write write(long index) {

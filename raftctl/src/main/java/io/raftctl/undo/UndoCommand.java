@@ -136,7 +136,8 @@ public final class UndoCommand extends Verb implements Callable<Integer> {
             public void text(TextPage page) {
                 lines.forEach(page::line);
                 if (!inverse.isEmpty()) {
-                    page.line("  to reverse this: raftctl " + String.join(" ", inverse));
+                    page.line("  to reverse " + (report.isRepetition() ? "only this run" : "this")
+                            + ": raftctl " + String.join(" ", inverse));
                 }
             }
 

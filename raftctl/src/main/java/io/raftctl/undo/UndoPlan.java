@@ -2,12 +2,14 @@ package io.raftctl.undo;
 
 import com.google.protobuf.ByteString;
 
+import io.raftctl.offline.Operation;
 import io.raftd.protocol.wire.ChangePage.KeyChange;
 import io.raftd.protocol.wire.KeyValue;
 
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
@@ -20,11 +22,16 @@ final class UndoPlan {
             new TreeMap<>(ByteString.unsignedLexicographicalComparator());
     private final LongPredicate isMistake;
     private final LongPredicate isExpiry;
+    private final LongFunction<List<Operation>> operations;
 
-    /** Both predicates take the index of an entry. */
-    UndoPlan(LongPredicate isMistake, LongPredicate isExpiry) {
+    /** The functions take the index of an entry. */
+    UndoPlan(
+            LongPredicate isMistake,
+            LongPredicate isExpiry,
+            LongFunction<List<Operation>> operations) {
         this.isMistake = isMistake;
         this.isExpiry = isExpiry;
+        this.operations = operations;
     }
 
     /**
@@ -45,6 +52,9 @@ final class UndoPlan {
                     && known.mayExpire()
                     && isExpiry.test(change.getLogIndex())) {
                 known.continued(item);
+            } else if (known.mayBeOvertakenBy(item)
+                    && known.isAmong(operations.apply(change.getLogIndex()))) {
+                keys.put(item.getKey(), Reversal.correcting(change));
             } else {
                 known.writtenSince(item);
             }

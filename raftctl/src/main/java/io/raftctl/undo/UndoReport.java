@@ -47,7 +47,7 @@ record UndoReport(Mistake mistake, UndoPlan plan, long nowMs, boolean wide) {
         Long timeMs = mistake.timeMs();
         List<String> deeds = new ArrayList<>();
         for (Action action : Action.values()) {
-            long keys = plan.changed().filter(r -> r.action() == action).count();
+            long keys = plan.changed().filter(r -> r.original() == action).count();
             if (keys > 0) {
                 deeds.add(switch (action) {
                             case BRING_BACK -> "deleted ";
@@ -67,7 +67,7 @@ record UndoReport(Mistake mistake, UndoPlan plan, long nowMs, boolean wide) {
                         : ", " + Phrases.duration(Math.max(1, (nowMs - timeMs) / 1000) * 1000)
                                 + " ago,")
                 + " "
-                + (deeds.isEmpty() ? "left all keys in question as they were" : Phrases.and(deeds));
+                + (deeds.isEmpty() ? mistake.withoutEffect() : Phrases.and(deeds));
     }
 
     /** Returns a line for each reason to leave keys out. */
@@ -90,6 +90,11 @@ record UndoReport(Mistake mistake, UndoPlan plan, long nowMs, boolean wide) {
                 ? String.join(separator, names)
                 : String.join(", ", names.subList(0, SHOWN)) + " and "
                         + number(names.size() - SHOWN) + " more";
+    }
+
+    /** Returns whether an earlier run may have done a part of the work. */
+    boolean isRepetition() {
+        return !plan.leftOut(Obstacle.ALREADY_UNDONE).isEmpty();
     }
 
     String question() {

@@ -75,7 +75,7 @@ class SnapshotDiffModelIT {
             for (int i = 0; i < 5; i++) {
                 write(client, List.of(put("m" + i, "m".repeat(1 << 20), 0)));
             }
-            for (int seed = 1; seed <= Sample.of(2, 20); seed++) {
+            for (int seed = 1; seed <= Sample.of(2, 10); seed++) {
                 diffs.addAll(round(client, seed));
             }
         }

@@ -181,6 +181,27 @@ class SnapshotRepairIT {
     }
 
     @Test
+    void commandsFallBackFromADamagedSnapshotAsTheNodeDoes() throws IOException {
+        cluster.succeed("kv", "put", "k", "v");
+        flip(snapshotOfFollower());
+        cluster.succeed("kv", "put", "k", "later");
+        cluster.succeed("wait", "caught-up=" + follower);
+        String data = cluster.get(follower).data().toString();
+        String backup = temp.resolve("backup").toString();
+
+        cluster.succeed("snapshot", "save", backup, "--node", follower, "--at", "-0s");
+        cluster.get(follower).stop();
+
+        assertThat(cluster.ctl("log", "verify", "--data-dir", data).err())
+                .contains("next: start the node");
+        cluster.succeed("snapshot", "save", backup, "--overwrite", "--data-dir", data);
+        assertThat(cluster.succeed("kv", "get", "k", "--snapshot", backup).out())
+                .startsWith("later");
+        assertThat(cluster.succeed("recover", "survey", "--data-dir", data).out())
+                .contains("\"damaged\":false");
+    }
+
+    @Test
     void damagedSnapshotEndsNoNodeAndRaisesAnAlarm() throws IOException {
         cluster.succeed("kv", "put", "k", "v");
         flip(snapshotOf(leader));

@@ -71,6 +71,7 @@ class UndoIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("gate")
     void namesWhoDeletedKeysAtAFollowerAndBringsTheRestBack(boolean historyDropped)
             throws Exception {
         SecuredCluster cluster = SecuredCluster.start(daemons, temp);
@@ -106,6 +107,21 @@ class UndoIT {
             assertThat(said)
                     .contains("Brought back", "written since, and stay", "already as before");
             assertThat(scan(client)).containsExactlyInAnyOrderEntriesOf(expected);
+        }
+    }
+
+    @Test
+    void bringsBackADeletionThatIsLargerThanTheHistoryOfAReplay() {
+        daemons.bootstrap(1, node -> node.setVariable("RAFTD_JAVA_OPTS", "-Xmx512m"));
+        daemons.awaitHealthy();
+        try (RaftdClient client = RaftdClient.connect(daemons.endpoints())) {
+            IntStream.range(0, 75).forEach(i -> client.put("app/" + i, "v".repeat(1_000_000)));
+            client.delete(Keys.prefix("app/"));
+            String index = newestIndex(daemons, "app/");
+            dropHistory(daemons);
+
+            assertThat(daemons.look("undo", index, "--dry-run").getAsJsonArray("keys"))
+                    .hasSize(75);
         }
     }
 
@@ -147,7 +163,9 @@ class UndoIT {
                         .toList())
                 .redirectErrorStream(true);
         builder.environment().putAll(cluster.environment());
-        builder.environment().put("RAFTCTL_ENDPOINTS", cluster.endpoints());
+        // A JVM's first handshake is slow beside three nodes under load.
+        builder.environment().put("RAFTCTL_DIAL_TIMEOUT", "20s");
+        builder.environment().put("RAFTCTL_TIMEOUT", "1m");
         Process undo = builder.start();
         try {
             await().atMost(BOUND.multipliedBy(3))

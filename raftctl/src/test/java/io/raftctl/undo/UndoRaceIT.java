@@ -2,6 +2,7 @@ package io.raftctl.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
@@ -10,6 +11,8 @@ import io.raftd.client.api.HeldLease;
 import io.raftd.client.api.Keys;
 import io.raftd.client.api.RaftdClient;
 import io.raftd.keys.KeyRange;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Txn;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -27,6 +30,54 @@ class UndoRaceIT {
     final OperatedCluster cluster = new OperatedCluster();
 
     @Test
+    void repetitionDeletesAKeyThatAnInterruptedUndoBroughtBackTooLate() {
+        cluster.bootstrap(1);
+        cluster.awaitHealthy();
+        Globals globals =
+                new Cli().with("RAFTCTL_ENDPOINTS", cluster.endpoints()).globals();
+        try (RaftdClient client = RaftdClient.connect(cluster.endpoints());
+                ClusterProbe probe = new ClusterProbe(globals, Duration.ofMinutes(1))) {
+            client.put("k1", "old");
+            client.put("k2", "old");
+            client.delete(Keys.prefix("k"));
+            IndexRange mistake = lastWrite();
+            Txn.Op late = new Undo(globals, probe, mistake, List.of(), KeyRange.prefix(new byte[0]))
+                    .plan(true)
+                    .reversed()
+                    .get(0)
+                    .write();
+            client.put("k1", "new");
+            client.put("k2", "new");
+            client.delete(Keys.prefix("k"));
+            client.put("k2", "old");
+            probe.client()
+                    .call(
+                            Request.newBuilder()
+                                    .setTxn(Txn.newBuilder().addThen(late))
+                                    .build(),
+                            ByteString.EMPTY);
+            assertThat(client.get("k1")).isPresent();
+
+            cluster.look("undo", mistake.toString(), "--yes");
+
+            assertThat(client.get("k1")).isEmpty();
+            assertThat(client.get("k2"))
+                    .as("a client's own write of the old value")
+                    .isPresent();
+        }
+    }
+
+    private IndexRange lastWrite() {
+        long index = cluster.look("log", "show", "--prefix", "k", "--last", "1")
+                .getAsJsonArray("entries")
+                .get(0)
+                .getAsJsonObject()
+                .get("index")
+                .getAsLong();
+        return new IndexRange(index, index);
+    }
+
+    @Test
     void writesDuringTheUndoStayAndSoDoDeletions() {
         cluster.bootstrap(1);
         cluster.awaitHealthy();
@@ -38,18 +89,8 @@ class UndoRaceIT {
             IntStream.range(100, 100 + KEYS).forEach(i -> client.put("k" + i, "old"));
             client.put("k297", "old", lease);
             client.delete(Keys.prefix("k"));
-            long index = cluster.look("log", "show", "--prefix", "k", "--last", "1")
-                    .getAsJsonArray("entries")
-                    .get(0)
-                    .getAsJsonObject()
-                    .get("index")
-                    .getAsLong();
-            Undo undo = new Undo(
-                    globals,
-                    probe,
-                    new IndexRange(index, index),
-                    List.of(),
-                    KeyRange.prefix(new byte[0]));
+            Undo undo =
+                    new Undo(globals, probe, lastWrite(), List.of(), KeyRange.prefix(new byte[0]));
             UndoPlan plan = undo.plan(true);
 
             undo.run(done -> {

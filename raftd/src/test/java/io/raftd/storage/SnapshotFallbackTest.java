@@ -14,6 +14,8 @@ import io.raftd.storage.CrashableFiles.Crash;
 import io.raftd.storage.archive.Retention;
 import io.raftd.storage.archive.SnapshotFallback;
 import io.raftd.storage.file.FailStopFiles;
+import io.raftd.storage.offline.OfflineReplica;
+import io.raftd.storage.offline.StartPreview;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -98,6 +100,20 @@ class SnapshotFallbackTest {
             fallBack(after);
             assertStartsFrom(31, after);
         }
+    }
+
+    @Test
+    void offlineReadersSeeWhatAStartWouldWithoutChangingAFile() throws IOException {
+        int before = files.operations();
+        assertThat(OfflineReplica.read(files).damage()).isNotEmpty();
+
+        OfflineReplica previewed = OfflineReplica.read(StartPreview.of(files));
+
+        assertThat(StartPreview.mendsAll(files)).isTrue();
+        assertThat(files.operations()).isEqualTo(before);
+        fallBack(files);
+        assertThat(previewed).isEqualTo(OfflineReplica.read(files));
+        assertThat(StartPreview.mendsAll(files)).isFalse();
     }
 
     @Test

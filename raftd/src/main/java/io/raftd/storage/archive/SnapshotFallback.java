@@ -19,7 +19,9 @@ import io.raftd.storage.snapshot.SnapshotHeader;
 import io.raftd.storage.snapshot.SnapshotReader;
 import io.raftd.storage.snapshot.SnapshotScan;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -127,19 +129,34 @@ public final class SnapshotFallback {
      * two steps, {@link #find} finds the rest.
      */
     public void apply(FailStopFiles disk) {
+        restored().forEach((file, archived) -> restore(disk, archived, file));
+        disk.setAside(SnapshotScan.files(disk.list(DirectoryLayout.SNAPSHOTS)).stream()
+                .filter(this::setsAside)
+                .toList());
+    }
+
+    /** Returns the archived file that gets each name, in the order of the moves. */
+    public Map<String, String> restored() {
+        Map<String, String> sources = new LinkedHashMap<>();
         for (int i = segments.size() - 1; i >= 0; i--) {
             LogFile segment = segments.get(i);
             if (segment.archived()) {
-                restore(disk, segment.file(), SegmentHeader.file(segment.firstIndex()));
+                sources.put(SegmentHeader.file(segment.firstIndex()), segment.file());
             }
         }
-        String kept = SnapshotHeader.file(base.index(), base.base().term());
         if (base.archived()) {
-            restore(disk, base.file(), kept);
+            sources.put(baseFile(), base.file());
         }
-        disk.setAside(SnapshotScan.files(disk.list(DirectoryLayout.SNAPSHOTS)).stream()
-                .filter(file -> file.compareTo(kept) > 0)
-                .toList());
+        return sources;
+    }
+
+    /** Returns whether this is a snapshot that is newer than the one that stands in. */
+    public boolean setsAside(String file) {
+        return file.startsWith(DirectoryLayout.SNAPSHOTS + "/") && file.compareTo(baseFile()) > 0;
+    }
+
+    private String baseFile() {
+        return SnapshotHeader.file(base.index(), base.base().term());
     }
 
     private static void restore(FailStopFiles disk, String archived, String file) {
