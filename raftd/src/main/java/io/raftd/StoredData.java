@@ -10,13 +10,13 @@ import io.raftd.memory.MemoryPlan;
 import io.raftd.node.port.StorageFailure;
 import io.raftd.storage.DataDirectory;
 import io.raftd.storage.DataDirectory.Opened;
-import io.raftd.storage.Identity;
 import io.raftd.storage.archive.Retention;
 import io.raftd.storage.archive.SnapshotFallback;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.FailStopFiles;
 import io.raftd.storage.history.HistoryDirectory;
 import io.raftd.storage.offline.LogRebuild;
+import io.raftd.storage.offline.StartPreview;
 import io.raftd.text.Advice;
 import java.io.IOException;
 import java.util.List;
@@ -65,13 +65,8 @@ final class StoredData {
             }
             return open(
                     settings,
-                    (history, empty) -> LogRebuild.await(
-                            files,
-                            failure,
-                            config.knowsOthers(),
-                            options,
-                            UUID::randomUUID,
-                            history));
+                    (history, empty) ->
+                            LogRebuild.await(files, failure, options, UUID::randomUUID, history));
         }
     }
 
@@ -80,10 +75,7 @@ final class StoredData {
             return null;
         }
         try {
-            Identity identity = Identity.read(files);
-            return identity == null || identity.cluster() == null
-                    ? null
-                    : SnapshotFallback.find(files, identity.cluster());
+            return StartPreview.fallback(files);
         } catch (IOException | StorageFailure e) {
             failure.addSuppressed(e);
             return null;

@@ -15,6 +15,7 @@ interface DoctorCheck {
             Map.entry("configuration", new ConfigurationCheck()),
             Map.entry("hosts", new SharedHostCheck()),
             Map.entry("strangers", new NonMemberCheck()),
+            Map.entry("autopilot", new AutopilotCheck()),
             Map.entry("replication", new ReplicationCheck()),
             Map.entry("connections", new ConnectionCheck()),
             Map.entry("limits", new BudgetCheck()),

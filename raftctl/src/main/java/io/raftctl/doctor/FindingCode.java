@@ -35,6 +35,8 @@ enum FindingCode {
     REBUILDING(WARNING),
     DAMAGED(WARNING),
     KEEPS_FAILING(WARNING),
+    /** The autopilot cannot take a step until a person acts. */
+    AUTOPILOT_BLOCKED(WARNING),
     /** The nodes of a --bootstrap list could found a second cluster beside this one. */
     STALE_BOOTSTRAP(WARNING),
     /** A node still acts as the leader of an older term. */

@@ -102,6 +102,15 @@ final class MemberReplaceCommand extends Verb implements Callable<Integer> {
             }
             Successor successor = successor(changes, old, id, address);
             if (successor.name().equals(MemberArguments.exactly(old))) {
+                if (old.isDamaged()) {
+                    throw new Failure(
+                                    ErrorCode.REFUSED,
+                                    id + " still has its disk, whose files are damaged")
+                            .withNext(
+                                    Step.run("doctor"),
+                                    Step.note("to replace the disk, start " + id
+                                            + " on an empty directory first"));
+                }
                 changes.checkAddress(old, address);
                 changes.print(description(id, id), changes.confirmVoter(old));
                 if (!globals().format().isJson()) {

@@ -66,6 +66,32 @@ class AutopilotIT {
     }
 
     @Test
+    void loneFounderThatLostItsDiskComesBackAndASecondClusterDoesNotGrow() throws IOException {
+        cluster.found(1);
+        cluster.prepare("n2", "n2");
+        cluster.prepare("n3", "n3");
+        awaitWhole();
+        cluster.wipe("n1");
+        awaitWhole();
+
+        cluster.wipe("n1");
+        List.of("n2", "n3").forEach(id -> cluster.get(id).kill());
+        cluster.get("n1").start();
+        await().atMost(ProcessCluster.BOUND)
+                .until(() -> cluster.get("n1")
+                        .stderr()
+                        .lines()
+                        .anyMatch(line -> line.contains("elected term=1 votes=[n1")));
+        cluster.prepare("n4", "n4");
+        cluster.supervise();
+
+        await().atMost(ProcessCluster.BOUND)
+                .until(() -> cluster.get("n4")
+                        .stderr()
+                        .contains("another cluster counts n1 as its member"));
+    }
+
+    @Test
     void withAMajorityWipedTheDoctorLeadsToRecovery() throws IOException {
         cluster.found(3);
         cluster.wipe("n1");

@@ -111,6 +111,10 @@ class RebuildIT {
             snapshot = files.findFirst().orElseThrow();
         }
         flipABit(snapshot, (int) Files.size(snapshot) / 2);
+        // Otherwise the log would stand in for the snapshot.
+        try (Stream<Path> segments = Files.list(node.data().resolve("log"))) {
+            flipABit(segments.sorted().findFirst().orElseThrow(), 5000);
+        }
         refusesToStart(node, "snapshots/" + snapshot.getFileName());
         rebuild(node);
         daemons.get(leader).stop();

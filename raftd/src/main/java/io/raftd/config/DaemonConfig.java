@@ -249,12 +249,6 @@ public record DaemonConfig(
                 : null;
     }
 
-    /** Returns whether {@code --bootstrap} or {@code --join} names another node. */
-    public boolean knowsOthers() {
-        return seeds.addresses().stream()
-                .anyMatch(seed -> !seed.equals(addresses.advertise.toString()));
-    }
-
     /** Parses the value of {@code --log-level}. */
     public static Level level(SettingValues options) {
         return options.choice(Setting.LOG_LEVEL, List.of(Level.values()));

@@ -31,6 +31,9 @@ public record NodeSample(Status status, NodeCondition condition, NodeTotals tota
         if (condition.writesStalled() && !condition.writesRefused()) {
             return "too few voters store new entries";
         }
+        if (status.getStaging()) {
+            return "waiting for the autopilot to make it a voter: " + summary();
+        }
         return condition.caughtUp() ? null : "catching up: " + summary();
     }
 

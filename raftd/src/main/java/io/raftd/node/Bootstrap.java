@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * directory). Any node that has the entry sends it to the empty nodes that the entry names, and to
  * no other empty node.
  *
+ * <p>With the autopilot, the first node also waits for a while after its start. Members of an old
+ * cluster that the list lacks call in that time, and then nothing is formed.
+ *
  * <p>A node that is added later starts with an empty log. The leader notifies that node once the
  * new configuration is committed.
  *
@@ -55,6 +58,7 @@ final class Bootstrap {
     private String hint;
     private boolean sawExistingCluster;
     private @Nullable Target target;
+    private final long formFrom;
     private long greetAt;
 
     /**
@@ -68,6 +72,11 @@ final class Bootstrap {
         this.options = options;
         this.transport = transport;
         this.greetAt = now;
+        // A member dials again within an election timeout, and applies twice a second.
+        this.formFrom = now
+                + (options.autopilot()
+                        ? 2 * Math.max(options.settings().electionTimeout(), 1_000_000_000)
+                        : 0);
         this.list = options.bootstrap().stream().map(Listed::toString).toList();
         this.hint = list.isEmpty()
                 ? self.node() + " is not a member yet; next: raftctl member add " + self.node()
@@ -133,14 +142,16 @@ final class Bootstrap {
         }
         if (now - greetAt >= 0) {
             greetAt = now + GREETING_INTERVAL;
-            Greeting greeting = new Greeting(self, options.address(), null, list, replicas());
+            // A node that knows of a cluster withdraws its part in forming another.
+            List<ReplicaId> ready = sawExistingCluster ? List.of(self) : replicas();
+            Greeting greeting = new Greeting(self, options.address(), null, list, ready);
             for (Listed peer : options.bootstrap()) {
                 if (!peer.node().equals(self.node())) {
                     transport.send(peer.address(), greeting);
                 }
             }
         }
-        return mayFormCluster() ? formCluster(wallMillis, ids.get()) : null;
+        return now - formFrom >= 0 && mayFormCluster() ? formCluster(wallMillis, ids.get()) : null;
     }
 
     /** Returns this replica and all replicas that it has heard from, sorted. */
@@ -203,7 +214,9 @@ final class Bootstrap {
                     + options.address();
         }
         return first.node().equals(self.node())
-                ? "waiting for the other nodes to reach each other"
+                ? list.size() == 1
+                        ? "waiting to hear whether it belongs to a cluster"
+                        : "waiting for the other nodes to reach each other"
                 : "waiting for " + first + " to form the cluster";
     }
 }

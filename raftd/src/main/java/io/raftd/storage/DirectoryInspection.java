@@ -5,7 +5,9 @@ import io.raftd.raft.model.HardState;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.Defect;
+import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.FailStopFiles;
+import io.raftd.storage.log.LogRecovery;
 import io.raftd.storage.log.LogScan;
 import io.raftd.storage.log.LogStart;
 import io.raftd.storage.log.LogVisitor;
@@ -60,6 +62,14 @@ public record DirectoryInspection(
             visitor.defect(Defect.damage(Identity.FILE, 0, DataDirectory.NO_CLUSTER));
         }
         LogScan.run(disk, logStart(cluster, snapshots), visitor);
+        if (identity != null
+                && cluster != null
+                && !identity.rebuilding()
+                && !identity.removed()
+                && disk.list(DirectoryLayout.LOG).stream()
+                        .noneMatch(name -> name.endsWith(".log"))) {
+            visitor.defect(LogRecovery.NO_SEGMENT);
+        }
         return new DirectoryInspection(identity, hardState, snapshots);
     }
 

@@ -57,6 +57,14 @@ public final class AddressClaim {
     }
 
     /**
+     * Returns whether a claim has not expired, even if it has not lasted long enough to refuse
+     * clients.
+     */
+    boolean stands(long now) {
+        return refusal != null || claimant != null && now - last <= EXPIRY;
+    }
+
+    /**
      * Examines an incoming HELLO. Returns true if this HELLO makes the node start refusing clients.
      */
     boolean heard(Hello hello, NodeStatus self, long now) {

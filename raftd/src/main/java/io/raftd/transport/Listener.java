@@ -106,6 +106,7 @@ public final class Listener {
         this.inbox = inbox;
         this.admission = admission;
         this.claim = claim;
+        links.learnClaimsFrom(() -> claim.stands(sockets.loop().ticker().nanoTime()));
         unidentified = new UnidentifiedConnections(
                 admission.maxUnidentified(), sockets.loop().ticker());
         // A relayed connection takes a second file descriptor, from the node's reserve.

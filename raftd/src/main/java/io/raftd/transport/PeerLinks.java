@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,7 @@ public final class PeerLinks implements Transport, AutoCloseable {
     private static final int IDLE_TICKS = 40;
 
     private final Dialer dialer;
+    private BooleanSupplier claimed = () -> false;
     private final Map<ReplicaId, PeerLink> peers = new HashMap<>();
     private final Map<String, TemporaryLink> bootstrapLinks = new HashMap<>();
 
@@ -432,6 +434,16 @@ public final class PeerLinks implements Transport, AutoCloseable {
                 || bootstrap.link.supports(Configuration.AUTOPILOT_LEVEL)) {
             bootstrap.link.send(BootstrapCodec.encode(message));
         }
+    }
+
+    /** Lets the listener, which hears the claims, answer {@link #isClaimed}. */
+    void learnClaimsFrom(BooleanSupplier listener) {
+        claimed = listener;
+    }
+
+    @Override
+    public boolean isClaimed() {
+        return claimed.getAsBoolean();
     }
 
     @Override

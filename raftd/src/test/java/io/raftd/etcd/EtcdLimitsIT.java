@@ -25,6 +25,7 @@ import io.raftd.etcd.wire.WatchRequest;
 import io.raftd.etcd.wire.WatchResponse;
 import io.raftd.fixture.DaemonProcess;
 import io.raftd.fixture.EtcdTestClient;
+import io.raftd.kv.command.Proposal;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.StatusQuery;
@@ -122,7 +123,7 @@ class EtcdLimitsIT {
                     .isOne();
             client.range(prefix("data").build());
             assertThat(own.ask("n1", status).response().getStatus().getFeatureLevel())
-                    .isEqualTo(2);
+                    .isEqualTo(Proposal.CALLER_LEVEL);
         }
     }
 

@@ -277,7 +277,7 @@ class AutopilotScenarioTest {
         SimNode node = follower();
         List<Long> seconds = new ArrayList<>();
         for (int i = 0; i < 6; i++) {
-            long from = world.events().now();
+            long from = members().current().repairsOf(node.id()).lastMs();
             if (wiped) {
                 node.loseDisk();
             } else {
@@ -290,12 +290,26 @@ class AutopilotScenarioTest {
                 assertThat(tasks()).extracting(Task::state).containsExactly(TaskState.HELD_BACK);
             }
             awaitVoter(node);
-            seconds.add((world.events().now() - from) / SECOND);
+            seconds.add((members().current().repairsOf(node.id()).lastMs() - from) / 1000);
         }
-        assertThat(seconds.subList(2, 6))
-                .isSorted()
-                .last()
-                .satisfies(last -> assertThat(last).isBetween(230L, 260L));
+        for (int i = 2; i < 6; i++) {
+            assertThat(seconds.get(i))
+                    .as("cluster time before repair %d", i)
+                    .isBetween(30L << i - 2, 30L << i - 1);
+        }
+    }
+
+    @Test
+    void logWithoutSegmentsIsRebuilt() {
+        SimNode node = follower();
+        node.losePower();
+        SortedMap<String, byte[]> good = node.files().image();
+        SortedMap<String, byte[]> files = node.files().image();
+        files.keySet().removeIf(file -> file.startsWith("log/"));
+        node.files().replace(files);
+        node.startDamaged(good);
+        assertThat(node.isDamaged()).isTrue();
+        awaitVoter(node);
     }
 
     private byte[] damage(SimNode node) {

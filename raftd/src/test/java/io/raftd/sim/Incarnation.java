@@ -113,12 +113,7 @@ final class Incarnation {
             history = world.coordination().history().directory(machine);
             empty = world.coordination().history().store(history, machine);
             opened = LogRebuild.await(
-                    files,
-                    refusal,
-                    world.size() > 1,
-                    world.storageOptions(),
-                    random.fork("disk id")::uuid,
-                    history);
+                    files, refusal, world.storageOptions(), random.fork("disk id")::uuid, history);
         }
         disk = new SimDisk(world.events(), random.fork("disk"), files, machine::died);
         disk.latency(machine.diskLatency());

@@ -41,6 +41,14 @@ class AddressClaimTest {
     }
 
     @Test
+    void firstClaimStandsUntilItExpires() {
+        assertThat(claim.stands(0)).isFalse();
+        claim.heard(claimingHello(), alone, 0);
+        assertThat(claim.stands(AddressClaim.EXPIRY)).isTrue();
+        assertThat(claim.stands(AddressClaim.EXPIRY + 1)).isFalse();
+    }
+
+    @Test
     void reportsClaimOnlyOnce() {
         claim.heard(claimingHello(), alone, 0);
         assertThat(claim.heard(claimingHello(), alone, AddressClaim.MIN_DURATION))

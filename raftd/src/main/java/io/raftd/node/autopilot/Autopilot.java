@@ -222,7 +222,8 @@ public final class Autopilot {
                 raft.configuration(),
                 raft.clusterTimeMs(),
                 leadership.capacity(),
-                connected);
+                connected,
+                transport.isClaimed());
         List<Task> next = new ArrayList<>();
         if (raft.configuration().featureLevel() < Configuration.AUTOPILOT_LEVEL
                 && leadership.usableLevel() >= Configuration.AUTOPILOT_LEVEL) {

@@ -28,13 +28,15 @@ import org.jspecify.annotations.Nullable;
  * @param configuration a committed configuration that is not joint
  * @param nowMs the cluster time
  * @param connected the leader and its connections
+ * @param claimed whether another cluster counts the leader as its member
  */
 record Rules(
         ReplicaId leader,
         Configuration configuration,
         long nowMs,
         Capacity capacity,
-        List<Member> connected) {
+        List<Member> connected,
+        boolean claimed) {
     /** How long a process must be silent before another takes its place. */
     static final long SILENCE_MS = 10_000;
 
@@ -82,6 +84,7 @@ record Rules(
         }
         Task obstacle = first(
                 lowLevel(task),
+                secondCluster(task, applicant),
                 isNew ? rival(task, applicant) : notAlone(task, applicant, "its old disk"),
                 unreached(task, applicant),
                 isNew ? null : backOff(task, id));
@@ -149,6 +152,21 @@ record Rules(
                 task.acting(
                         "its files are damaged, and the others have a leader",
                         new CountRepair(group().repairsOf(applicant.id()).another(nowMs))));
+    }
+
+    /** A cluster of one may be a member of another that has lost its disk. That must not grow. */
+    private @Nullable Task secondCluster(Task task, Applicant applicant) {
+        if (claimed) {
+            return task.blocked("another cluster counts " + leader.node() + " as its member");
+        }
+        return configuration.members().size() > 1
+                        || applicant.rival() != null
+                        || applicant.aloneMs() >= SILENCE_MS
+                ? null
+                : task.waiting(
+                        "no other cluster must claim " + leader.node() + " for "
+                                + Phrases.duration(SILENCE_MS),
+                        SILENCE_MS - applicant.aloneMs());
     }
 
     private @Nullable Task lowLevel(Task task) {

@@ -39,6 +39,14 @@ public interface Transport {
     @Nullable
     String moved(ReplicaId replica, String address);
 
+    /**
+     * Returns whether another cluster calls at this node's address, because it counts it as a
+     * member.
+     */
+    default boolean isClaimed() {
+        return false;
+    }
+
     /** Sends all queued messages. The node calls this after each batch of inputs. */
     void flush();
 }

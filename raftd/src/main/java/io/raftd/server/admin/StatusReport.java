@@ -143,6 +143,8 @@ public final class StatusReport {
     }
 
     private static void addLifecycle(Status.Builder status, NodeStatus now) {
+        Configuration c = now.membership().configuration();
+        status.setStaging(c != null && c.current().staging().contains(now.self()));
         status.setAutopilot(now.lifecycle().autopilot())
                 .setDamage(now.lifecycle().damage());
         now.lifecycle()

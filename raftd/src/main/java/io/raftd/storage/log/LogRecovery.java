@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * damaged. It then removes any torn writes and unfinished files that a crash left behind.
  */
 public final class LogRecovery implements LogVisitor {
+    public static final Defect NO_SEGMENT =
+            Defect.damage(DirectoryLayout.LOG, 0, "the log has no segment");
     private static final int COPY_BYTES = 256 << 10;
 
     private final FailStopFiles disk;
@@ -65,8 +67,7 @@ public final class LogRecovery implements LogVisitor {
         LogRecovery recovery = new LogRecovery(disk, snapshot, hint);
         LogScan.run(disk, LogStart.of(cluster, snapshot), recovery);
         if (recovery.segments.isEmpty()) {
-            throw Defect.damage(DirectoryLayout.LOG, 0, "the log has no segment")
-                    .failure();
+            throw NO_SEGMENT.failure();
         }
         if (recovery.hasLostGenesis()) {
             String reason = "the log has no entry, not even the first entry of its cluster";

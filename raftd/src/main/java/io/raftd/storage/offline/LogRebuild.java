@@ -101,15 +101,12 @@ public record LogRebuild(
 
     /**
      * Opens a directory that {@link DataDirectory#open} has refused, so that the node can ask its
-     * leader for a rebuild. Throws the {@code refusal} if no leader could help.
-     *
-     * @param knowsOthers whether the command line names other nodes. The readable part of the log
-     *     may end before they were added.
+     * leader for a rebuild. Throws the {@code refusal} if no leader could help. Even the only voter
+     * waits, because the readable part of its log may end before others were added.
      */
     public static DataDirectory.Opened await(
             DataFiles files,
             StorageFailure refusal,
-            boolean knowsOthers,
             DataDirectory.Options options,
             Supplier<UUID> uuids,
             HistoryDirectory history) {
@@ -122,15 +119,12 @@ public record LogRebuild(
                 || !plan.damage.stream().allMatch(Defect::callsForRebuild)) {
             throw refusal;
         }
-        Defect first = plan.damage.get(0);
-        if (plan.verdict == Verdict.REFUSED && !knowsOthers) {
-            throw new StorageFailure(refusal.kind(), plan.reason.within(first.toString()), refusal);
-        }
+
         return DataDirectory.openDamaged(
                 files,
                 Objects.requireNonNull(Identity.read(files)),
                 Objects.requireNonNull(plan.hardState),
-                first,
+                plan.damage.get(0),
                 options,
                 uuids,
                 history);

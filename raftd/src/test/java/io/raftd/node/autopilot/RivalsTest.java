@@ -118,7 +118,7 @@ class RivalsTest {
                 .filter(each -> each.node().equals(node))
                 .findFirst()
                 .orElseThrow();
-        return new Rules(LEADER.replica(), configuration, 0, new Capacity(0, 1), connected)
+        return new Rules(LEADER.replica(), configuration, 0, new Capacity(0, 1), connected, false)
                 .next(applicant);
     }
 

@@ -1,0 +1,57 @@
+package io.raftctl.doctor;
+
+import io.raftctl.doctor.ClusterFacts.Answer;
+import io.raftd.client.view.AutopilotTask;
+import io.raftd.client.view.NodeView;
+import io.raftd.names.TaskState;
+import io.raftd.text.Step;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** A check of {@code raftctl doctor} that reports where the autopilot needs a person. */
+final class AutopilotCheck implements DoctorCheck {
+    @Override
+    public List<Finding> examine(ClusterFacts facts) {
+        List<Finding> findings = new ArrayList<>();
+        for (AutopilotTask task : facts.now().autopilotTasks()) {
+            if (task.state() == TaskState.BLOCKED) {
+                findings.add(Finding.of(
+                                FindingCode.AUTOPILOT_BLOCKED,
+                                task.node(),
+                                "the autopilot "
+                                        + task.state()
+                                                .describe(
+                                                        task.action(), task.node(), task.reason()),
+                                Step.run("status"))
+                        .advising(List.of(Step.note("Remove that cause and it goes on, or stop the "
+                                + task.node() + " at " + task.address() + ".")))
+                        .with("address", task.address()));
+            }
+        }
+        NodeView leader = facts.now().leaderNode();
+        if (leader != null && leader.status() != null) {
+            for (Answer member : facts.members()) {
+                String without = !member.status().getAutopilot()
+                        ? member.name()
+                        : leader.status().getAutopilot() ? null : leader.name();
+                if (member.status().getStaging() && without != null) {
+                    findings.add(unpromoted(member.name(), without));
+                }
+            }
+        }
+        return findings;
+    }
+
+    private static Finding unpromoted(String learner, String without) {
+        return Finding.of(
+                        FindingCode.AUTOPILOT_BLOCKED,
+                        learner,
+                        learner + " waits to become a voter, but " + without
+                                + " runs without --autopilot",
+                        Step.run("member", "promote", learner))
+                .advising(List.of(
+                        Step.note("to give it a vote:").command("member", "promote", learner),
+                        Step.note("to keep it a learner:").command("member", "demote", learner)));
+    }
+}
