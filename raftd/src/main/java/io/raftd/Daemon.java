@@ -134,6 +134,9 @@ final class Daemon {
     /** Describes the repairs that were made when the data directory was opened. */
     private final List<String> notes;
 
+    /** The damage to a snapshot that this start has mended without an alarm, or "". */
+    private final String mended;
+
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private @Nullable String lastHint;
     private boolean wasSlow;
@@ -240,7 +243,9 @@ final class Daemon {
                 loop.ticker().nanoTime());
         node.observe(tracer);
         node.recall(memberLimits.limits());
-        node.recallDamage(start.snapshotDamage);
+        // What the autopilot mends wakes nobody up.
+        mended = config.seeds().autopilot() ? start.snapshotDamage : "";
+        node.recallDamage(mended.isEmpty() ? start.snapshotDamage : "");
         node.prioritize(config.leaderPriority());
         nodeLoop = new NodeLoop(loop, node, this::afterTurn, this.fatal);
         shutdown = new Shutdown(loop, node, nodeLoop, new Parts());
@@ -448,6 +453,9 @@ final class Daemon {
                 links.askToJoin(config.seeds().join());
                 housekeeping.observe(status());
                 journal.started(status(), version, notes);
+                if (!mended.isEmpty()) {
+                    diskWarnings.recordMended(mended);
+                }
                 nodeLoop.request();
                 loop.scheduleWithFixedDelay(
                                 this::checkStatus, CHECK_MS, CHECK_MS, TimeUnit.MILLISECONDS)

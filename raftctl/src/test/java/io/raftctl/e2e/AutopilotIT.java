@@ -7,6 +7,8 @@ import com.google.gson.JsonObject;
 import io.raftd.cluster.ConcurrentClients;
 import io.raftd.fixture.LiveNode;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -89,6 +92,19 @@ class AutopilotIT {
                 .until(() -> cluster.get("n4")
                         .stderr()
                         .contains("another cluster counts n1 as its member"));
+    }
+
+    @Test
+    void startFromAnOlderSnapshotLeavesTheClusterHealthy() throws IOException {
+        cluster.found(1);
+        cluster.succeed("snapshot", "take");
+        cluster.get("n1").kill();
+        try (Stream<Path> snapshots = Files.list(cluster.get("n1").data().resolve("snapshots"))) {
+            Files.writeString(snapshots.findFirst().orElseThrow(), "rotten");
+        }
+        cluster.get("n1").start();
+        awaitWhole();
+        assertThat(cluster.ctl("doctor").out()).contains("STORAGE_RECOVERED", "the log stands in");
     }
 
     @Test

@@ -57,6 +57,13 @@ public final class DiskWarnings {
         lastDamage = damage;
     }
 
+    /** Reports damage to a snapshot that needs nobody's attention any more. */
+    public void recordMended(String damage) {
+        log.warn("the snapshot was damaged: {}", damage);
+        recordFault("snapshot", damage);
+        journal.accept(EventType.STORAGE_RECOVERED, Map.of("kind", "snapshot"));
+    }
+
     /** Reports whether the disk has stalled, if that has changed since the last call. */
     public void observeStall(long stalledMs) {
         if (stalledMs > 0 && !wasStalled) {
