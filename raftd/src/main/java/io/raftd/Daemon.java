@@ -434,6 +434,7 @@ final class Daemon {
         housekeeping.observe(status());
         grace.observe(status().log(), status().machine().size());
         tracer.tick();
+        requests.activity().sample();
         archive.prune();
         logWarnings();
         clockRecorder.observe(loop.ticker().nanoTime(), System.currentTimeMillis());

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ final class Broadcast implements RequestDriver {
     private final boolean anyCluster;
     private final long deadline;
     private final Map<Endpoint, Target> targets = new HashMap<>();
+    private Consumer<TimedReply> onAnswer = reply -> {};
     private boolean interrupted;
     private List<NodeReply> replies = List.of();
 
@@ -61,6 +63,11 @@ final class Broadcast implements RequestDriver {
         this.routes = routes;
         this.anyCluster = anyCluster;
         this.deadline = now + timeout;
+    }
+
+    /** Passes on each answer as it arrives, on the thread that polls. */
+    void onAnswer(Consumer<TimedReply> listener) {
+        onAnswer = listener;
     }
 
     @Override
@@ -130,9 +137,19 @@ final class Broadcast implements RequestDriver {
     @Override
     public void answered(Endpoint from, Response response, byte[] body, long now) {
         ErrorCode code = ErrorCode.of(response.getCode());
-        target(from).answeredAt = now;
-        target(from).outcome =
-                Outcome.answered(code == null ? ErrorCode.FAILED : code, response, body);
+        Outcome outcome = Outcome.answered(code == null ? ErrorCode.FAILED : code, response, body);
+        Target target = target(from);
+        target.answeredAt = now;
+        target.outcome = outcome;
+        for (Peer peer : routes.peers()) {
+            if (peer.endpoint.equals(from)) {
+                onAnswer.accept(new TimedReply(
+                        new NodeReply(from, peer.node, outcome),
+                        target.sentAt,
+                        now,
+                        peer.contact(outcome.code())));
+            }
+        }
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.io.Closeable;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -188,18 +189,28 @@ public final class ClusterClient implements Closeable {
 
     /** Works like {@link #askAll(Request)} with the given timeout. */
     public List<NodeReply> askAll(Request request, Duration timeout) {
-        return broadcast(request, timeout).replies();
+        return broadcast(request, timeout, reply -> {}).replies();
     }
 
     /** Works like {@link #askAll(Request, Duration)}, and also times each node's round trip. */
     public List<TimedReply> askAllTimed(Request request, Duration timeout) {
-        return broadcast(request, timeout).timedReplies();
+        return askAllTimed(request, timeout, reply -> {});
     }
 
-    private Broadcast broadcast(Request request, Duration timeout) {
+    /**
+     * Also passes each answer to {@code early} as it arrives, which must not block or use this
+     * client.
+     */
+    public List<TimedReply> askAllTimed(
+            Request request, Duration timeout, Consumer<TimedReply> early) {
+        return broadcast(request, timeout, early).timedReplies();
+    }
+
+    private Broadcast broadcast(Request request, Duration timeout, Consumer<TimedReply> early) {
         long now = engine.nanoTime();
         Broadcast broadcast =
                 new Broadcast(engine.routes(), request.hasStatus(), now, timeout.toNanos());
+        broadcast.onAnswer(early);
         execute(broadcast, request, ByteString.EMPTY, now + timeout.toNanos());
         return broadcast;
     }

@@ -14,7 +14,15 @@ import java.util.function.Supplier;
  * @param requests the memory for unanswered requests and open streams
  * @param answerBytes the limit for the unsent answers of each protocol
  */
-public record Pools(Pool connections, Pool requests, Pool watches, LongSupplier answerBytes) {
+public record Pools(
+        Pool connections,
+        Pool requests,
+        Pool watches,
+        LongSupplier answerBytes,
+        ClientTable clients) {
+    public Pools(Pool connections, Pool requests, Pool watches, LongSupplier answerBytes) {
+        this(connections, requests, watches, answerBytes, new ClientTable());
+    }
 
     /** The heap size of a watch without its keys. */
     private static final int WATCH_BYTES = 512;

@@ -1,6 +1,7 @@
 package io.raftd.etcd;
 
 import io.netty.channel.EventLoop;
+import io.raftd.budget.ClientMeter;
 import io.raftd.metrics.RequestType;
 import io.raftd.node.Node;
 import io.raftd.protocol.ErrorCode;
@@ -89,6 +90,10 @@ public final class RequestRouter {
                         receiver,
                         to -> local.barrier(caller, read, stale, to))
                 .attempt();
+    }
+
+    ClientMeter meter(Caller caller) {
+        return local.meter(caller);
     }
 
     /** Records in the metrics a call that was refused at once, for lack of a leader. */
@@ -210,6 +215,7 @@ public final class RequestRouter {
             if (!counted && (code == ErrorCode.NO_LEADER || code == ErrorCode.UNKNOWN_OUTCOME)) {
                 local.countFailure(RequestType.of(request), code, loop.ticker().nanoTime() - start);
             }
+            meter(caller).answersTo(request).count(response);
             receiver.receive(response, body);
         }
 

@@ -3,6 +3,7 @@ package io.raftd.etcd;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.netty.util.concurrent.Future;
+import io.raftd.budget.ClientMeter;
 import io.raftd.budget.Pools;
 import io.raftd.etcd.rpc.RpcListener;
 import io.raftd.etcd.wire.WatchCreateRequest;
@@ -37,6 +38,7 @@ final class WatchStream implements RpcListener {
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
     private final EtcdCall call;
+    private final ClientMeter meter;
     private final Backend backend;
     private final WatchFeed feed;
     private final Map<Long, StreamedWatch> watches = new HashMap<>();
@@ -59,6 +61,7 @@ final class WatchStream implements RpcListener {
     private long progressDue;
 
     WatchStream(EtcdCall started) {
+        meter = started.backend().router().meter(started.caller());
         call = started.catching(error -> {
             onCancel();
             started.fail(error);
@@ -123,6 +126,7 @@ final class WatchStream implements RpcListener {
             } else {
                 watch.open(feed, keys);
                 charges.put(id, bytes);
+                meter.addWatches(1);
                 watches.put(id, watch);
                 call.rpc().send(response(id).setCreated(true).build());
             }
@@ -149,7 +153,7 @@ final class WatchStream implements RpcListener {
 
     private @Nullable StreamedWatch forget(long id) {
         call.watchMemory().release(charges.getOrDefault(id, 0L));
-        charges.remove(id);
+        meter.addWatches(charges.remove(id) == null ? 0 : -1);
         return watches.remove(id);
     }
 

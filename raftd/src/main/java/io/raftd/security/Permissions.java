@@ -39,8 +39,14 @@ public final class Permissions {
     /** Returns the weakest role that may send the request. */
     public static AccessRole neededFor(Request request) {
         return switch (request.getOpCase()) {
-            case STATUS, BARRIER, EVENTS_READ, TRACE_READ, LOG_STATS, SNAPSHOT_LIST, OP_NOT_SET ->
-                AccessRole.MONITOR;
+            case STATUS,
+                    BARRIER,
+                    EVENTS_READ,
+                    TRACE_READ,
+                    ACTIVITY_READ,
+                    LOG_STATS,
+                    SNAPSHOT_LIST,
+                    OP_NOT_SET -> AccessRole.MONITOR;
             // A reader may take a snapshot, because that is the first step of saving one.
             case GET, SCAN, SNAPSHOT_TAKE, SNAPSHOT_READ, BACKUP_MADE -> AccessRole.READER;
             case PUT, DELETE, COMPARE_AND_SET, INCREMENT -> AccessRole.WRITER;

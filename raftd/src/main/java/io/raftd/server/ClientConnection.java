@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.util.collection.LongObjectHashMap;
 import io.netty.util.collection.LongObjectMap;
+import io.raftd.budget.ClientMeter;
 import io.raftd.budget.Pool;
 import io.raftd.budget.Pools;
 import io.raftd.budget.RequestFields;
@@ -45,6 +46,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     private final ClientService service;
     private final Caller caller;
     private final Pool.Account account;
+    private final ClientMeter meter;
     private final ClientWatches watches;
     private final ClientOutput output;
 
@@ -68,6 +70,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         this.account = pools.requests().account(caller);
         this.service = service;
         this.caller = caller;
+        meter = pools.clients().of(caller);
         output = service.output();
         watches = new ClientWatches(
                 this, pools.watches().account(caller), service.requests().services());
@@ -83,6 +86,11 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     }
 
     @Override
+    public ClientMeter meter() {
+        return meter;
+    }
+
+    @Override
     public ClientWatches watches() {
         return watches;
     }
@@ -95,6 +103,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
+        meter.addConnections(1);
         service.opened(this);
     }
 
@@ -109,6 +118,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         audited.clear();
         output.close();
         service.cancel(check);
+        meter.addConnections(-1);
         service.closed(this);
     }
 
@@ -121,6 +131,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
             throw new FrameException(
                     ErrorCode.INVALID, "request id " + frame.id() + " is already in use");
         }
+        meter.received(frame.prefix().rest());
         int fields;
         Request request;
         try {
@@ -234,6 +245,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
             return;
         }
         output.queued(frame.prefix().rest());
+        meter.sent(frame.prefix().rest());
         ctx.write(frame, ctx.voidPromise());
         if (!dirty) {
             dirty = true;

@@ -103,7 +103,8 @@ public final class ClientService implements AutoCloseable {
         ticker = loop.ticker();
         clock = new RunningClock(ticker.nanoTime());
         answers = new MemoryPool(pools.answerBytes());
-        local = new LocalRequests(this, output(), pools.requests().nodeAccount("the etcd API"));
+        local = new LocalRequests(
+                this, output(), pools.requests().nodeAccount("the etcd API"), pools.clients());
         this.sweeping = loop.scheduleWithFixedDelay(
                         this::tick, SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS)
                 .addListener(ended -> {
@@ -193,6 +194,7 @@ public final class ClientService implements AutoCloseable {
                 now,
                 deadline(now, request.getTimeoutMs()),
                 meter,
+                origin.meter().answersTo(request),
                 ticker);
     }
 

@@ -89,6 +89,7 @@ final class ClientWatches implements RequestOrigin.Watching {
         Sender sender = new Sender(id, request);
         Watch watch = feed.open(keys, request.getFrom(), request.getPrevious(), sender);
         open.put(id, new Opened(watch, sender, bytes));
+        connection.meter().addWatches(1);
         sender.scheduleProgress();
         return ClientResponse.of(Response.newBuilder().setChanges(progress(watch)));
     }
@@ -144,6 +145,7 @@ final class ClientWatches implements RequestOrigin.Watching {
         Opened opened = open.remove(id);
         if (opened != null) {
             account.release(opened.bytes);
+            connection.meter().addWatches(-1);
         }
         return opened;
     }

@@ -1,5 +1,7 @@
 package io.raftd.server;
 
+import io.raftd.budget.ClientMeter;
+import io.raftd.budget.ClientTable;
 import io.raftd.budget.Pool;
 import io.raftd.metrics.RequestType;
 import io.raftd.node.NodeStatus;
@@ -27,6 +29,11 @@ public final class LocalRequests {
     private final ClientService service;
     private final ClientOutput output;
     private final Pool.Account account;
+    private final ClientTable clients;
+
+    /** The adapter counts each call itself, because one may take several requests. */
+    private final ClientMeter uncounted = ClientTable.unlisted();
+
     private final Set<ClientRequest<?>> waiting = new LinkedHashSet<>();
 
     /**
@@ -37,8 +44,10 @@ public final class LocalRequests {
         void receive(Response response, byte[] body);
     }
 
-    LocalRequests(ClientService service, ClientOutput output, Pool.Account account) {
+    LocalRequests(
+            ClientService service, ClientOutput output, Pool.Account account, ClientTable clients) {
         this.account = account;
+        this.clients = clients;
         this.service = service;
         this.output = output;
     }
@@ -50,10 +59,17 @@ public final class LocalRequests {
     public boolean authorize(Caller caller, Request request) {
         String refusal = Permissions.check(caller, request);
         if (refusal != null) {
-            arrival(caller, request, (response, body) -> {})
+            arrival(
+                            caller,
+                            request,
+                            (response, body) -> meter(caller).answersTo(request).count(response))
                     .answer(ClientResponse.failed(ErrorCode.DENIED, refusal));
         }
         return refusal == null;
+    }
+
+    public ClientMeter meter(Caller caller) {
+        return clients.of(caller);
     }
 
     /** Carries out a request that {@link #authorize} has allowed. */
@@ -99,6 +115,11 @@ public final class LocalRequests {
         @Override
         public Caller caller() {
             return caller;
+        }
+
+        @Override
+        public ClientMeter meter() {
+            return uncounted;
         }
 
         @Override

@@ -23,6 +23,7 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Scan;
 import io.raftd.protocol.wire.Transferred;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.server.admin.ActivityReport;
 import io.raftd.server.admin.ArchiveRequests;
 import io.raftd.server.admin.EventRequests;
 import io.raftd.server.admin.FaultInjection;
@@ -38,6 +39,7 @@ import io.raftd.server.call.ClientRequest.Arrival;
 import io.raftd.server.call.ClientRequest.Kind;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.events.EventJournal;
+import io.raftd.server.store.BranchPage;
 import io.raftd.server.store.MvccRequests;
 import io.raftd.server.store.RestoreRequests;
 import io.raftd.server.store.ScanPage;
@@ -60,6 +62,7 @@ public final class RequestDispatcher {
     private final StoreServices services;
     private final @Nullable FaultInjection faults;
     private final LogRequests logs;
+    private final ActivityReport activity;
     private final StoreCalls calls;
     private final MvccRequests coordination;
     private final Map<RequestType, RequestMeter> meters = RequestMeter.perType();
@@ -93,10 +96,15 @@ public final class RequestDispatcher {
         this.archive = archive;
         this.addresses = addresses;
         this.logs = new LogRequests(report);
+        this.activity = new ActivityReport(report);
         this.calls = new StoreCalls(
                 inbox, report::node, levels, services.readers(), journal, maxBytes, served);
         this.coordination = new MvccRequests(calls, services, report::node);
         this.maxBytes = maxBytes;
+    }
+
+    public ActivityReport activity() {
+        return activity;
     }
 
     StoreServices services() {
@@ -183,6 +191,7 @@ public final class RequestDispatcher {
                     SNAPSHOT_SEND,
                     EVENTS_READ,
                     TRACE_READ,
+                    ACTIVITY_READ,
                     INJECT_FAULTS,
                     MEMBER_MOVED,
                     RESTART_NOTICE,
@@ -225,6 +234,7 @@ public final class RequestDispatcher {
             case DIAGNOSE -> diagnose(arrival);
             case EVENTS_READ -> readEvents(arrival, request.getEventsRead());
             case TRACE_READ -> arrival.answer(TraceRequests.read(request.getTraceRead(), report));
+            case ACTIVITY_READ -> arrival.answer(activity.answer(request.getActivityRead()));
             case INJECT_FAULTS -> injectFaults(arrival, request.getInjectFaults());
             case RESTART_NOTICE -> arrival.answer(ClientResponse.of(Response.newBuilder()));
             case MEMBER_MOVED ->
@@ -274,7 +284,12 @@ public final class RequestDispatcher {
         if (scan.getLimit() < 0) {
             throw new IllegalArgumentException("the limit " + scan.getLimit() + " is negative");
         }
-        calls.readPage(arrival, scan.getStale(), context -> new ScanPage(context, scan));
+        boolean sums =
+                scan.getDetail() == Scan.Detail.BRANCHES || scan.getDetail() == Scan.Detail.TOTAL;
+        calls.readPage(
+                arrival,
+                scan.getStale(),
+                context -> sums ? new BranchPage(context, scan) : new ScanPage(context, scan));
     }
 
     private void transfer(Arrival arrival, String target) {

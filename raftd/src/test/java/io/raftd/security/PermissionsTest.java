@@ -20,7 +20,8 @@ class PermissionsTest {
     private static final X509Certificate CERTIFICATE =
             CertificateAuthority.create(Validity.days(1)).certificate();
     private static final String MONITOR =
-            "barrier status log_stats snapshot_list events_read trace_read archive_read";
+            "barrier status log_stats snapshot_list events_read trace_read activity_read"
+                    + " archive_read";
     private static final String READ = " get scan txn";
     private static final String SAVE = " snapshot_take snapshot_read backup_made history";
     private static final String WRITE = " put delete compare_and_set increment lease";

@@ -225,6 +225,7 @@ class RequestDispatcherTest {
                         "bootstrap",
                         "damage",
                         "snapshot_damage",
+                        "staging",
                         "archive",
                         "uptime_ms");
         assertThat(status.getLearnersCount()).isZero();

@@ -3,6 +3,8 @@ package io.raftd.sim;
 import static java.util.Objects.requireNonNull;
 
 import io.netty.util.concurrent.Ticker;
+import io.raftd.budget.ClientMeter;
+import io.raftd.budget.ClientTable;
 import io.raftd.budget.Pool;
 import io.raftd.budget.Pools;
 import io.raftd.memory.MemoryPlan;
@@ -155,6 +157,7 @@ public final class SimServer {
                         0,
                         timeout,
                         requireNonNull(requests.meters().get(RequestType.of(request))),
+                        ClientTable.unlisted().answersTo(request),
                         Ticker.newMockTicker()),
                 request,
                 body);
@@ -175,6 +178,11 @@ public final class SimServer {
         @Override
         public Caller caller() {
             return Caller.ANYONE;
+        }
+
+        @Override
+        public ClientMeter meter() {
+            return ClientTable.unlisted();
         }
 
         @Override

@@ -1,6 +1,5 @@
 package io.raftd.storage;
 
-import io.raftd.storage.snapshot.DamagedSnapshotException;
 import static io.raftd.storage.TestDirectory.open;
 import static io.raftd.storage.TestDirectory.refused;
 import static io.raftd.storage.TestRecords.CLUSTER;
@@ -20,6 +19,7 @@ import io.raftd.storage.CrashableFiles.Crash;
 import io.raftd.storage.DataDirectory.Opened;
 import io.raftd.storage.file.DataFiles.NoSpaceException;
 import io.raftd.storage.history.HistoryDirectory;
+import io.raftd.storage.snapshot.DamagedSnapshotException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

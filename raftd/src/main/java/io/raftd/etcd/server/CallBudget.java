@@ -1,5 +1,7 @@
 package io.raftd.etcd.server;
 
+import io.raftd.budget.ClientMeter;
+import io.raftd.budget.ClientTable;
 import io.raftd.budget.Pool;
 import io.raftd.budget.Pools;
 import io.raftd.security.Caller;
@@ -22,11 +24,13 @@ final class CallBudget {
 
     private final LongSupplier limit;
     private final Pool requests;
+    private final ClientTable clients;
     private long responses;
 
     CallBudget(Pools pools) {
         requests = pools.requests();
         limit = pools.answerBytes();
+        clients = pools.clients();
     }
 
     long used() {
@@ -52,10 +56,12 @@ final class CallBudget {
     /** Tracks the memory that one connection uses. */
     final class Account {
         final Pool.Account requests;
+        final ClientMeter meter;
         private long ownResponses;
 
         Account(Caller caller) {
             requests = CallBudget.this.requests.account(caller);
+            meter = clients.of(caller);
         }
 
         /**

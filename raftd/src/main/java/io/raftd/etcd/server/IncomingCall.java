@@ -139,6 +139,7 @@ abstract class IncomingCall implements RpcCall {
             return;
         }
         transferred += data.readableBytes();
+        connection.account.meter.received(data.readableBytes());
         free(input.capacity());
         ByteBuf in = input.with(data);
         try {
@@ -264,6 +265,7 @@ abstract class IncomingCall implements RpcCall {
 
     private void outputChanged(long bytes) {
         connection.account.addUnread(bytes);
+        connection.account.meter.sent(Math.max(0, bytes));
         transferred += Math.max(0, -bytes);
     }
 

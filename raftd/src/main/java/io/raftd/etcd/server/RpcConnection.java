@@ -67,6 +67,7 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
         writableAt = openedAt;
         service = server.api.connect(caller);
         account = server.budget.new Account(caller);
+        account.meter.addConnections(1);
         lane = server.api.scheduler().lane(account::mayWork);
     }
 
@@ -176,6 +177,7 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
     @Override
     public final void channelInactive(ChannelHandlerContext ctx) {
         server.closed(this);
+        account.meter.addConnections(-1);
         countUnwritten();
         List.copyOf(calls).forEach(IncomingCall::release);
         lane.resume();

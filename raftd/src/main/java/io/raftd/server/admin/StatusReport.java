@@ -1,5 +1,6 @@
 package io.raftd.server.admin;
 
+import io.raftd.budget.ClientTable;
 import io.raftd.budget.Pools;
 import io.raftd.names.AlarmCode;
 import io.raftd.names.NodeRole;
@@ -69,6 +70,14 @@ public final class StatusReport {
 
     public Housekeeping housekeeping() {
         return housekeeping;
+    }
+
+    ClientTable clients() {
+        return pools.clients();
+    }
+
+    CoordinationStatus store() {
+        return store.apply(node.get().machine().clusterTimeMs());
     }
 
     Gauges gauges() {
@@ -335,6 +344,7 @@ public final class StatusReport {
                 .setDiskFreeBytes(gauges.diskFreeBytes())
                 .setSnapshotWrittenBytes(gauges.snapshotWrittenBytes())
                 .setOpsPerSecond(gauges.opsPerSecond())
+                .setRequests(clients().totals().requests())
                 .setWallTimeMs(gauges.wallTimeMs())
                 .setUptimeMs(gauges.uptimeMs())
                 .setVersion(version)

@@ -1,6 +1,7 @@
 package io.raftd.server.call;
 
 import io.netty.util.concurrent.Ticker;
+import io.raftd.budget.ClientMeter;
 import io.raftd.metrics.RequestMeter;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Inbox;
@@ -56,7 +57,8 @@ public final class ClientRequest<T> implements Reply<T> {
 
     /**
      * The origin, size and deadline of an incoming request. The times are readings of
-     * {@code clock}. {@code meter} records the response in the node's metrics.
+     * {@code clock}. {@code meter} records the response in the node's metrics, and {@code answers}
+     * for its client.
      */
     public record Arrival(
             RequestOrigin connection,
@@ -65,6 +67,7 @@ public final class ClientRequest<T> implements Reply<T> {
             long time,
             long deadline,
             RequestMeter meter,
+            ClientMeter.Answers answers,
             Ticker clock) {
         /** Responds immediately, without involving the node. */
         public void answer(ClientResponse answer) {
@@ -74,6 +77,7 @@ public final class ClientRequest<T> implements Reply<T> {
 
         private void count(ClientResponse response) {
             meter.record(response.header(), clock.nanoTime() - time);
+            answers.count(response.header());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.raftd.server.call;
 
+import io.raftd.budget.ClientMeter;
 import io.raftd.budget.Pool;
 import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.security.Caller;
@@ -17,6 +18,8 @@ public interface RequestOrigin {
     }
 
     Caller caller();
+
+    ClientMeter meter();
 
     Watching watches();
 

@@ -26,6 +26,7 @@ public final class Housekeeping {
     private final Executor background;
     private final Executor loop;
     private final BackupTime backups;
+    private final ProcessUsage process;
     private final @Nullable BackgroundFile endpoints;
 
     /**
@@ -52,12 +53,17 @@ public final class Housekeeping {
         this.options = options;
         this.settings = settings;
         this.background = background;
+        process = new ProcessUsage(background);
         this.loop = loop;
         backups = new BackupTime(
                 options.data, options.backupInterval, background, System.currentTimeMillis());
         endpoints = options.endpoints == null
                 ? null
                 : new BackgroundFile(options.endpoints.path(), "rw-r--r--", background);
+    }
+
+    public ProcessUsage process() {
+        return process;
     }
 
     public BackupTime backups() {

@@ -2,6 +2,7 @@ package io.raftd.server.store;
 
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 
+import com.google.protobuf.ByteString;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.mvcc.KeyCursor;
@@ -9,6 +10,7 @@ import io.raftd.protocol.wire.Page;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Scan;
 import io.raftd.read.KeySource;
+import io.raftd.read.Reader;
 import io.raftd.read.Walk;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.work.Quota;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Answers a scan of the native protocol with one page of keys. */
 public final class ScanPage extends PageAnswer {
     /** The size limit of a page. Its first item may exceed it. */
-    private static final int MAX_BYTES = 256 << 10;
+    static final int MAX_BYTES = 256 << 10;
 
     private final Scan scan;
     private final Page.Builder page = Page.newBuilder();
@@ -32,14 +34,19 @@ public final class ScanPage extends PageAnswer {
     public ScanPage(Context context, Scan scan) {
         super(context, MAX_BYTES, scan.getHold() ? scan.getRevision() : 0);
         this.scan = scan;
-        boolean continues = scan.getRevision() != 0 && reader.check(scan.getRevision()) == null;
-        long revision = continues ? scan.getRevision() : reader.revision();
+        long revision = revision(reader, scan);
         page.setRevision(revision);
         keys = KeySource.at(reader, revision, range(scan)).keys();
         total = KeySource.at(reader, revision, KeyRange.prefix(new byte[0])).count();
     }
 
-    private static KeyRange range(Scan scan) {
+    /** Returns the revision of the scan's last page if it is still readable, or else the newest. */
+    static long revision(Reader reader, Scan scan) {
+        boolean continues = scan.getRevision() != 0 && reader.check(scan.getRevision()) == null;
+        return continues ? scan.getRevision() : reader.revision();
+    }
+
+    static KeyRange range(Scan scan) {
         KeyRange all = KeyRange.prefix(scan.getPrefix().toByteArray());
         byte[] after = scan.getAfter().toByteArray();
         return after.length > 0 && Arrays.compareUnsigned(after, all.key()) >= 0
@@ -58,14 +65,13 @@ public final class ScanPage extends PageAnswer {
             } else if (found == null || isFull(found)) {
                 return finish();
             } else if (admit(size(found), quota)) {
-                Item item = found.item();
-                found = null;
                 page.addItemsBuilder()
-                        .setKey(unsafeWrap(item.key()))
-                        .setValue(unsafeWrap(item.value()))
-                        .setCreateRevision(item.createRevision())
-                        .setModRevision(item.modRevision())
-                        .setVersion(item.version());
+                        .setKey(unsafeWrap(found.key()))
+                        .setValue(hasValues() ? unsafeWrap(found.item().value()) : ByteString.EMPTY)
+                        .setCreateRevision(found.createRevision())
+                        .setModRevision(found.modRevision())
+                        .setVersion(found.version());
+                found = null;
             } else {
                 break;
             }
@@ -73,8 +79,12 @@ public final class ScanPage extends PageAnswer {
         return null;
     }
 
-    private static long size(KeyCursor key) {
-        return Item.bytes(key.keyLength(), key.valueLength());
+    private boolean hasValues() {
+        return scan.getDetail() != Scan.Detail.KEYS;
+    }
+
+    private long size(KeyCursor key) {
+        return Item.bytes(key.keyLength(), hasValues() ? key.valueLength() : 0);
     }
 
     private boolean isFull(KeyCursor next) {
