@@ -5,6 +5,7 @@ import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
 import io.raftctl.cli.VerbGroup;
 import io.raftctl.cli.VersionCommand;
+import io.raftctl.clients.ClientsCommand;
 import io.raftctl.cluster.HealthCommand;
 import io.raftctl.cluster.StatusCommand;
 import io.raftctl.cluster.WaitCommand;
@@ -63,6 +64,7 @@ public final class Raftctl extends VerbGroup {
         name.heading("Look closer");
         if (name.is("health")) return new HealthCommand();
         if (name.is("events")) return new EventsCommand();
+        if (name.is("clients")) return new ClientsCommand();
         if (name.is("log")) return new LogCommand();
         if (name.is("trace")) return new TraceCommand();
         if (name.is("debug")) return new DebugCommand();

@@ -36,6 +36,7 @@ public final class KvCommand extends VerbGroup {
         if (name.is("del")) return new KvDelCommand();
         if (name.is("cas")) return new KvCasCommand();
         if (name.is("scan")) return new KvScanCommand();
+        if (name.is("du")) return new KvDuCommand();
         if (name.is("incr")) return new KvIncrCommand();
         if (name.is("txn")) return new KvTxnCommand();
         if (name.is("watch")) return new KvWatchCommand();

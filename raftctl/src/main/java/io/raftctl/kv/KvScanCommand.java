@@ -18,6 +18,7 @@ import io.raftd.protocol.wire.Scan;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 
 /**
  * Implements {@code raftctl kv scan}, which lists the keys with a given prefix. It fetches and
@@ -35,10 +36,17 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
                     Column.wide("VALUE", KeyValue::valueCell)),
             KeyValue::json);
 
+    private static final Listing.Shape<KeyValue> KEYS = new Listing.Shape<>(
+            "items",
+            List.of(Column.of("KEY", KeyValue::keyText)),
+            (json, item) -> json.bytes("key", item.key().toByteArray()));
+
     private final SnapshotOption snapshot = new SnapshotOption();
     private String prefix = "";
     private long limit = Long.MAX_VALUE;
     private boolean stale;
+    private boolean keysOnly;
+    private boolean countOnly;
 
     @Override
     public void describe(Syntax syntax) {
@@ -62,6 +70,12 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
         syntax.option("--stale")
                 .about("read from any node; the result may be stale")
                 .flag(on -> stale = on);
+        syntax.option("--keys-only")
+                .about("list the keys without their values")
+                .flag(on -> keysOnly = on);
+        syntax.option("--count-only")
+                .about("print only the number of keys")
+                .flag(on -> countOnly = on);
         snapshot.describe(syntax);
         syntax.examples(
                 "raftctl kv scan",
@@ -77,11 +91,14 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
                     .withNext("omit --limit to list all keys");
         }
         snapshot.checkAbsent(stale, null);
-        Listing<KeyValue> listing = globals().output().listing(SHAPE);
+        if (countOnly) {
+            return printCount();
+        }
+        Listing<KeyValue> listing = globals().output().listing(keysOnly ? KEYS : SHAPE);
         Path path = snapshot.path();
         long listed = path == null
                 ? listCluster(listing)
-                : BackupKeys.read(globals(), path, backup -> listBackup(backup, listing));
+                : BackupKeys.read(globals(), path, backup -> listBackup(backup, listing::add));
         listing.end();
         if (listed == 0) {
             KvCommand.explainNoMatch(globals(), prefix, snapshot.words());
@@ -89,7 +106,27 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
         return 0;
     }
 
-    private long listBackup(BackupKeys backup, Listing<KeyValue> listing) {
+    private int printCount() {
+        if (keysOnly || limit != Long.MAX_VALUE) {
+            String other = keysOnly ? "--keys-only" : "--limit";
+            throw Failure.usage("--count-only cannot be used with " + other)
+                    .withNext("omit " + other);
+        }
+        Path path = snapshot.path();
+        long count = path == null
+                ? countCluster()
+                : BackupKeys.read(globals(), path, backup -> listBackup(backup, page -> {}));
+        globals().output().print(String.valueOf(count), json -> json.put("count", count));
+        return 0;
+    }
+
+    private long countCluster() {
+        try (ClusterClient client = globals().clients().create()) {
+            return Branch.total(client, ByteString.copyFromUtf8(prefix), stale).keys();
+        }
+    }
+
+    private long listBackup(BackupKeys backup, Consumer<List<KeyValue>> pages) {
         var keys = backup.keys(KeyRange.prefix(prefix.getBytes(UTF_8)));
         long listed = 0;
         while (keys.hasNextPage() && listed < limit) {
@@ -97,7 +134,7 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
                     .limit(limit - listed)
                     .map(item -> KeyValue.of(item, backup.revision()))
                     .toList();
-            listing.add(page);
+            pages.accept(page);
             listed += page.size();
         }
         return listed;
@@ -108,6 +145,7 @@ final class KvScanCommand extends Verb implements Callable<Integer> {
             Scan.Builder scan = Scan.newBuilder()
                     .setPrefix(ByteString.copyFromUtf8(prefix))
                     .setStale(stale)
+                    .setDetail(keysOnly ? Scan.Detail.KEYS : Scan.Detail.ITEMS)
                     .setHold(true);
             KeyCursor<Item> keys = KeyCursor.scan(scan, next -> checked(client.scan(next)));
             long left = limit;

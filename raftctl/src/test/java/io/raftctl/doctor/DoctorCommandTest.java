@@ -68,7 +68,8 @@ class DoctorCommandTest {
                 .isEqualTo("healthy: leader n1, term 7; 3 of 3 voters up, can lose 1\n"
                         + "No problems found\n\n3 of 3 nodes answered\n"
                         + "Checks: health, addresses, leader, state, history, configuration, "
-                        + "hosts, strangers, autopilot, replication, connections, limits, disks, archives, "
+                        + "hosts, strangers, autopilot, "
+                        + "replication, connections, limits, disks, archives, "
                         + "writes, "
                         + "clocks, journals, versions, faults\n");
         assertThat(result.err()).isEmpty();
@@ -114,7 +115,8 @@ class DoctorCommandTest {
                         + "\"evidence\":"
                         + "{\"forceP99Us\":152000,\"limitUs\":100000},\"next\":\"raftctl status -o"
                         + " wide\"}],\"checks\":[\"health\",\"addresses\",\"leader\",\"state\","
-                        + "\"history\",\"configuration\",\"hosts\",\"strangers\",\"autopilot\",\"replication\","
+                        + "\"history\",\"configuration\",\"hosts\",\"strangers\","
+                        + "\"autopilot\",\"replication\","
                         + "\"connections\",\"limits\",\"disks\",\"archives\","
                         + "\"writes\",\"clocks\",\"journals\","
                         + "\"versions\",\"faults\"]}");

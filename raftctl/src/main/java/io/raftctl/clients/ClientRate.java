@@ -1,0 +1,104 @@
+package io.raftctl.clients;
+
+import io.raftd.protocol.wire.Activity;
+import io.raftd.text.Phrases;
+import io.raftd.text.TerminalText;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What one client does at all nodes together. The rates are per second.
+ *
+ * @param name the name in its certificate, or empty if it goes by its host
+ * @param hosts empty for the clients that the nodes' tables have no room for
+ */
+public record ClientRate(
+        String name,
+        List<String> hosts,
+        long connections,
+        double reads,
+        double writes,
+        double sentBytes,
+        long watches,
+        double refused) {
+    public static final Comparator<ClientRate> BUSIEST_FIRST =
+            Comparator.<ClientRate>comparingDouble(
+                            client -> client.reads + client.writes + client.refused)
+                    .thenComparingDouble(ClientRate::sentBytes)
+                    .reversed();
+
+    /** Returns the clients that are connected or were active, the busiest first. */
+    public static List<ClientRate> of(Collection<NodeActivity> nodes) {
+        Map<String, ClientRate> clients = new TreeMap<>();
+        for (NodeActivity node : nodes) {
+            Map<Long, Activity.Client> earlier = new HashMap<>();
+            if (node.before() != null) {
+                node.before()
+                        .getClientsList()
+                        .forEach(client -> earlier.put(client.getId(), client));
+            }
+            for (Activity.Client now : node.now().getClientsList()) {
+                ClientRate rate = of(
+                        node,
+                        earlier.getOrDefault(now.getId(), Activity.Client.getDefaultInstance()),
+                        now);
+                if (rate.connections > 0 || rate.sentBytes > 0) {
+                    clients.merge(rate.key(), rate, ClientRate::plus);
+                }
+            }
+        }
+        return clients.values().stream().sorted(BUSIEST_FIRST).toList();
+    }
+
+    private static ClientRate of(NodeActivity node, Activity.Client before, Activity.Client now) {
+        return new ClientRate(
+                now.getName(),
+                now.getHost().isEmpty() ? List.of() : List.of(now.getHost()),
+                now.getConnections(),
+                node.perSecond(now.getReads() - before.getReads()),
+                node.perSecond(now.getWrites() - before.getWrites()),
+                node.perSecond(now.getSentBytes() - before.getSentBytes()),
+                now.getWatches(),
+                node.perSecond(now.getRefused() - before.getRefused()));
+    }
+
+    private ClientRate plus(ClientRate other) {
+        return new ClientRate(
+                name,
+                Stream.concat(hosts.stream(), other.hosts.stream())
+                        .distinct()
+                        .sorted()
+                        .toList(),
+                connections + other.connections,
+                reads + other.reads,
+                writes + other.writes,
+                sentBytes + other.sentBytes,
+                watches + other.watches,
+                refused + other.refused);
+    }
+
+    /** Returns what tells this client from the others. */
+    public String key() {
+        return name.isEmpty() ? "host " + String.join("", hosts) : "name " + name;
+    }
+
+    /** Returns the name as text that is safe to print. */
+    public String nameText() {
+        return name.isEmpty() ? "-" : TerminalText.escape(name);
+    }
+
+    /** Returns its host, or how many it has. */
+    public String from() {
+        return switch (hosts.size()) {
+            case 0 -> "others";
+            case 1 -> TerminalText.escape(hosts.get(0));
+            default -> Phrases.count(hosts.size(), "host");
+        };
+    }
+}
