@@ -251,7 +251,7 @@ _raftctl_place() {
     verbs='' options='-e --endpoints --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key -h --help' arguments=() rest=''
     case $1 in
     '')
-        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events log trace debug wait elect once locks leases undo import tls feature-level read-lease recover drill bench context shell completion version help'
+        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events clients log trace debug wait elect once locks leases undo import tls feature-level read-lease recover drill bench context shell completion version help'
         ;;
     'status')
         options+=' --watch --interval'
@@ -260,7 +260,7 @@ _raftctl_place() {
         options+=' --max-lag'
         ;;
     'dashboard')
-        options+=' --readonly --refresh --ascii --once --view --record --replay'
+        options+=' --readonly --refresh --ascii --no-mouse --once --view --record --replay'
         ;;
     'elections')
         verbs='history watch'
@@ -272,7 +272,7 @@ _raftctl_place() {
         options+=' --since --until --data-dir'
         ;;
     'kv')
-        verbs='put get del cas scan incr txn watch history compact export import'
+        verbs='put get del cas scan du incr txn watch history compact export import'
         ;;
     'kv put')
         options+=' --file --ttl --no-fence'
@@ -287,7 +287,10 @@ _raftctl_place() {
         options+=' --expect --expect-revision --absent --file --no-fence'
         ;;
     'kv scan')
-        options+=' --limit --stale --snapshot'
+        options+=' --limit --stale --keys-only --count-only --snapshot'
+        ;;
+    'kv du')
+        options+=' --stale'
         ;;
     'kv incr')
         options+=' --by --no-fence'
@@ -651,13 +654,13 @@ _raftctl_place() {
         arguments=('bash zsh fish')
         ;;
     'help')
-        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events log trace debug wait elect once locks leases undo import tls feature-level read-lease recover drill bench context shell completion version help exit-codes recovery'
+        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events clients log trace debug wait elect once locks leases undo import tls feature-level read-lease recover drill bench context shell completion version help exit-codes recovery'
         ;;
     'help elections')
         verbs='history watch'
         ;;
     'help kv')
-        verbs='put get del cas scan incr txn watch history compact export import'
+        verbs='put get del cas scan du incr txn watch history compact export import'
         ;;
     'help member')
         verbs='list add promote demote remove replace update reconfigure can-stop'

@@ -7,7 +7,6 @@ import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Machine;
 import io.raftd.client.ClusterClient;
-import io.raftd.client.NodeReply;
 import io.raftd.client.Outcome;
 import io.raftd.client.TimedReply;
 import io.raftd.client.view.ClusterView;
@@ -22,8 +21,9 @@ import io.raftd.protocol.wire.StatusQuery;
 
 import java.io.Closeable;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Asks every node of a cluster for its status and combines the answers into a {@link ClusterView}.
@@ -85,7 +85,10 @@ public final class ClusterProbe implements Closeable {
         return ClusterView.of(client.cluster(), sightings, MAX_LAG);
     }
 
-    private List<Sighting> withStalls(List<Sighting> poll) {
+    /**
+     * Adds the stalls that an old leader does not report. Call this on one thread, for each poll.
+     */
+    public List<Sighting> withStalls(List<Sighting> poll) {
         boolean oldLeader = poll.stream()
                 .map(Sighting::status)
                 .anyMatch(status -> status != null
@@ -123,23 +126,29 @@ public final class ClusterProbe implements Closeable {
 
     /** Asks every node for its status, and returns each node's answer or error. */
     public List<Sighting> statuses(Duration timeout) {
+        return withStalls(statuses(timeout, early -> {}));
+    }
+
+    /**
+     * Also passes each answer to {@code early} as it arrives, and adds no stalls. Several threads
+     * may call this at once.
+     */
+    public List<Sighting> statuses(Duration timeout, Consumer<Sighting> early) {
         long startMs = machine.currentTimeMillis();
         long start = machine.nanoTime();
-        List<NodeReply> replies = new ArrayList<>();
-        List<Sighting> sightings = new ArrayList<>();
-        for (TimedReply timed : client.askAllTimed(QUERY, timeout)) {
-            NodeReply reply = timed.reply();
+        Function<TimedReply, Sighting> sighted = timed -> {
             // To estimate a node's clock offset, assume that the node read its clock halfway
             // between our request and its answer.
             long middle = timed.sentAt() + (timed.answeredAt() - timed.sentAt()) / 2;
             long middleMs = startMs + (middle - start) / 1_000_000;
-            replies.add(reply);
-            sightings.add(sighting(reply.endpoint().toString(), reply.outcome(), middleMs)
-                    .with(timed.contact()));
-        }
-        Failure.checkAdmitted(replies);
+            return sighting(timed.reply().endpoint().toString(), timed.reply().outcome(), middleMs)
+                    .with(timed.contact());
+        };
+        List<TimedReply> replies =
+                client.askAllTimed(QUERY, timeout, timed -> early.accept(sighted.apply(timed)));
+        Failure.checkAdmitted(replies.stream().map(TimedReply::reply).toList());
         Failure.checkInterrupted();
-        return withStalls(sightings);
+        return replies.stream().map(sighted).toList();
     }
 
     /**

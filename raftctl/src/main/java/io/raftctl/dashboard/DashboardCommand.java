@@ -34,7 +34,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
     /** The file name that means standard input or standard output. */
     private static final String STREAM = "-";
 
-    private static final int VIEWS = 7;
+    private static final int VIEWS = 9;
 
     private boolean readonly;
 
@@ -42,6 +42,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
 
     private boolean ascii;
     private boolean once;
+    private boolean mouse = true;
     private int view = 1;
     private @Nullable Path record;
     private @Nullable Path replay;
@@ -51,8 +52,8 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
         syntax.about(
                 "Watch the cluster live",
                 "The first line says whether all is well and how many more voters can fail."
-                        + " Seven views show the nodes, elections, network, log, events, speed"
-                        + " and locks.",
+                        + " Nine views show the nodes, elections, network, log, events, speed,"
+                        + " locks, keys and clients.",
                 "Press ? to list the keyboard shortcuts, and q to quit. Four keys change"
                         + " the cluster: T transfers leadership, S takes a snapshot, A adds"
                         + " a member, and R removes one. Before each change, the dashboard"
@@ -70,10 +71,13 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
                 .about("time between polls, 100ms to 1m (default 1s)")
                 .takes(Duration.class, value -> refresh = value);
         syntax.option("--ascii").about("draw only ASCII characters").flag(on -> ascii = on);
+        syntax.option("--no-mouse")
+                .about("leave the mouse to the terminal, for selecting text")
+                .flag(on -> mouse = !on);
         syntax.option("--once").about("print one screen as text and exit").flag(on -> once = on);
         syntax.option("--view")
                 .label("N")
-                .about("view to start with, 1 to 7 (default 1)")
+                .about("view to start with, 1 to 9 (default 1)")
                 .takes(Integer.class, value -> view = value);
         syntax.option("--record")
                 .label("FILE")
@@ -124,7 +128,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
             throw Failure.usage("--view " + view + " is not between 1 and " + VIEWS)
                     .withDetails(
                             List.of("1 Overview, 2 Elections, 3 Network, 4 Log, 5 Events, 6 Speed,"
-                                    + " 7 Locks"))
+                                    + " 7 Locks, 8 Keys, 9 Clients"))
                     .withNext("--view 1");
         }
         if (replay != null && (record != null || globals().connection().hasEndpoints())) {
@@ -180,10 +184,10 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
             return printOnce(runner);
         }
         if (record == null) {
-            return runner.live(new Poller(globals(), refresh, null));
+            return runner.live(new Poller(globals(), refresh, null), mouse);
         }
         try (RecordingWriter recorder = RecordingWriter.create(record, refresh)) {
-            int exit = runner.live(new Poller(globals(), refresh, recorder));
+            int exit = runner.live(new Poller(globals(), refresh, recorder), mouse);
             if (recorder.error() != null) {
                 globals().say("raftctl: the recording stopped early: " + recorder.error());
             }
@@ -194,11 +198,11 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
     private int printOnce(DashboardRunner runner) {
         List<Poll> polls = new ArrayList<>();
         try (DashboardProbe probe = new DashboardProbe(globals())) {
-            polls.add(probe.poll(globals().timeout(Globals.REQUEST_TIMEOUT)));
+            polls.add(probe.whole(globals().timeout(Globals.REQUEST_TIMEOUT)));
             boolean answered = polls.get(0).cluster().isAnswered();
             if (answered) {
                 globals().pause(ONCE_INTERVAL);
-                polls.add(probe.poll());
+                polls.add(probe.whole());
             }
             runner.printOnce(polls.stream(), terminal().columns(), terminal().rows());
             return answered ? 0 : ErrorCode.UNREACHABLE.exit();
@@ -216,7 +220,7 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
                 Stream<Poll> polls = Stream.generate(recording::next).takeWhile(Objects::nonNull);
                 runner.printOnce(polls, terminal().columns(), terminal().rows());
             } else {
-                exit = runner.live(player);
+                exit = runner.live(player, mouse);
             }
             if (recording.truncation() != null) {
                 globals().say(recording.truncation());
@@ -234,10 +238,11 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
         try (DashboardProbe probe = new DashboardProbe(globals())) {
             globals().say("Recording to stdout; press Ctrl-C to stop");
             globals().output().write(RecordingWriter.header(refresh) + "\n");
-            while (true) {
-                globals().output().write(codec.write(probe.poll()) + "\n");
+            for (long due = System.nanoTime(); ; ) {
+                globals().output().write(codec.write(probe.next(refresh)) + "\n");
                 globals().output().flush();
-                globals().pause(refresh);
+                due = Math.max(due + refresh.toNanos(), System.nanoTime());
+                globals().pause(Duration.ofNanos(Math.max(0, due - System.nanoTime())));
             }
         }
     }

@@ -1,100 +1,143 @@
 package io.raftctl.dashboard;
 
+import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.dashboard.model.Poll;
-import io.raftctl.events.JournalTail;
-import io.raftctl.lock.LockSurvey;
+import io.raftctl.events.timeline.EventOrder;
+import io.raftctl.events.timeline.NodeEvent;
 import io.raftctl.log.LogTail;
-import io.raftctl.log.LogTailReader;
-import io.raftd.client.Outcome;
 import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Sighting;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Activity;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls a cluster for the dashboard. A poll asks every node for its status and measures the latency
- * of a linearizable read. It then fetches new events and new log entries from the nodes that
- * answered.
+ * Polls a cluster for the dashboard. Each node is asked by itself, and a poll has what has come in
+ * time. The rest is part of a later poll, so a silent node delays nothing.
  *
- * <p>An unreachable node is reported in the result and causes no exception. The probe uses one
- * connection per node and is not thread-safe.
+ * <p>An unreachable node is reported in the result and causes no exception. One thread may use it.
  */
 final class DashboardProbe implements Closeable {
     /** How long to wait for a node's answer, unless {@code --timeout} is given. */
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /**
-     * If collecting the statuses takes longer than this, the nodes' clock readings are too old to
-     * compare with this machine's clock. The poll then omits the clock offsets.
-     */
-    private static final long MAX_MS_FOR_CLOCKS = 500;
+    private static final Duration MAX_PATIENCE = Duration.ofMillis(500);
 
     private final Duration timeout;
     private final ClusterProbe probe;
-    private final JournalTail journals;
-    private final LogTailReader tails;
+    private final StatusBoard board = new StatusBoard();
+    private final Map<String, NodeFeed> feeds = new TreeMap<>();
+    private final ExecutorService threads = Executors.newCachedThreadPool(work -> {
+        Thread thread = new Thread(work, "probe");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private @Nullable String logDenial;
+    private boolean polled;
 
     DashboardProbe(Globals globals) {
         timeout = globals.timeout(TIMEOUT);
         probe = new ClusterProbe(globals, timeout);
-        journals = new JournalTail(probe.client(), timeout);
-        tails = new LogTailReader(probe, timeout);
     }
 
-    /** Polls once. Fails if the thread is interrupted. */
-    Poll poll() {
-        return poll(timeout);
+    /** Polls within the time between two refreshes. Only the first poll waits for every node. */
+    Poll next(Duration refresh) {
+        Duration half = refresh.dividedBy(2);
+        return polled
+                ? poll(timeout, half.compareTo(MAX_PATIENCE) < 0 ? half : MAX_PATIENCE)
+                : whole(timeout);
     }
 
-    /** Polls once, with a custom timeout for the status requests. */
-    Poll poll(Duration statusTimeout) {
-        long startMs = System.currentTimeMillis();
-        List<Sighting> sightings = new ArrayList<>(probe.statuses(statusTimeout));
-        long timeMs = System.currentTimeMillis();
-        if (timeMs - startMs > MAX_MS_FOR_CLOCKS) {
-            sightings.replaceAll(Sighting::withoutClockOffset);
+    /** Polls and waits for every node, for its status at most {@code statusTimeout}. */
+    Poll whole(Duration statusTimeout) {
+        return poll(statusTimeout, statusTimeout.plus(timeout.multipliedBy(2)));
+    }
+
+    Poll whole() {
+        return whole(timeout);
+    }
+
+    private Poll poll(Duration statusTimeout, Duration patience) {
+        polled = true;
+        long deadline = System.nanoTime() + patience.toNanos();
+        long round = board.begin();
+        threads.execute(() -> {
+            try {
+                board.ended(
+                        round,
+                        probe.statuses(statusTimeout, answer -> board.answered(round, answer)));
+            } catch (RuntimeException e) {
+                board.failed(e);
+            }
+        });
+        try {
+            return complete(board.read(deadline), deadline);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Failure(ErrorCode.INTERRUPTED, "interrupted");
         }
+    }
+
+    private Poll complete(StatusBoard.Reading reading, long deadline) throws InterruptedException {
+        long timeMs = System.currentTimeMillis();
+        List<Sighting> sightings = probe.withStalls(reading.sightings());
         UUID clusterId = probe.client().cluster();
         ClusterView view = ClusterView.of(clusterId, sightings, ClusterProbe.MAX_LAG);
-        List<String> answering = view.nodes().stream()
-                .filter(NodeView::isReachable)
-                .map(NodeView::address)
-                .toList();
-        Long readUs = null;
-        String readError = null;
-        if (view.leaderNode() != null) {
-            long begin = System.nanoTime();
-            Outcome outcome = probe.read(timeout);
-            readUs = outcome.ok() ? TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - begin) : null;
-            readError = outcome.ok() ? null : outcome.message();
+        for (NodeView node : view.nodes()) {
+            if (node.isReachable()) {
+                feeds.computeIfAbsent(NodeState.key(node), unused -> new NodeFeed(probe, timeout))
+                        .begin(threads, node, node.equals(view.leaderNode()));
+            }
         }
-        var events = journals.next(answering);
-        Map<String, LogTail> logs = tails.read(view);
-        return Poll.of(clusterId, timeMs, sightings, events, logs, readUs, readError)
-                .withLogDenial(tails.denial())
-                .with(locks(view.leaderNode(), readUs != null));
-    }
-
-    private LockSurvey locks(@Nullable NodeView leader, boolean servesReads) {
-        if (!servesReads || leader == null || leader.status() == null) {
-            return LockSurvey.failed("the cluster serves no reads");
+        String leader = view.leaderNode() == null ? null : NodeState.key(view.leaderNode());
+        NodeFeed.Service service = NodeFeed.Service.UNTRIED;
+        List<NodeEvent> events = new ArrayList<>();
+        Map<String, LogTail> logs = new HashMap<>();
+        Map<String, Activity> activity = new HashMap<>();
+        for (Map.Entry<String, NodeFeed> feed : feeds.entrySet()) {
+            boolean leads = feed.getKey().equals(leader);
+            NodeFeed.Service own = feed.getValue().service(deadline, leads);
+            service = leads ? own : service;
+            NodeFeed.News news = feed.getValue().news(deadline);
+            if (news != null) {
+                events.addAll(news.events());
+                news.log().forEach(logs::putIfAbsent);
+                logDenial = logs.isEmpty() ? news.logDenial() : null;
+                if (news.activity() != null) {
+                    activity.put(feed.getKey(), news.activity());
+                }
+            }
         }
-        return leader.status().getCoordination().getLocks() == 0
-                ? LockSurvey.NONE
-                : LockSurvey.take(probe.client(), timeout);
+        return Poll.of(
+                        clusterId,
+                        timeMs,
+                        sightings,
+                        EventOrder.ordered(events),
+                        logs,
+                        service.readUs(),
+                        service.readError())
+                .withLogDenial(logDenial)
+                .with(service.locks())
+                .with(activity, reading.lateMs());
     }
 
     @Override
     public void close() {
+        threads.shutdownNow();
         probe.close();
     }
 }

@@ -6,6 +6,7 @@ import io.raftctl.cli.Globals;
 import io.raftctl.dashboard.model.Action;
 import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.DashboardOptions;
+import io.raftctl.dashboard.model.KeyReader;
 import io.raftctl.dashboard.model.Poll;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.DashboardTerminal;
@@ -14,15 +15,16 @@ import io.raftctl.dashboard.terminal.UiEventQueue;
 import io.raftctl.dashboard.ui.Dashboard;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Step;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a dashboard interactively on the terminal, or prints a single dashboard screen as text. */
 final class DashboardRunner {
     private static final Duration ACTION_TIMEOUT = Duration.ofMinutes(2);
     private static final long TICK_MS = 1000;
+    private static final int KEYS_VIEW = 8;
 
     private final Globals globals;
     private final DashboardOptions options;
@@ -36,14 +38,19 @@ final class DashboardRunner {
     }
 
     /** Runs the dashboard on the terminal until the operator quits, and returns the exit code. */
-    int live(PollSource source) {
+    int live(PollSource source, boolean mouse) {
         Console console = globals.console();
         UiEventQueue queue = new UiEventQueue();
         try (VerbActionRunner actions = new VerbActionRunner(globals, queue, ACTION_TIMEOUT);
+                ClusterKeyReader keys = keys(queue);
                 PollSource polls = source;
                 DashboardTerminal terminal =
                         DashboardTerminal.open(console.in(), console.out(), queue)) {
-            Dashboard dashboard = dashboard(options.readonly() ? new DoctorOnly(actions) : actions);
+            Dashboard dashboard =
+                    dashboard(options.readonly() ? new DoctorOnly(actions) : actions, keys);
+            if (!mouse) {
+                dashboard.toggleMouse();
+            }
             polls.start(queue);
             DashboardTerminal.ExitReason end =
                     terminal.run(dashboard, polls::nowMs, Math.min(TICK_MS, options.refreshMs()));
@@ -65,14 +72,27 @@ final class DashboardRunner {
 
     /** Feeds the poll results to a new dashboard and prints its screen to standard output. */
     void printOnce(Stream<Poll> polls, int columns, int rows) {
-        Dashboard dashboard = dashboard(new NoActions());
-        polls.forEach(each -> dashboard.on(new UiEvent.Polled(each)));
-        globals.output().write(TextRenderer.of(dashboard, columns, rows, options.color()));
-        globals.output().flush();
+        UiEventQueue answers = new UiEventQueue();
+        try (ClusterKeyReader keys = view == KEYS_VIEW ? keys(answers) : null) {
+            Dashboard dashboard = dashboard(new NoActions(), keys);
+            polls.forEach(each -> dashboard.on(new UiEvent.Polled(each)));
+            if (keys != null) {
+                answers.next(ACTION_TIMEOUT.toMillis()).forEach(dashboard::on);
+            }
+            globals.output().write(TextRenderer.of(dashboard, columns, rows, options.color()));
+            globals.output().flush();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Failure(ErrorCode.INTERRUPTED, "interrupted");
+        }
     }
 
-    private Dashboard dashboard(ActionRunner actions) {
-        Dashboard dashboard = new Dashboard(options, actions);
+    private @Nullable ClusterKeyReader keys(UiEventQueue answers) {
+        return options.replayed() ? null : new ClusterKeyReader(globals, answers);
+    }
+
+    private Dashboard dashboard(ActionRunner actions, @Nullable KeyReader keys) {
+        Dashboard dashboard = new Dashboard(options, actions, keys);
         dashboard.show(view - 1);
         return dashboard;
     }

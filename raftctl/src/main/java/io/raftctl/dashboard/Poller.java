@@ -17,9 +17,7 @@ final class Poller extends PollSource {
     private final Duration refresh;
     private final @Nullable RecordingWriter recorder;
 
-    /**
-     * Creates a poller that starts a poll every {@code refresh}. A slow poll delays the next one.
-     */
+    /** Creates a poller that starts a poll every {@code refresh}. */
     Poller(Globals globals, Duration refresh, @Nullable RecordingWriter recorder) {
         this.globals = globals;
         this.refresh = refresh;
@@ -36,7 +34,7 @@ final class Poller extends PollSource {
         try (DashboardProbe probe = new DashboardProbe(globals)) {
             long next = System.nanoTime();
             do {
-                Poll poll = probe.poll();
+                Poll poll = probe.next(refresh);
                 if (recorder != null) {
                     recorder.add(poll);
                 }

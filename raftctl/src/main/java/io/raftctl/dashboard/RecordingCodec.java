@@ -12,6 +12,7 @@ import io.raftctl.output.Json;
 import io.raftctl.output.JsonFields;
 import io.raftd.client.Contact;
 import io.raftd.client.view.Sighting;
+import io.raftd.protocol.wire.Activity;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.WireText;
 
@@ -49,7 +50,16 @@ final class RecordingCodec {
                 .put("logDenial", poll.logDenial())
                 .put("readUs", poll.readUs())
                 .put("unserved", poll.readError())
-                .array("nodes", poll.sightings(), RecordingCodec::sighting)
+                .array(
+                        "nodes",
+                        poll.sightings(),
+                        (item, node) -> sighting(
+                                item.put("lateMs", poll.lateMs().get(node.address())), node))
+                .array(
+                        "activity",
+                        new TreeMap<>(poll.activity()).entrySet(),
+                        (item, node) -> item.put("node", node.getKey())
+                                .put("report", base64(node.getValue().toByteArray())))
                 .strings(
                         "events",
                         poll.events().stream()
@@ -116,8 +126,13 @@ final class RecordingCodec {
     Poll read(String line) {
         JsonFields poll = JsonFields.of(line);
         List<Sighting> sightings = new ArrayList<>();
+        Map<String, Long> lateMs = new HashMap<>();
         for (JsonFields node : poll.objects("nodes")) {
             sightings.add(sighting(node));
+            Long late = node.has("lateMs") ? node.numberOrNull("lateMs") : null;
+            if (late != null) {
+                lateMs.put(node.string("address"), late);
+            }
         }
         List<NodeEvent> events = new ArrayList<>();
         for (String event : poll.strings("events")) {
@@ -146,7 +161,23 @@ final class RecordingCodec {
                         poll.numberOrNull("readUs"),
                         poll.stringOrNull("unserved"))
                 .withLogDenial(poll.has("logDenial") ? poll.stringOrNull("logDenial") : null)
-                .with(previousLocks);
+                .with(previousLocks)
+                .with(activity(poll), lateMs);
+    }
+
+    private static Map<String, Activity> activity(JsonFields poll) {
+        Map<String, Activity> reports = new HashMap<>();
+        try {
+            for (JsonFields node :
+                    poll.has("activity") ? poll.objects("activity") : List.<JsonFields>of()) {
+                reports.put(
+                        node.string("node"),
+                        Activity.parseFrom(Base64.getDecoder().decode(node.string("report"))));
+            }
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("a report of activity cannot be decoded", e);
+        }
+        return reports;
     }
 
     private static Sighting sighting(JsonFields node) {

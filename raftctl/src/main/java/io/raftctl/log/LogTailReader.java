@@ -6,7 +6,6 @@ import io.raftctl.log.LogTail.Line;
 import io.raftctl.offline.DamageException;
 import io.raftctl.offline.LogEntry;
 import io.raftctl.output.Text;
-import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Status;
@@ -46,10 +45,10 @@ public final class LogTailReader {
     }
 
     /** Returns the tails by node id. Unreachable nodes and unreadable logs are left out. */
-    public Map<String, LogTail> read(ClusterView view) {
+    public Map<String, LogTail> read(List<NodeView> nodes) {
         Map<String, LogTail> tails = new HashMap<>();
         denial = null;
-        for (NodeView node : view.nodes()) {
+        for (NodeView node : nodes) {
             Status status = node.status();
             String id = node.id();
             if (status != null && id != null && !tails.containsKey(id)) {

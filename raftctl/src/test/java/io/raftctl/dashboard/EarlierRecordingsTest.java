@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +61,14 @@ class EarlierRecordingsTest {
                 .startsWith("✖ UNAVAILABLE")
                 .contains("n3 asks for pre-votes for term", "Start n1 or n2.")
                 .doesNotContain("the next in");
+    }
+
+    @Test
+    void showsWhatNodesOfVersionOneCannotTell() throws IOException {
+        Replay replay = new Replay("third-release").until("healthy");
+        assertThat(replay.type("6").screen(120, 40))
+                .containsPattern("Requests per second ─+ \\d+ ─");
+        assertThat(replay.type("9").screen(80, 24)).contains("No node reports its clients");
     }
 
     /** Captures the plan and the result of the action whose dialog is open, and closes it. */

@@ -23,6 +23,7 @@ final class Replay {
     static final int[][] SIZES = {{60, 15}, {80, 24}, {120, 40}};
 
     final FakeActionRunner actions = new FakeActionRunner();
+    final FakeKeyReader keys = new FakeKeyReader();
     final RecordedScenes index;
     final Dashboard dashboard;
     private final String name;
@@ -33,8 +34,8 @@ final class Replay {
         this.name = name;
         index = RecordedScenes.load(name);
         polls = RecordedScenes.polls(name);
-        dashboard =
-                new Dashboard(new DashboardOptions(false, false, true, null, 1000, null), actions);
+        dashboard = new Dashboard(
+                new DashboardOptions(false, false, true, null, 1000, null), actions, keys);
     }
 
     Replay until(String scene) {
@@ -53,6 +54,7 @@ final class Replay {
                         case '\n' -> new KeyStroke(KeyType.Enter);
                         default -> new KeyStroke(key, false, false);
                     }));
+            this.keys.answer(dashboard::on);
         }
         return this;
     }

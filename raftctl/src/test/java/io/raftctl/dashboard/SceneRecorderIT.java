@@ -172,7 +172,7 @@ class SceneRecorderIT {
     private void watch(int minPolls, Predicate<ClusterView> reached) {
         int end = polls.size() + minPolls;
         await().atMost(BOUND).pollInSameThread().pollInterval(REFRESH).until(() -> {
-            Poll poll = Objects.requireNonNull(probe).poll();
+            Poll poll = Objects.requireNonNull(probe).whole();
             polls.add(poll);
             return reached.test(poll.cluster()) && polls.size() >= end;
         });
@@ -194,7 +194,9 @@ class SceneRecorderIT {
                                 null,
                                 p.readUs(),
                                 p.readError(),
-                                p.locks()));
+                                p.locks(),
+                                p.activity(),
+                                p.lateMs()));
             }
         }
         index.save(name, REFRESH, polls);

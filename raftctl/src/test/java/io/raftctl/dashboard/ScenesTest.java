@@ -15,11 +15,11 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Draws every view from the recordings of {@link SceneRecorderIT}. Each golden file holds one
- * scene, with all seven views in three sizes.
+ * scene, with all views but Keys in three sizes.
  */
 class ScenesTest {
     private static final Path PICTURE = Sources.ROOT.resolve("raftctl/docs/dashboard.svg");
-    private static final List<String> VIEWS = List.of("1", "2", "3", "4", "5", "6", "7");
+    private static final List<String> VIEWS = List.of("1", "2", "3", "4", "5", "6", "7", "9");
 
     @TestFactory
     List<DynamicTest> screensMatchGoldenFiles() throws IOException {
@@ -27,12 +27,30 @@ class ScenesTest {
         for (String recording : List.of("three", "seven")) {
             checks.addAll(screens(recording));
         }
+        Replay replay = new Replay("three").until("healthy");
+        String tree = replay.type("8\n").screens();
+        checks.add(replay.golden("keys", tree + replay.type("G\n").screens()));
+        drawPictures(replay, "keys");
         return checks;
     }
 
-    /** Also leaves a picture of each large view, dark and light, in {@code target/screens}. */
-    static List<DynamicTest> screens(String recording) throws IOException {
+    /**
+     * Leaves a picture of the screen, small and large, dark and light, in {@code target/screens}.
+     */
+    private static void drawPictures(Replay replay, String name) throws IOException {
         Path pictures = Files.createDirectories(Sources.ROOT.resolve("raftctl/target/screens"));
+        for (SvgScreen.Theme theme : SvgScreen.Theme.values()) {
+            String file = (name + "-" + theme).toLowerCase(Locale.ROOT);
+            Files.writeString(
+                    pictures.resolve(file + ".svg"),
+                    SvgScreen.of(replay.dashboard, 120, 40, theme));
+            Files.writeString(
+                    pictures.resolve(file + "-80.svg"),
+                    SvgScreen.of(replay.dashboard, 80, 24, theme));
+        }
+    }
+
+    static List<DynamicTest> screens(String recording) throws IOException {
         List<DynamicTest> checks = new ArrayList<>();
         Replay replay = new Replay(recording);
         for (String scene : replay.index.scenes().keySet()) {
@@ -40,12 +58,7 @@ class ScenesTest {
             StringBuilder screens = new StringBuilder();
             for (String view : VIEWS) {
                 screens.append(replay.type(view).screens());
-                for (SvgScreen.Theme theme : SvgScreen.Theme.values()) {
-                    String file = "%s-%s-%s-%s.svg".formatted(recording, scene, view, theme);
-                    Files.writeString(
-                            pictures.resolve(file.toLowerCase(Locale.ROOT)),
-                            SvgScreen.of(replay.dashboard, 120, 40, theme));
-                }
+                drawPictures(replay, recording + "-" + scene + "-" + view);
             }
             checks.add(replay.golden(scene, screens.toString()));
             if (recording.equals("three") && scene.equals("healthy")) {
@@ -72,14 +85,20 @@ class ScenesTest {
     }
 
     @Test
+    void standardWindowKeepsLanesAndChartsWhenANodeFails() throws IOException {
+        assertThat(new Replay("three").until("node-dead").type("1").screen(80, 24))
+                .contains("Problems", "Who led", "Writes per second", "Write latency");
+    }
+
+    @Test
     void failingElectionNamesEachVoterAndWhatIsMissing() throws IOException {
         assertThat(new Replay("three").until("no-quorum").type("2").screen(80, 24))
                 .containsPattern("n3 asks for pre-votes for term \\d+: attempt \\d+,"
                         + " the next in \\d\\.\\d s")
                 .contains("● n3  yes (itself)", "✖ n1  no answer for", "✖ n2  no answer for")
                 .contains("It has 1 of the 2 votes that it needs. Start n1 or n2.")
-                .containsPattern("n1 .*▇\\?*✖·+ │")
-                .containsPattern("n3 .*\\?+ │");
+                .containsPattern("n1 .*▇▒*✖·+ │")
+                .containsPattern("n3 .*▒+ │");
     }
 
     @Test

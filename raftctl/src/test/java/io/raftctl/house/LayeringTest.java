@@ -84,6 +84,7 @@ class LayeringTest {
     private static final String ETCD = "io.raftd.etcd";
     private static final String IMPORT = "io.raftctl.etcd";
     private static final String WATCH = "io.raftd.watch";
+    private static final String CLIENTS = "io.raftctl.clients";
     private static final String BUDGET = "io.raftd.budget";
     private static final String MEMORY = "io.raftd.memory";
     private static final String WORK = "io.raftd.work";
@@ -212,7 +213,9 @@ class LayeringTest {
             Map.entry(PROCESS, Set.of(CLI, FILES, PROTOCOL, SIGNALS)),
             Map.entry(
                     DASHBOARD_UI,
-                    Set.of(PROTOCOL, CLIENT, OUTPUT, TIMELINE, LOCK, LOG, CLUSTER, CLI)));
+                    Set.of(
+                            PROTOCOL, CLIENT, OUTPUT, TIMELINE, LOCK, LOG, CLUSTER, CLI, KV_VERBS,
+                            CLIENTS)));
 
     /** The layers that every verb package may use. */
     private static final Set<String> FOR_ALL_VERBS =
@@ -221,7 +224,9 @@ class LayeringTest {
     /** Maps a verb package to the layers it may use in addition to {@link #FOR_ALL_VERBS}. */
     private static final Map<String, Set<String>> FOR_SOME_VERBS = Map.ofEntries(
             Map.entry(BENCH, Set.of(PLAYGROUND)),
-            Map.entry(DASHBOARD, Set.of(DASHBOARD_UI, EVENTS, TIMELINE, LOCK, LOG)),
+            Map.entry(
+                    DASHBOARD,
+                    Set.of(DASHBOARD_UI, EVENTS, TIMELINE, LOCK, LOG, KV_VERBS, CLIENTS)),
             Map.entry("io.raftctl.debug", Set.of(EVENTS, TIMELINE)),
             Map.entry(DOCTOR, Set.of(EVENTS, TIMELINE, PLAYGROUND)),
             Map.entry(DRILL, Set.of(PLAYGROUND, OFFLINE)),
@@ -251,6 +256,7 @@ class LayeringTest {
             "com.google.protobuf",
                     in(
                                     BUDGET,
+                                    DASHBOARD_UI,
                                     OFFLINE,
                                     READ,
                                     ETCD,

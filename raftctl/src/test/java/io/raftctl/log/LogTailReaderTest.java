@@ -78,7 +78,8 @@ class LogTailReaderTest {
     }
 
     private LogTail tail() {
-        LogTail tail = tails.read(probe.view(ClusterProbe.MAX_LAG, TIMEOUT)).get("n1");
+        LogTail tail =
+                tails.read(probe.view(ClusterProbe.MAX_LAG, TIMEOUT).nodes()).get("n1");
         assertThat(tail).isNotNull();
         return tail;
     }
@@ -180,7 +181,8 @@ class LogTailReaderTest {
                 OpCase.LOG_READ,
                 (node, request, body) -> Answer.failed(ErrorCode.FAILED, "the disk is gone"));
         fill(21, 10);
-        assertThat(tails.read(probe.view(ClusterProbe.MAX_LAG, TIMEOUT))).isEmpty();
+        assertThat(tails.read(probe.view(ClusterProbe.MAX_LAG, TIMEOUT).nodes()))
+                .isEmpty();
         cluster.on(OpCase.LOG_READ, this::read);
         assertThat(indexes()).containsExactly(range(1, 21));
     }

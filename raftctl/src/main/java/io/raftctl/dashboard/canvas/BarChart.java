@@ -18,6 +18,9 @@ public record BarChart(
     /** The rows of the axis and its labels. */
     public static final int AXIS_ROWS = 2;
 
+    /** A lower chart has only its bars. */
+    private static final int MIN_ROWS_FOR_AXIS = 2 + AXIS_ROWS;
+
     /** The columns of the scale and the vertical axis. */
     public static final int SCALE_COLUMNS = 7;
 
@@ -39,13 +42,16 @@ public record BarChart(
      *
      * @param values one for each cell of the axis; NaN where there is no data
      * @param marksMs the times to mark on the axis
+     * @param outage for each cell, whether nothing could commit
      */
-    public void draw(Canvas canvas, TimeAxis axis, double[] values, List<Long> marksMs) {
-        int rows = canvas.rows() - AXIS_ROWS;
+    public void draw(
+            Canvas canvas, TimeAxis axis, double[] values, List<Long> marksMs, boolean[] outage) {
+        int rows = canvas.rows() < MIN_ROWS_FOR_AXIS ? canvas.rows() : canvas.rows() - AXIS_ROWS;
         Canvas scale = canvas.part(0, 0, SCALE_COLUMNS - 1, canvas.rows());
         Canvas plot = canvas.part(SCALE_COLUMNS, 0, axis.cells(), canvas.rows());
         for (int row = 0; row < rows; row++) {
-            boolean tick = row == 0 || row == rows / 2 && (rows % 2 == 0 || rows > 3);
+            boolean tick = row == 0
+                    || row == rows / 2 && rows < canvas.rows() && (rows % 2 == 0 || rows > 3);
             if (tick) {
                 scale.putRight(0, row, label.apply(row == 0 ? top : top / 2), CellStyle.FAINT);
             }
@@ -61,6 +67,13 @@ public record BarChart(
         for (int cell = 0; cell < values.length; cell++) {
             Glyph line = Double.isNaN(values[cell]) ? Glyph.NO_DATA : Glyph.HORIZONTAL;
             plot.put(cell, rows, canvas.glyph(line), CellStyle.FAINT);
+            if (outage[cell]) {
+                plot.put(
+                        cell,
+                        Math.min(rows, plot.rows() - 1),
+                        canvas.glyph(Glyph.OUTAGE),
+                        CellStyle.BAD);
+            }
         }
         marksMs.forEach(ms ->
                 plot.put(axis.cell(ms), rows, canvas.glyph(Glyph.ELECTION), CellStyle.LEADER));

@@ -3,9 +3,10 @@ package io.raftctl.dashboard.canvas;
 import com.googlecode.lanterna.SGR;
 import com.googlecode.lanterna.TextCharacter;
 import com.googlecode.lanterna.graphics.TextGraphics;
-
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A rectangular area of the terminal screen to draw text on. All drawing is clipped to the area.
@@ -31,6 +32,11 @@ public final class Canvas {
     private final Function<CellStyle, TextCharacter> blank;
     private final Area area;
 
+    /** What a click selects where. All parts of a screen share the list. */
+    private final List<Target> targets;
+
+    private record Target(Area area, Object selected) {}
+
     /** A rectangle in screen coordinates, which start at the top left corner. */
     private record Area(int left, int top, int columns, int rows) {}
 
@@ -38,7 +44,9 @@ public final class Canvas {
             TextGraphics graphics,
             boolean ascii,
             Function<CellStyle, TextCharacter> blank,
-            Area area) {
+            Area area,
+            List<Target> targets) {
+        this.targets = targets;
         this.graphics = graphics;
         this.ascii = ascii;
         this.blank = blank;
@@ -52,7 +60,8 @@ public final class Canvas {
                 graphics,
                 ascii,
                 style -> style.blank(color),
-                new Area(0, 0, size.getColumns(), size.getRows()));
+                new Area(0, 0, size.getColumns(), size.getRows()),
+                new ArrayList<>());
     }
 
     public int columns() {
@@ -75,7 +84,8 @@ public final class Canvas {
                         area.left + l,
                         area.top + t,
                         Math.max(0, Math.min(columns, area.columns - l)),
-                        Math.max(0, Math.min(rows, area.rows - t))));
+                        Math.max(0, Math.min(rows, area.rows - t))),
+                targets);
     }
 
     /** Returns this canvas without its first {@code rows} rows. */
@@ -95,12 +105,39 @@ public final class Canvas {
     /** Returns this canvas, on which all text is bold and keeps its colour. */
     public Canvas bold() {
         return new Canvas(
-                graphics, ascii, blank.andThen(cell -> cell.withModifier(SGR.BOLD)), area);
+                graphics, ascii, blank.andThen(cell -> cell.withModifier(SGR.BOLD)), area, targets);
+    }
+
+    /** Returns this canvas, on which text and background swap their colours. */
+    public Canvas reversed() {
+        return new Canvas(
+                graphics,
+                ascii,
+                blank.andThen(cell -> cell.withModifier(SGR.REVERSE)),
+                area,
+                targets);
+    }
+
+    /** Lets a click on this canvas select something. */
+    public void selects(Object selected) {
+        targets.add(new Target(area, selected));
+    }
+
+    /** Returns what a click on a cell of the screen selects, or null. */
+    public @Nullable Object selectedAt(int column, int row) {
+        return targets.stream()
+                .filter(target -> column >= target.area.left
+                        && column < target.area.left + target.area.columns
+                        && row >= target.area.top
+                        && row < target.area.top + target.area.rows)
+                .map(Target::selected)
+                .findFirst()
+                .orElse(null);
     }
 
     /** Returns this canvas, on which all text is faint. It serves as the backdrop of a popup. */
     public Canvas dimmed() {
-        return new Canvas(graphics, ascii, style -> blank.apply(CellStyle.FAINT), area);
+        return new Canvas(graphics, ascii, style -> blank.apply(CellStyle.FAINT), area, targets);
     }
 
     public int width(Spans text) {

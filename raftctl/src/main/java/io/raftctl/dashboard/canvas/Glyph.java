@@ -36,6 +36,10 @@ public enum Glyph {
     ELECTION("▲", "^"),
     /** A lane while its node leads. The block is not full, so that two lanes do not touch. */
     LEADING("▇", "#"),
+    /** A lane while its node asks for votes. */
+    CAMPAIGNING("▒", "~"),
+    /** A time axis while nothing could commit. */
+    OUTAGE("━", "="),
     /** A lane while its node is down. */
     ABSENT("·", "."),
     METER_FULL("━", "#"),

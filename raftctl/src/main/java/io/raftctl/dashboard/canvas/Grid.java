@@ -10,12 +10,16 @@ import java.util.function.Function;
 
 /**
  * Draws a table on a canvas. The table scrolls to keep the selected row visible, and drops less
- * important columns if the canvas is too narrow. The selected row is bold and keeps its colours.
+ * important columns if the canvas is too narrow. The selected row is bold, and its first cell
+ * reversed.
  */
 public final class Grid<T> {
     private static final int GAP = 2;
     private static final int CURSOR = 2;
     private static final int MIN_WIDTH_LIMIT = 8;
+
+    /** Of a longer table, only the visible rows set the widths. */
+    private static final int MAX_MEASURED = 2000;
 
     private final List<GridColumn<T>> columns;
 
@@ -32,17 +36,18 @@ public final class Grid<T> {
      * @param selected the index of the selected row, or a negative number for none
      */
     public void draw(Canvas canvas, List<T> rows, int selected) {
-        List<Slot<T>> slots = fit(canvas, rows);
-        drawRow(canvas, slots, slot -> Spans.faint(slot.column.header()));
         int space = Math.max(0, canvas.rows() - 1);
         int first = first(rows.size(), selected, space);
         int end = Math.min(rows.size(), first + space);
+        List<Slot<T>> slots =
+                fit(canvas, rows.size() > MAX_MEASURED ? rows.subList(first, end) : rows);
+        drawRow(canvas, slots, slot -> Spans.faint(slot.column.header()));
         for (int i = first; i < end; i++) {
             T row = rows.get(i);
-            Canvas line = canvas.below(1 + i - first);
+            Canvas line = canvas.part(0, 1 + i - first, canvas.columns(), 1);
+            line.selects(row);
             if (i == selected) {
                 line = line.bold();
-                line.put(0, 0, line.glyph(Glyph.SELECTED), CellStyle.PLAIN);
             } else if (i == first && first > 0 || i == end - 1 && end < rows.size()) {
                 line.put(
                         0,
@@ -51,7 +56,22 @@ public final class Grid<T> {
                         CellStyle.FAINT);
             }
             drawRow(line, slots, slot -> slot.column.cell().of(row, slot.width));
+            if (i == selected) {
+                highlight(line, slots.get(0), row);
+            }
         }
+    }
+
+    private void highlight(Canvas line, Slot<T> first, T row) {
+        Canvas cell = line.part(0, 0, CURSOR + first.width + 1, 1).reversed();
+        Spans text = first.column.cell().of(row, first.width);
+        CellStyle own = text.parts().isEmpty()
+                ? CellStyle.PLAIN
+                : text.parts().get(text.parts().size() - 1).style();
+        CellStyle style = own == CellStyle.FAINT ? CellStyle.PLAIN : own;
+        cell.blank(0, style);
+        cell.put(0, 0, cell.glyph(Glyph.SELECTED), style);
+        drawRow(cell, List.of(first), slot -> Spans.of(text.text(), style));
     }
 
     private void drawRow(Canvas line, List<Slot<T>> slots, Function<Slot<T>, Spans> content) {

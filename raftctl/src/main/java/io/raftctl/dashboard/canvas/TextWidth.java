@@ -1,19 +1,20 @@
 package io.raftctl.dashboard.canvas;
 
 import com.googlecode.lanterna.TerminalTextUtils;
-
 import io.raftctl.output.Text;
-
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
+import org.jline.utils.WCWidth;
 
 /**
  * Measures, truncates and wraps text. Widths are in terminal columns. Pass text through
  * {@link #clean} before calling the other methods.
  */
 final class TextWidth {
+    private static final int FIRST_JOINING_JAMO = 0x1160;
+    private static final int LAST_JOINING_JAMO = 0x11ff;
     private static final int FIRST_EMOJI = 0x1f300;
     private static final int LAST_EMOJI = 0x1faff;
 
@@ -68,7 +69,9 @@ final class TextWidth {
                     Character.UNASSIGNED,
                     Character.LINE_SEPARATOR,
                     Character.PARAGRAPH_SEPARATOR -> false;
-            default -> true;
+            // Lanterna's table lacks some characters that terminals draw wide, or not at all.
+            default ->
+                WCWidth.wcwidth(c) == width(c) && (c < FIRST_JOINING_JAMO || c > LAST_JOINING_JAMO);
         };
     }
 

@@ -3,8 +3,10 @@ package io.raftctl.dashboard.model;
 import io.raftctl.events.timeline.ElectionHistory;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.NodeEvent;
+import io.raftctl.events.timeline.Outage;
 import io.raftctl.lock.LockSurvey;
 import io.raftd.client.view.ClusterView;
+import io.raftd.client.view.Health;
 import io.raftd.client.view.NodeView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,8 +14,10 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +35,9 @@ import org.jspecify.annotations.Nullable;
  * @param events the latest events that the nodes reported, oldest first: up to {@link #EVENTS} that
  *     explain elections, and as many others
  * @param changes the changes of leader, derived from {@code events}, oldest first
- * @param samples the last {@link #SAMPLES} performance samples, oldest first
+ * @param downtimes the times in which nothing could commit, derived from {@code events}
+ * @param samples the last {@link #SAMPLES} performance samples and about one a second of the hour
+ *     before, oldest first
  * @param logs each node's last log entries, by node id
  * @param logDenial why the user may not read the logs, or null
  * @param outages the failures that the dashboard itself has observed
@@ -46,11 +52,15 @@ public record DashboardState(
         List<NodeState> nodes,
         List<NodeEvent> events,
         List<LeaderChange> changes,
+        List<Outage> downtimes,
         List<PerformanceSample> samples,
         Map<String, NodeLog> logs,
         @Nullable String logDenial,
         Outages outages,
-        LockSurvey locks) {
+        LockSurvey locks,
+        Activities activities) {
+    private static final long HOUR_MS = 3_600_000;
+    private static final long THINNED_MS = 900;
     public static final int EVENTS = 2000;
     public static final int SAMPLES = 700;
 
@@ -64,10 +74,12 @@ public record DashboardState(
             List.of(),
             List.of(),
             List.of(),
+            List.of(),
             Map.of(),
             null,
             Outages.NONE,
-            LockSurvey.NONE);
+            LockSurvey.NONE,
+            Activities.NONE);
 
     public DashboardState {
         nodes = List.copyOf(nodes);
@@ -88,35 +100,84 @@ public record DashboardState(
                 nodes,
                 events,
                 changes,
+                downtimes,
                 samples,
                 logs,
                 logDenial,
                 outages,
-                locks);
+                locks,
+                activities);
     }
 
     /** Returns the state after a new poll. */
     public DashboardState with(Poll poll) {
         ClusterView cluster = poll.cluster();
-        List<NodeState> next = NodeState.next(nodes, cluster.nodes(), poll.timeMs());
+        List<NodeState> next = NodeState.next(nodes, cluster.nodes(), poll.timeMs()).stream()
+                .map(node -> poll.isLate(node.view())
+                        ? node.late(poll.lateMs().getOrDefault(node.view().address(), 0L))
+                        : node)
+                .toList();
+        boolean hasNews = poll.events().stream().anyMatch(NodeEvent::explainsElections);
         boolean anyAnswer = cluster.isAnswered();
         List<NodeEvent> all = eventsWith(poll.events());
         return new DashboardState(
                 poll.timeMs(),
                 poll.timeMs(),
-                anyAnswer || polled == null ? poll.timeMs() : answeredMs,
+                polled == null
+                        ? poll.timeMs()
+                        : next.stream()
+                                .filter(NodeState::isLive)
+                                .flatMap(node -> Stream.ofNullable(node.seenMs()))
+                                .max(Long::compare)
+                                .orElse(answeredMs),
                 cluster,
                 anyAnswer ? cluster : answered,
                 next,
                 all,
-                poll.events().stream().anyMatch(NodeEvent::explainsElections)
-                        ? ElectionHistory.withLosses(all)
-                        : changes,
-                last(samples, List.of(PerformanceSample.of(poll, samples)), SAMPLES),
+                hasNews ? ElectionHistory.withLosses(all) : changes,
+                hasNews ? new ElectionHistory(all).outages() : downtimes,
+                samplesWith(PerformanceSample.of(poll, samples)),
                 logs(poll),
                 poll.logDenial(),
                 outages.with(poll, nodes, next),
-                locks.updated(poll.locks()));
+                locks.updated(poll.locks()),
+                activities.with(poll, next));
+    }
+
+    private List<PerformanceSample> samplesWith(PerformanceSample newest) {
+        List<PerformanceSample> all = new ArrayList<>(samples);
+        all.add(newest);
+        int leaving = all.size() - SAMPLES - 1;
+        if (leaving > 0 && all.get(leaving).timeMs() - all.get(leaving - 1).timeMs() < THINNED_MS) {
+            all.remove(leaving);
+        } else if (leaving >= 0 && newest.timeMs() - all.get(0).timeMs() > HOUR_MS) {
+            all.remove(0);
+        }
+        return all;
+    }
+
+    /**
+     * Returns the samples from a time on, including what the nodes have kept from before the first
+     * poll.
+     */
+    public List<PerformanceSample> samplesSince(long timeMs) {
+        return Stream.concat(activities.earlier().stream(), samples.stream())
+                .filter(sample -> sample.timeMs() >= timeMs)
+                .toList();
+    }
+
+    /**
+     * Returns when a downtime ended. If no journal says, it lasts only while the cluster is
+     * unavailable.
+     */
+    public long endOf(Outage downtime) {
+        if (downtime.end() != null) {
+            return downtime.end().timeMs();
+        }
+        boolean lasts = polled != null
+                && polled.health() == Health.UNAVAILABLE
+                && downtime.equals(downtimes.get(downtimes.size() - 1));
+        return lasts ? nowMs : downtime.timeMs();
     }
 
     /** Elections have a limit of their own, so that other events cannot push them out. */
@@ -160,6 +221,13 @@ public record DashboardState(
             next.keySet().retainAll(names);
         }
         return next;
+    }
+
+    /**
+     * Returns true if a node's status is old, because a newer one is overdue but has not timed out.
+     */
+    public boolean isLate(NodeState node) {
+        return node.isLive() && !Objects.equals(node.seenMs(), polledMs);
     }
 
     /** Returns true if no node answered the latest poll. */

@@ -42,8 +42,13 @@ public record NodeState(
         return key(view);
     }
 
-    static String key(NodeView view) {
+    public static String key(NodeView view) {
         return view.name() + "/" + (view.diskId() == null ? "" : view.diskId());
+    }
+
+    /** Returns this state with an answer that is so much older than its poll. */
+    NodeState late(long ms) {
+        return seenMs == null ? this : new NodeState(view, seenMs - ms, seenMs - ms);
     }
 
     /** Returns the time since the node last answered, or null if it never has. */

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +34,7 @@ public record PerformanceSample(
     /** The shortest time over which the rate of writes is measured, if there are such samples. */
     private static final long RATE_MS = 900;
 
-    /** A node reports its requests per second as the average of this time. */
+    /** A node of 1.0.0 reports only its requests per second, as the average of this time. */
     private static final long NODE_RATE_MS = 10_000;
 
     /** A commit index, with the leader that reported it and that leader's clock. */
@@ -42,30 +43,42 @@ public record PerformanceSample(
     /**
      * One node's values.
      *
-     * @param requestsPerSecond the reads and writes that it served, without the dashboard's own
+     * @param requestsPerSecond the reads and writes that it served
+     * @param counter null for a node that is too old to count them
      * @param roundTripsUs the round-trip time to each peer, by node id
      */
     public record Speed(
-            double requestsPerSecond, @Nullable Long fsyncP99Us, Map<String, Long> roundTripsUs) {}
+            @Nullable Double requestsPerSecond,
+            @Nullable Counter counter,
+            @Nullable Long fsyncP99Us,
+            Map<String, Long> roundTripsUs) {}
+
+    /** The requests that a process has served in its life. */
+    public record Counter(long requests, long uptimeMs) {}
 
     public PerformanceSample {
         nodes = Map.copyOf(nodes);
     }
 
-    /** Returns the requests per second that all nodes served, or null if no node answered. */
+    /**
+     * Returns the requests per second that all nodes served, or null if none can tell. The writes
+     * show what a node has served that is gone.
+     */
     public @Nullable Double requestsPerSecond() {
-        return nodes.isEmpty()
-                ? null
-                : (Double) nodes.values().stream()
-                        .mapToDouble(Speed::requestsPerSecond)
-                        .sum();
+        return nodes.values().stream()
+                .flatMap(node -> Stream.ofNullable(node.requestsPerSecond))
+                .reduce(Double::sum)
+                .map(sum -> Math.max(sum, Objects.requireNonNullElse(writesPerSecond, 0.0)))
+                .orElse(null);
     }
 
     static PerformanceSample of(Poll poll, List<PerformanceSample> earlier) {
         ClusterView cluster = poll.cluster();
-        Status leader =
-                cluster.leaderNode() == null ? null : cluster.leaderNode().status();
-        Commit commit = cluster.commitIndex() == null
+        boolean isOld = cluster.leaderNode() != null && poll.isLate(cluster.leaderNode());
+        Status leader = cluster.leaderNode() == null || isOld
+                ? null
+                : cluster.leaderNode().status();
+        Commit commit = cluster.commitIndex() == null || isOld
                 ? null
                 : new Commit(
                         cluster.commitIndex(),
@@ -78,8 +91,10 @@ public record PerformanceSample(
         Map<String, Speed> speeds = new HashMap<>();
         for (NodeView node : cluster.nodes()) {
             Status status = node.status();
-            if (status != null) {
-                speeds.put(NodeState.key(node), speed(status, poll.timeMs(), earlier));
+            if (status != null && !poll.isLate(node)) {
+                speeds.put(
+                        NodeState.key(node),
+                        speed(NodeState.key(node), status, poll.timeMs(), earlier));
             }
         }
         return new PerformanceSample(
@@ -112,14 +127,38 @@ public record PerformanceSample(
         return ms <= 0 ? null : (Double) (Math.max(0, now.index - then.index) * 1000.0 / ms);
     }
 
-    private static Speed speed(Status status, long timeMs, List<PerformanceSample> earlier) {
+    private static Speed speed(
+            String key, Status status, long timeMs, List<PerformanceSample> earlier) {
         Map<String, Long> roundTrips = new HashMap<>();
         status.getRoundTripsList().forEach(peer -> roundTrips.put(peer.getNode(), peer.getUs()));
-        double others = status.getOpsPerSecond() - ownRate(status, timeMs, earlier);
+        Counter counter = status.hasRequests()
+                ? new Counter(status.getRequests(), status.getUptimeMs())
+                : null;
         return new Speed(
-                (double) Math.max(0, Math.round(others)),
+                counter != null
+                        ? requestRate(key, counter, earlier)
+                        : (Double) Math.max(
+                                0,
+                                Math.rint(status.getOpsPerSecond()
+                                        - ownRate(status, timeMs, earlier))),
+                counter,
                 status.hasForceP99Us() ? status.getForceP99Us() : null,
                 Map.copyOf(roundTrips));
+    }
+
+    /** Returns null unless the same process has given an earlier count. */
+    private static @Nullable Double requestRate(
+            String key, Counter now, List<PerformanceSample> earlier) {
+        Counter then = now;
+        for (int i = earlier.size() - 1; i >= 0 && now.uptimeMs - then.uptimeMs < RATE_MS; i--) {
+            Speed speed = earlier.get(i).nodes.get(key);
+            if (speed == null || speed.counter == null || speed.counter.uptimeMs > then.uptimeMs) {
+                break;
+            }
+            then = speed.counter;
+        }
+        long ms = now.uptimeMs - then.uptimeMs;
+        return ms == 0 ? null : (Double) (Math.max(0, now.requests - then.requests) * 1000.0 / ms);
     }
 
     /**

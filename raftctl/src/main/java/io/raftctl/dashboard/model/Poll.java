@@ -8,6 +8,7 @@ import io.raftd.client.view.ClusterView;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.Reason;
 import io.raftd.client.view.Sighting;
+import io.raftd.protocol.wire.Activity;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param logDenial why the user may not read the logs, or null
  * @param readUs the latency of a linearizable read, or null if no read was served
  * @param readError why the read failed, or null if it succeeded or was not tried
+ * @param activity the reports that have come since the previous poll, by {@link NodeState#key}
+ * @param lateMs for the nodes whose status is old, by address, how long a newer one is overdue
  */
 public record Poll(
         long timeMs,
@@ -38,7 +41,12 @@ public record Poll(
         @Nullable String logDenial,
         @Nullable Long readUs,
         @Nullable String readError,
-        LockSurvey locks) {
+        LockSurvey locks,
+        Map<String, Activity> activity,
+        Map<String, Long> lateMs) {
+    /** An answer that is overdue by less is not worth a word. */
+    private static final long LATE_MS = 400;
+
     public Poll {
         sightings = List.copyOf(sightings);
         events = List.copyOf(events);
@@ -69,18 +77,34 @@ public record Poll(
                 null,
                 readUs,
                 readError,
-                LockSurvey.NONE);
+                LockSurvey.NONE,
+                Map.of(),
+                Map.of());
+    }
+
+    public Poll with(Map<String, Activity> reports, Map<String, Long> late) {
+        return new Poll(
+                timeMs, sightings, cluster, events, logs, logDenial, readUs, readError, locks,
+                reports, late);
+    }
+
+    /** Returns whether a node's status is old enough to mislead. */
+    public boolean isLate(NodeView node) {
+        return lateMs.getOrDefault(node.address(), 0L) >= LATE_MS;
     }
 
     /** Returns a copy of this poll that includes the given list of the cluster's locks. */
     public Poll with(LockSurvey survey) {
         return new Poll(
-                timeMs, sightings, cluster, events, logs, logDenial, readUs, readError, survey);
+                timeMs, sightings, cluster, events, logs, logDenial, readUs, readError, survey,
+                activity, lateMs);
     }
 
     /** Returns a copy of this poll that says why the user may not read the logs. */
     public Poll withLogDenial(@Nullable String denial) {
-        return new Poll(timeMs, sightings, cluster, events, logs, denial, readUs, readError, locks);
+        return new Poll(
+                timeMs, sightings, cluster, events, logs, denial, readUs, readError, locks,
+                activity, lateMs);
     }
 
     /** Returns the view, marked as diverged if two members have committed different entries. */

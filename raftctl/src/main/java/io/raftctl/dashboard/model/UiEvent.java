@@ -16,6 +16,12 @@ public sealed interface UiEvent {
     /** An action or its dry run has finished. */
     record Answered(ActionRunner.Answer answer) implements UiEvent {}
 
+    /** The branches that the operator has asked for have come. */
+    record KeysListed(KeyReader.Listed answer) implements UiEvent {}
+
+    /** The key that the operator has asked for has come. */
+    record KeyRead(KeyReader.Read answer) implements UiEvent {}
+
     /** The terminal was resized. */
     record Resized(int columns, int rows) implements UiEvent {}
 

@@ -5,6 +5,7 @@ import com.googlecode.lanterna.input.KeyStroke;
 import com.googlecode.lanterna.input.KeyType;
 import com.googlecode.lanterna.screen.Screen.RefreshType;
 import com.googlecode.lanterna.screen.TerminalScreen;
+import com.googlecode.lanterna.terminal.MouseCaptureMode;
 import io.raftctl.cli.SystemTerminal;
 import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.ui.Dashboard;
@@ -42,9 +43,12 @@ public final class DashboardTerminal implements Closeable {
         DISCONNECTED
     }
 
-    /** Escape sequences that reset the style, show the cursor and leave the alternate screen. */
+    /**
+     * Escape sequences that release the mouse, reset the style, show the cursor and leave the
+     * alternate screen.
+     */
     private static final byte[] RESTORE =
-            "\033[0m\033[?25h\033[?1049l".getBytes(StandardCharsets.US_ASCII);
+            "\033[?1000l\033[?1005l\033[0m\033[?25h\033[?1049l".getBytes(StandardCharsets.US_ASCII);
 
     private static final long RESTORE_TIMEOUT_MS = 1000;
 
@@ -56,6 +60,7 @@ public final class DashboardTerminal implements Closeable {
     private final UiEventQueue queue;
     private final Thread atExit = new Thread(this::restore, "terminal");
     private final AtomicBoolean restored = new AtomicBoolean();
+    private boolean capturesMouse;
     private volatile boolean interrupted;
     private volatile boolean resumed;
 
@@ -205,6 +210,11 @@ public final class DashboardTerminal implements Closeable {
         TerminalSize resized = screen.doResizeIfNecessary();
         if (resized != null) {
             dashboard.on(new UiEvent.Resized(resized.getColumns(), resized.getRows()));
+        }
+        if (capturesMouse != dashboard.usesMouse()) {
+            capturesMouse = dashboard.usesMouse();
+            terminal.setMouseCaptureMode(capturesMouse ? MouseCaptureMode.CLICK_RELEASE : null);
+            terminal.flush();
         }
         dashboard.draw(screen.newTextGraphics());
         boolean all = resumed || resized != null;

@@ -21,7 +21,7 @@ final class TextTerminal extends ANSITerminal {
     private volatile TerminalSize size;
 
     TextTerminal(Terminal system, InputStream in, OutputStream out) {
-        super(in, out, StandardCharsets.UTF_8);
+        super(new WholeMouseReports(in), out, StandardCharsets.UTF_8);
         this.system = system;
         size = measure(system);
     }

@@ -3,12 +3,15 @@ package io.raftctl.dashboard.ui;
 import com.googlecode.lanterna.graphics.TextGraphics;
 import com.googlecode.lanterna.input.KeyStroke;
 import com.googlecode.lanterna.input.KeyType;
+import com.googlecode.lanterna.input.MouseAction;
 import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.dashboard.model.KeyBrowser;
+import io.raftctl.dashboard.model.KeyReader;
 import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.dashboard.model.Playback;
 import io.raftctl.dashboard.model.UiEvent;
@@ -23,6 +26,7 @@ import io.raftctl.dashboard.popup.RemoveForm;
 import io.raftctl.dashboard.popup.SnapshotForm;
 import io.raftctl.dashboard.popup.TransferForm;
 import io.raftctl.dashboard.view.Details.Field;
+import io.raftctl.dashboard.view.KeyRow;
 import io.raftctl.dashboard.view.NodeItem;
 import io.raftctl.dashboard.view.NodePage;
 import io.raftctl.dashboard.view.Pane;
@@ -50,7 +54,9 @@ public final class Dashboard {
 
     private final DashboardOptions options;
     private final ActionRunner actions;
-    private final List<Pane<?>> panes = Pane.all();
+    private final KeyBrowser browser;
+    private final List<Pane<?>> panes;
+    private final Mouse mouse = new Mouse();
     /** The cluster's state as of the latest poll. */
     private DashboardState latest = DashboardState.EMPTY;
     /**
@@ -86,7 +92,14 @@ public final class Dashboard {
      */
     private boolean showsAction;
 
+    /** Creates a dashboard that cannot read keys, as for a replay. */
     public Dashboard(DashboardOptions options, ActionRunner actions) {
+        this(options, actions, null);
+    }
+
+    public Dashboard(DashboardOptions options, ActionRunner actions, @Nullable KeyReader keys) {
+        browser = new KeyBrowser(keys);
+        panes = Pane.all(browser);
         this.options = options;
         this.actions = actions;
     }
@@ -94,9 +107,20 @@ public final class Dashboard {
     /** Handles one event. */
     public void on(UiEvent event) {
         if (event instanceof UiEvent.Pressed pressed) {
-            press(pressed.key());
+            if (pressed.key() instanceof MouseAction action) {
+                point(action);
+            } else {
+                press(pressed.key());
+            }
         } else if (event instanceof UiEvent.Polled polled) {
+            boolean opening = latest.events().isEmpty();
             update(latest.with(polled.poll()));
+            zoom = opening && zoom == Zoom.MINUTE ? Zoom.atOpening(latest) : zoom;
+        } else if (event instanceof UiEvent.KeysListed listed) {
+            browser.take(listed.answer());
+            panes.forEach(pane -> pane.update(shown));
+        } else if (event instanceof UiEvent.KeyRead read) {
+            browser.take(read.answer());
         } else if (event instanceof UiEvent.Ticked ticked) {
             update(latest.at(ticked.timeMs()));
         } else if (event instanceof UiEvent.Answered answered) {
@@ -112,6 +136,27 @@ public final class Dashboard {
     /** Returns true once the operator has quit. */
     public boolean hasQuit() {
         return quit;
+    }
+
+    public boolean usesMouse() {
+        return mouse.isOn();
+    }
+
+    public void toggleMouse() {
+        mouse.toggle();
+    }
+
+    /** The mouse takes no part in a change of the cluster. */
+    private void point(MouseAction action) {
+        KeyStroke arrow = Mouse.arrow(action);
+        Object clicked = popup == null && !typing ? mouse.clicked(action) : null;
+        if (arrow != null && !(popup instanceof ActionDialog)) {
+            press(arrow);
+        } else if (clicked instanceof ScreenFrame.Tab tab) {
+            show(tab.index());
+        } else if (clicked instanceof ViewItem item) {
+            pane().select(shown, item);
+        }
     }
 
     private void update(DashboardState state) {
@@ -211,6 +256,9 @@ public final class Dashboard {
     public void show(int view) {
         current = view;
         page = null;
+        if (pane().listsKeys()) {
+            browser.visit();
+        }
     }
 
     /** Moves forward or back by a number of views, wrapping around at the ends. */
@@ -243,6 +291,10 @@ public final class Dashboard {
     }
 
     void escape() {
+        if (pane().listsKeys() && !typing && pane().filter().isEmpty()) {
+            browser.leave();
+            pane().update(shown);
+        }
         typing = false;
         if (page == null) {
             pane().filter("");
@@ -250,10 +302,26 @@ public final class Dashboard {
         page = null;
     }
 
+    void sort() {
+        if (pane().isSortable()) {
+            pane().sort();
+        } else {
+            message = "This view has only one order";
+        }
+    }
+
+    void reload() {
+        if (pane().listsKeys()) {
+            browser.reload();
+        }
+    }
+
     void details() {
         ViewItem item = pane().selected(shown);
         if (item instanceof NodeItem node) {
             page = page == null ? new NodePage(node) : null;
+        } else if (item instanceof KeyRow row && row.open()) {
+            pane().update(shown);
         } else if (item != null) {
             detailsItem = item;
             popup = new DetailsPopup(detailsItem.details());
@@ -365,6 +433,7 @@ public final class Dashboard {
     /** Draws the whole screen. */
     public void draw(TextGraphics screen) {
         Canvas canvas = Canvas.of(screen, options.ascii(), options.color());
+        mouse.drawn(canvas);
         columns = canvas.columns();
         rows = canvas.rows();
         if (showsAction && dialog != null) {
@@ -386,7 +455,7 @@ public final class Dashboard {
                         : tag);
         Canvas body = popup == null ? frame.body() : frame.body().dimmed();
         if (page != null) {
-            page.draw(body, options);
+            page.draw(body, zoom, options);
         } else if (shown.polled() != null) {
             pane().draw(body, shown, zoom, options);
         }
@@ -417,7 +486,10 @@ public final class Dashboard {
                         columns >= Canvas.NARROW,
                         page != null
                                 ? "Esc back"
-                                : pane().listsElections() ? "Enter steps" : "Enter details")
+                                : pane().listsElections()
+                                        ? "Enter steps"
+                                        : pane().listsKeys() ? "Enter open" : "Enter details")
+                .addIf(live && pane().listsKeys(), "Esc up", "r reload")
                 .addIf(live && columns >= Canvas.NARROW, "d doctor")
                 .add("q quit")
                 .addIf(!live, "p pause", ". step", "> faster");
@@ -432,6 +504,7 @@ public final class Dashboard {
                         "R remove")
                 .addIf(pane().listsElections() || current == 0, "+/- zoom")
                 .add("/ filter")
+                .addIf(pane().isSortable(), "s sort")
                 .addIf(pane().isHistory(), "G newest")
                 .addIf(live, "p pause");
     }
@@ -439,7 +512,8 @@ public final class Dashboard {
     private String tag() {
         Playback playback = options.playback();
         if (playback == null) {
-            return options.readonly() ? "readonly" : "";
+            long late = shown.nodes().stream().filter(shown::isLate).count();
+            return late > 0 ? late + " silent" : options.readonly() ? "readonly" : "";
         }
         if (replayEnded || playback.isPaused()) {
             return replayEnded ? "replay ended" : "replay paused";

@@ -8,6 +8,8 @@ import io.raftctl.dashboard.view.Pane;
 import io.raftd.client.view.ClusterView;
 
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Draws the lines that surround every view of the dashboard: the tabs and the last line.
@@ -26,6 +28,28 @@ final class ScreenFrame {
     private final Canvas canvas;
     private final DashboardState state;
 
+    /** What a click on a tab selects. */
+    record Tab(int index) {}
+
+    /** The ways to write the tabs, the widest first. */
+    private enum TabForm {
+        WIDE,
+        NORMAL,
+        TIGHT,
+        NUMBERS;
+
+        Spans of(int index, String name, boolean current) {
+            String number = String.valueOf(index + 1);
+            Spans tab = current
+                    ? Spans.of("[" + number + " " + name + "]", CellStyle.SELECTED)
+                    : Spans.of(number, CellStyle.STRONG)
+                            .add(
+                                    this == NUMBERS ? "" : this == TIGHT ? name : " " + name,
+                                    CellStyle.FAINT);
+            return tab.add(this == WIDE ? "  " : " ", CellStyle.PLAIN);
+        }
+    }
+
     ScreenFrame(Canvas canvas, DashboardState state) {
         this.canvas = canvas;
         this.state = state;
@@ -40,18 +64,21 @@ final class ScreenFrame {
         if (!hasTabs()) {
             return;
         }
-        boolean named = canvas.columns() >= Canvas.NORMAL;
-        String gap = canvas.columns() >= Canvas.WIDE ? "  " : " ";
-        Spans tabs = Spans.EMPTY;
+        int room = canvas.columns() - canvas.width(tag);
+        TabForm form = Stream.of(TabForm.values())
+                .filter(each -> canvas.width(IntStream.range(0, panes.size())
+                                .mapToObj(i -> each.of(i, panes.get(i).name(), i == current))
+                                .reduce(Spans.EMPTY, Spans::add))
+                        <= room)
+                .findFirst()
+                .orElse(TabForm.NUMBERS);
+        int column = 0;
         for (int i = 0; i < panes.size(); i++) {
-            String name = named || i == current ? " " + panes.get(i).name() : "";
-            tabs = i == current
-                    ? tabs.add("[" + (i + 1) + name + "]", CellStyle.SELECTED)
-                    : tabs.add(String.valueOf(i + 1), CellStyle.STRONG).add(name, CellStyle.FAINT);
-            tabs = tabs.add(gap, CellStyle.PLAIN);
+            Spans tab = form.of(i, panes.get(i).name(), i == current);
+            canvas.put(column, 1, tab);
+            canvas.part(column, 1, canvas.width(tab), 1).selects(new Tab(i));
+            column += canvas.width(tab);
         }
-        canvas.put(0, 1, tabs);
-        int column = canvas.width(tabs);
         ClusterView known = state.answered();
         Spans right = tag;
         if (known != null

@@ -16,18 +16,23 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Draws {@link Series} as charts of the last minute, or of a longer time if polls are rare. */
-record Charts(DashboardState state, long refreshMs) {
+/** Draws {@link Series} as charts of the zoom's time, or of a longer one if polls are rare. */
+record Charts(DashboardState state, long refreshMs, Zoom zoom) {
     /** The fewest rows in which a chart is of any use. */
     private static final int MIN_ROWS = 3 + BarChart.AXIS_ROWS;
 
     private static final int MIN_SAMPLES = 15;
 
-    /** A poll that waits for a silent node is late by about this much, and leaves no gap. */
+    /** A poll that is late by this much leaves no gap. */
     private static final long LATE_MS = 3000;
 
     /** Adds a band of charts that takes its share of the spare rows. */
     void add(Layout layout, int rank, List<Series> sideBySide) {
+        add(layout, rank, sideBySide, MIN_ROWS);
+    }
+
+    /** With fewer rows than usual, the charts lose their axes. */
+    void add(Layout layout, int rank, List<Series> sideBySide, int minRows) {
         List<Panel> panels = sideBySide.stream()
                 .map(each -> panel(
                         each,
@@ -35,7 +40,7 @@ record Charts(DashboardState state, long refreshMs) {
                                 .filter(other -> other.unit() == each.unit())
                                 .toList())))
                 .toList();
-        layout.add(rank, panels).rows(MIN_ROWS, MIN_ROWS + 1).growing();
+        layout.add(rank, panels).rows(minRows, MIN_ROWS + 1).growing();
     }
 
     private Panel panel(Series series, double top) {
@@ -57,13 +62,18 @@ record Charts(DashboardState state, long refreshMs) {
                         series.unit()::label,
                         series.unit()::style,
                         series.unit() == Series.Unit.COUNT)
-                .draw(canvas, axis, values(series, axis), elections);
+                .draw(
+                        canvas,
+                        axis,
+                        values(series, axis),
+                        elections,
+                        Lanes.outageCells(state, axis));
     }
 
     TimeAxis axis(int cells) {
         return new TimeAxis(
                 Objects.requireNonNullElse(state.polledMs(), 0L),
-                Zoom.covering(MIN_SAMPLES * refreshMs).spanMs,
+                Zoom.covering(Math.max(zoom.spanMs, MIN_SAMPLES * refreshMs)).spanMs,
                 Math.max(0, cells));
     }
 
@@ -82,8 +92,7 @@ record Charts(DashboardState state, long refreshMs) {
     @Nullable
     Double max(Series series) {
         TimeAxis axis = axis(0);
-        return state.samples().stream()
-                .filter(sample -> sample.timeMs() >= axis.nowMs() - axis.spanMs())
+        return state.samplesSince(axis.nowMs() - axis.spanMs()).stream()
                 .flatMap(sample -> Stream.ofNullable(series.field().apply(sample)))
                 .map(Number::doubleValue)
                 .filter(Double::isFinite)
@@ -100,7 +109,8 @@ record Charts(DashboardState state, long refreshMs) {
         List<DoubleSummaryStatistics> cells = Stream.generate(DoubleSummaryStatistics::new)
                 .limit(axis.cells())
                 .toList();
-        List<PerformanceSample> samples = state.samples();
+        List<PerformanceSample> samples =
+                state.samplesSince(axis.nowMs() - axis.spanMs() - 2 * refreshMs - LATE_MS);
         for (int i = 0; i < samples.size(); i++) {
             long timeMs = samples.get(i).timeMs();
             long beforeMs = samples.get(Math.max(0, i - 1)).timeMs();

@@ -3,7 +3,6 @@ package io.raftctl.dashboard.view;
 import io.raftctl.dashboard.canvas.CellStyle;
 import io.raftctl.dashboard.canvas.Spans;
 import io.raftctl.dashboard.model.DashboardState;
-import io.raftctl.events.timeline.ElectionHistory;
 import io.raftctl.events.timeline.ElectionStep;
 import io.raftctl.events.timeline.EventText;
 import io.raftctl.events.timeline.LeaderChange;
@@ -35,6 +34,13 @@ record ElectionRow(LeaderChange change, DashboardState state) implements ViewIte
         return lines;
     }
 
+    boolean endsAnOutage() {
+        return state.downtimes().stream()
+                .anyMatch(outage -> outage.term() < change.term()
+                        && outage.touches(change.term())
+                        && outage.end() != null);
+    }
+
     @Override
     public String key() {
         return change.term() + "/" + change.leader();
@@ -63,7 +69,7 @@ record ElectionRow(LeaderChange change, DashboardState state) implements ViewIte
                 .put("why", change.why())
                 .put("no leader for", LeaderChangeText.leaderless(change))
                 .put("detail", change.sentence());
-        for (Outage outage : new ElectionHistory(state.events()).outages()) {
+        for (Outage outage : state.downtimes()) {
             if (outage.touches(change.term())) {
                 all.put("outage", Text.time(outage.timeMs()));
                 outage.story().forEach(all::put);

@@ -75,8 +75,11 @@ final class ElectionsView implements View<ElectionRow> {
                                 row -> ShortText.orNone(
                                         String.join(" ", row.change().votes())))
                         .atLeast(20),
-                GridColumn.right(
-                        "NO LEADER FOR", 1, row -> LeaderChangeText.leaderless(row.change())));
+                GridColumn.<ElectionRow>right(
+                                "NO LEADER FOR",
+                                1,
+                                row -> LeaderChangeText.leaderless(row.change()))
+                        .styled(row -> row.endsAnOutage() ? CellStyle.BAD : CellStyle.PLAIN));
     }
 
     private static void drawSteps(Canvas canvas, ElectionRow row) {

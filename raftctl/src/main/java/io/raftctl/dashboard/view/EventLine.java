@@ -28,6 +28,7 @@ record EventLine(FoldedEvent folded) implements ViewItem {
                     REMOVED -> CellStyle.WARNING;
             case LEADER_ELECTED -> CellStyle.LEADER;
             case QUORUM_REGAINED, STORAGE_RECOVERED -> CellStyle.GOOD;
+            case QUORUM_CHANGED -> event().flag("commits") ? CellStyle.PLAIN : CellStyle.BAD;
             default -> CellStyle.PLAIN;
         };
     }

@@ -12,6 +12,7 @@ import io.raftctl.dashboard.model.NodeState;
 import io.raftctl.dashboard.model.Role;
 import io.raftctl.dashboard.model.RoleHistory;
 import io.raftctl.events.timeline.LeaderChange;
+import io.raftctl.events.timeline.Outage;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,18 +43,36 @@ final class Lanes {
         Lanes lanes = new Lanes(input.state(), input.zoom());
         int nodes = input.state().nodes().size();
         int below = layout.rows() < MIN_HEIGHT_FOR_TERMS ? 1 : 2;
-        layout.add(rank, Panel.of("Who led", lanes::draw).noted(legend(layout.inside())))
+        layout.add(rank, Panel.of("Who led", lanes::draw).noted(lanes.legend(layout.inside())))
                 .rows((rank == 0 ? MIN_LANES : nodes) + below, nodes + below);
     }
 
-    private static Spans legend(Canvas canvas) {
+    /** Returns for each cell whether nothing could commit. */
+    static boolean[] outageCells(DashboardState state, TimeAxis axis) {
+        boolean[] cells = new boolean[axis.cells()];
+        for (Outage outage : state.downtimes()) {
+            for (int i = Math.max(0, axis.cell(outage.timeMs()));
+                    i <= axis.cell(state.endOf(outage)) && i < cells.length;
+                    i++) {
+                cells[i] = true;
+            }
+        }
+        return cells;
+    }
+
+    private Spans legend(Canvas canvas) {
         Spans legend = Spans.EMPTY;
         for (Role role : LEGEND) {
             legend = legend.add(role == LEGEND.get(0) ? "" : "  ", CellStyle.PLAIN)
                     .add(canvas.glyph(glyph(role)), style(role))
                     .add(" " + role.name().toLowerCase(Locale.ROOT), CellStyle.FAINT);
         }
-        return legend;
+        boolean hasOutage = state.downtimes().stream()
+                .anyMatch(outage -> state.nowMs() - state.endOf(outage) < zoom.spanMs);
+        return hasOutage && canvas.columns() > Canvas.NARROW
+                ? legend.add("  " + canvas.glyph(Glyph.OUTAGE), CellStyle.BAD)
+                        .add(" outage", CellStyle.FAINT)
+                : legend;
     }
 
     private void draw(Canvas canvas) {
@@ -82,7 +101,14 @@ final class Lanes {
         if (canvas.rows() > nodes.size() + 1) {
             drawTerms(plot.below(nodes.size()), axis);
         }
-        axis.drawLabels(plot.below(Math.min(nodes.size() + 1, canvas.rows() - 1)));
+        Canvas labels = plot.below(Math.min(nodes.size() + 1, canvas.rows() - 1));
+        axis.drawLabels(labels);
+        boolean[] outage = outageCells(state, axis);
+        for (int i = 0; i < outage.length; i++) {
+            if (outage[i]) {
+                labels.put(i, 0, labels.glyph(Glyph.OUTAGE), CellStyle.BAD);
+            }
+        }
     }
 
     /** Names each term where it begins, if there is room before the next one. */
@@ -147,7 +173,7 @@ final class Lanes {
     private static Glyph glyph(Role role) {
         return switch (role) {
             case LEADER -> Glyph.LEADING;
-            case CANDIDATE -> Glyph.UNKNOWN;
+            case CANDIDATE -> Glyph.CAMPAIGNING;
             case DOWN -> Glyph.ABSENT;
             case FOLLOWER, UNKNOWN -> Glyph.HORIZONTAL;
         };

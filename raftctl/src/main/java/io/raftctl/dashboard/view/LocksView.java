@@ -16,6 +16,7 @@ import io.raftctl.output.Text;
 import io.raftd.text.ShellWord;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 
@@ -64,6 +65,16 @@ final class LocksView implements View<LocksView.Row> {
     @Override
     public List<Row> items(DashboardState state) {
         return state.locks().locks().stream().map(Row::new).toList();
+    }
+
+    @Override
+    public List<Order<Row>> orders() {
+        return List.of(
+                new Order<>("name", Comparator.comparing(Row::key)),
+                Order.descending("waiters", row -> row.lock().waiters().size()),
+                new Order<>(
+                        "age",
+                        Comparator.comparingLong(row -> row.lock().holder().token())));
     }
 
     @Override

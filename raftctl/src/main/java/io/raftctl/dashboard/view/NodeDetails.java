@@ -1,11 +1,13 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.clients.NodeActivity;
 import io.raftctl.cluster.NodeStateText;
 import io.raftctl.output.Text;
 import io.raftd.client.view.AlarmText;
 import io.raftd.client.view.DiskHeadroom;
 import io.raftd.client.view.NodeView;
 import io.raftd.client.view.StateSize;
+import io.raftd.protocol.wire.Activity;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import java.util.ArrayList;
@@ -125,14 +127,47 @@ final class NodeDetails {
                         + Text.size(DiskHeadroom.of(s).neededBytes()) + " (its log, plus "
                         + Phrases.size(DiskHeadroom.SPARE_BYTES) + ")");
         put(
-                "State size",
+                "Quota",
                 s -> s.getStateLimit() == 0
                         ? null
                         : new StateSize(s.getStateSize(), s.getStateLimit()));
         fields.put("Fsync p99", node.fsync());
         put("Load", s -> node.requests() + " reads and writes a second");
+        NodeActivity activity = node.dashboard().activities().nodes().get(node.key());
+        if (activity != null) {
+            addProcess(activity);
+        }
         Long ms = node.view().clockOffsetMs();
         fields.put("Clock", ms == null ? null : clock(ms));
+    }
+
+    private void addProcess(NodeActivity activity) {
+        Activity.Process process = activity.now().getProcess();
+        Double cpuMs = activity.processPerSecond(Activity.Process::getCpuMs);
+        Double pausedMs = activity.processPerSecond(Activity.Process::getPausedMs);
+        Double in = activity.perSecond(Activity::getReceivedBytes);
+        Double out = activity.perSecond(Activity::getSentBytes);
+        fields.put("CPU", cpuMs == null ? null : Math.round(cpuMs / 10) + "% of a core")
+                .put(
+                        "Heap",
+                        activity.now().hasProcess()
+                                ? Phrases.size(process.getHeapBytes()) + " of "
+                                        + Phrases.size(process.getMaxHeapBytes())
+                                : null)
+                .put(
+                        "GC pauses",
+                        pausedMs == null
+                                ? null
+                                : Math.round(pausedMs) + " ms a second; "
+                                        + ShortText.grouped(process.getPauses())
+                                        + " since the start, "
+                                        + Phrases.duration(process.getPausedMs()) + " in all")
+                .put(
+                        "Traffic",
+                        in == null || out == null
+                                ? null
+                                : Phrases.size(Math.round(in)) + " a second from clients, "
+                                        + Phrases.size(Math.round(out)) + " to them");
     }
 
     private static String clock(long offsetMs) {

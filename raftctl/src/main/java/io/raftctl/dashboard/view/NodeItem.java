@@ -16,6 +16,7 @@ import io.raftd.names.NodeRole;
 import io.raftd.protocol.wire.Status;
 import io.raftd.text.Phrases;
 import io.raftd.text.WireText;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -27,6 +28,17 @@ import org.jspecify.annotations.Nullable;
  * {@code -} if the value is unknown.
  */
 public record NodeItem(NodeState nodeState, DashboardState dashboard) implements ViewItem {
+
+    static final List<Order<NodeItem>> ORDERS = List.of(
+            new Order<>("name", Comparator.comparing(NodeItem::name)),
+            Order.descending(
+                    "lag", node -> Objects.requireNonNullElse(NodeStateText.lag(node.view()), 0L)),
+            Order.descending(
+                    "fsync",
+                    node -> node.nodeState.status() == null
+                            ? 0
+                            : node.nodeState.status().getForceP99Us()));
+
     static List<NodeItem> all(DashboardState dashboard) {
         return dashboard.nodes().stream()
                 .map(node -> new NodeItem(node, dashboard))
@@ -109,9 +121,17 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
         if (dashboard.isSilent()) {
             return silentMs == null ? "no answer" : "seen " + ShortText.age(silentMs) + " ago";
         }
+        if (isLate()) {
+            return "silent for "
+                    + ShortText.age(Math.max(1000, Objects.requireNonNullElse(silentMs, 0L)));
+        }
         return nodeState.isLive() || view().witness() != null
                 ? NodeStateText.of(cluster(), view())
                 : NodeStateText.unreachable(silentMs);
+    }
+
+    private boolean isLate() {
+        return dashboard.isLate(nodeState);
     }
 
     /** Returns true if the node answers but has a problem. */
@@ -123,7 +143,9 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
         if (!nodeState.isLive()) {
             return dashboard.isSilent() || view().witness() != null ? Glyph.UNKNOWN : Glyph.DOWN;
         }
-        return isLeader() ? Glyph.LEADER : hasWarning() ? Glyph.WARNING : Glyph.UP;
+        return isLate()
+                ? Glyph.UNKNOWN
+                : isLeader() ? Glyph.LEADER : hasWarning() ? Glyph.WARNING : Glyph.UP;
     }
 
     /** Returns the style for the node's name. */
@@ -139,14 +161,14 @@ public record NodeItem(NodeState nodeState, DashboardState dashboard) implements
     }
 
     CellStyle roleStyle() {
-        if (!nodeState.isLive()) {
+        if (!nodeState.isLive() || isLate()) {
             return CellStyle.FAINT;
         }
         return isLeader() ? CellStyle.LEADER : isCandidate() ? CellStyle.WARNING : CellStyle.PLAIN;
     }
 
     CellStyle stateStyle() {
-        return CellStyle.of(NodeStateText.tone(cluster(), view()));
+        return isLate() ? CellStyle.WARNING : CellStyle.of(NodeStateText.tone(cluster(), view()));
     }
 
     String lag() {

@@ -51,7 +51,7 @@ public final class NodePage {
         top = (int) Math.max(0, Math.min(maxTop, top + rows));
     }
 
-    public void draw(Canvas canvas, DashboardOptions options) {
+    public void draw(Canvas canvas, Zoom zoom, DashboardOptions options) {
         Layout layout = new Layout(canvas);
         Details details = node.details();
         TextBlock block = block(layout.inside(), details);
@@ -62,7 +62,7 @@ public final class NodePage {
         });
         layout.add(0, panel.noted(block.rows() + 2 > canvas.rows() ? "j k scroll" : ""))
                 .rows(block.rows());
-        new Charts(node.dashboard(), options.refreshMs())
+        new Charts(node.dashboard(), options.refreshMs(), zoom)
                 .add(layout, 1, List.of(Series.fsyncs(node), Series.requests(node)));
         layout.draw();
     }

@@ -48,11 +48,11 @@ final class NodeTable {
                 GridColumn.right("ROUND TRIP", 6, NodeItem::roundTrip),
                 GridColumn.right("DISK FREE", 3, NodeItem::disk),
                 new GridColumn<>(
-                        "MEMORY",
+                        "QUOTA",
                         GridColumn.Align.REST,
                         5,
                         MIN_METER + PERCENT_WIDTH,
-                        (node, width) -> memory(canvas, node, width)),
+                        (node, width) -> quota(canvas, node, width)),
                 GridColumn.<NodeItem>left("VERSION", 8, node -> node.field(Status::getVersion))
                         .atLeast(versionWidth(input))
                         .faint(),
@@ -81,7 +81,7 @@ final class NodeTable {
     }
 
     /** Shows how much of its limit the replicated state uses. */
-    private static Spans memory(Canvas canvas, NodeItem node, int width) {
+    private static Spans quota(Canvas canvas, NodeItem node, int width) {
         Status status = node.nodeState().status();
         if (status == null || status.getStateLimit() == 0) {
             return Spans.faint("-");

@@ -16,12 +16,22 @@ import java.util.List;
  */
 final class Overview implements View<NodeItem> {
     private static final int MIN_NODES = 3;
-    private static final int MIN_PROBLEM_ROWS = 4;
+    private static final int MIN_PROBLEM_ROWS = 3;
+
+    /** The rows that all else takes at its smallest, besides two for each node. */
+    private static final int OTHER_ROWS = 12;
+
+    private static final int LOW_CHART_ROWS = 2;
     private static final int EVENT_ROWS = 7;
 
     @Override
     public List<NodeItem> items(DashboardState state) {
         return NodeItem.all(state);
+    }
+
+    @Override
+    public List<Order<NodeItem>> orders() {
+        return NodeItem.ORDERS;
     }
 
     @Override
@@ -32,25 +42,20 @@ final class Overview implements View<NodeItem> {
                 .rows(1 + MIN_NODES, 1 + state.nodes().size());
         ProblemList problems = new ProblemList(state, input.options().mayChange());
         if (!problems.isEmpty()) {
+            // Advice gives way to the lanes and the charts, unless there is no room for them
+            // anyway.
+            int spare = layout.rows() - OTHER_ROWS - 2 * state.nodes().size();
+            int all = problems.block(inside, Integer.MAX_VALUE).rows();
             layout.add(0, problems.panel())
-                    .rows(
-                            MIN_PROBLEM_ROWS,
-                            problems.block(inside, Integer.MAX_VALUE).rows());
+                    .rows(MIN_PROBLEM_ROWS, spare < MIN_PROBLEM_ROWS ? all : Math.min(all, spare));
         }
         TextBlock work = inProgress(inside, state);
         if (work.rows() > 0) {
             layout.add(1, Panel.of("In progress", work::draw)).rows(work.rows());
         }
-        // When something is wrong, how it came about matters more than the speed.
-        Lanes.add(layout, problems.isEmpty() ? 4 : 3, input);
-        input.charts()
-                .add(
-                        layout,
-                        problems.isEmpty() ? 2 : 4,
-                        List.of(Series.WRITES, Series.WRITE_LATENCY));
-        layout.add(
-                        problems.isEmpty() ? 3 : 2,
-                        Panel.of("Events", canvas -> RecentEvents.draw(canvas, state)))
+        Lanes.add(layout, 2, input);
+        input.charts().add(layout, 3, List.of(Series.WRITES, Series.WRITE_LATENCY), LOW_CHART_ROWS);
+        layout.add(4, Panel.of("Events", canvas -> RecentEvents.draw(canvas, state)))
                 .rows(2, EVENT_ROWS);
     }
 

@@ -4,9 +4,12 @@ import io.raftctl.dashboard.canvas.Canvas;
 import io.raftctl.dashboard.canvas.Layout;
 import io.raftctl.dashboard.model.DashboardOptions;
 import io.raftctl.dashboard.model.DashboardState;
+import io.raftctl.dashboard.model.KeyBrowser;
 import io.raftd.text.Phrases;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +43,14 @@ public final class Pane<T extends ViewItem> {
      */
     private int selectedIndex;
 
+    private int order;
+    private String place = "";
+
+    /** The selection at each place above the current one. */
+    private final Map<String, @Nullable String> selections = new HashMap<>();
+
+    private List<T> unsorted = List.of();
+    private List<T> sorted = List.of();
     private List<T> cachedItems = List.of();
     private @Nullable DashboardState cachedState;
 
@@ -50,8 +61,8 @@ public final class Pane<T extends ViewItem> {
         this.followsEnd = followsEnd;
     }
 
-    /** Creates a pane for each view, ordered by the keyboard shortcuts 1 to 7. */
-    public static List<Pane<?>> all() {
+    /** Creates a pane for each view, ordered by the keyboard shortcuts 1 to 9. */
+    public static List<Pane<?>> all(KeyBrowser keys) {
         IntFunction<String> nodes = n -> Phrases.count(n, "node");
         return List.of(
                 new Pane<>("Overview", nodes, new Overview(), false),
@@ -64,7 +75,9 @@ public final class Pane<T extends ViewItem> {
                 new Pane<>("Log", n -> Phrases.count(n, "entry", "entries"), new LogsView(), true),
                 new Pane<>("Events", n -> Phrases.count(n, "event"), new EventsView(), true),
                 new Pane<>("Speed", nodes, new SpeedView(), false),
-                new Pane<>("Locks", n -> Phrases.count(n, "lock"), new LocksView(), false));
+                new Pane<>("Locks", n -> Phrases.count(n, "lock"), new LocksView(), false),
+                new Pane<>("Keys", n -> Phrases.count(n, "row"), new KeysView(keys), false),
+                new Pane<>("Clients", n -> Phrases.count(n, "client"), new ClientsView(), false));
     }
 
     public String name() {
@@ -94,6 +107,32 @@ public final class Pane<T extends ViewItem> {
         }
     }
 
+    /** Selects an item, if it is one of this pane. Returns whether it is. */
+    public boolean select(DashboardState state, ViewItem item) {
+        List<T> items = filtered(state);
+        for (int i = 0; i < items.size(); i++) {
+            if (items.get(i).key().equals(item.key())) {
+                selectedIndex = i;
+                selectedKey = item.key();
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public boolean isSortable() {
+        return !view.orders().isEmpty();
+    }
+
+    /** Changes to the next order, and selects the first row. */
+    public void sort() {
+        order = (order + 1) % view.orders().size();
+        selectedKey = null;
+        cachedState = null;
+        unsorted = List.of();
+        sorted = List.of();
+    }
+
     /** Returns the selected item, or null if no item is shown. */
     public @Nullable ViewItem selected(DashboardState state) {
         List<T> items = filtered(state);
@@ -116,7 +155,11 @@ public final class Pane<T extends ViewItem> {
     }
 
     public boolean listsNodes() {
-        return !followsEnd && !(view instanceof LocksView);
+        return view instanceof Overview || view instanceof NetworkView || view instanceof SpeedView;
+    }
+
+    public boolean listsKeys() {
+        return view instanceof KeysView;
     }
 
     public boolean listsElections() {
@@ -130,7 +173,15 @@ public final class Pane<T extends ViewItem> {
     public void update(DashboardState state) {
         cachedState = null;
         cachedItems = List.of();
-        if (!followsEnd) {
+        if (!place.equals(view.place())) {
+            selections.put(place, selectedKey);
+            place = view.place();
+            selectedKey = selections.remove(place);
+            selections.keySet().removeIf(other -> !place.startsWith(other));
+            selectedIndex = 0;
+            filter = "";
+        }
+        if (listsNodes() || view instanceof LocksView) {
             move(state, 0);
         }
     }
@@ -140,10 +191,13 @@ public final class Pane<T extends ViewItem> {
         boolean follows = followsEnd && selectedKey == null && !items.isEmpty();
         String words = count.apply(items.size())
                 + (follows ? ", following" : "")
+                + (order == 0 ? "" : ", by " + view.orders().get(order).name())
                 + (filter.isEmpty() ? "" : "; filter: " + filter);
         Layout layout = new Layout(canvas);
         view.arrange(
-                layout, new ViewInput<>(state, items, index(items), filter, words, zoom, options));
+                layout,
+                new ViewInput<>(
+                        state, items, index(items), filter, words, order != 0, zoom, options));
         layout.draw();
     }
 
@@ -158,7 +212,13 @@ public final class Pane<T extends ViewItem> {
 
             cachedItems = view.items(state);
         }
-        return cachedItems;
+        if (order != 0 && unsorted != cachedItems) {
+            unsorted = cachedItems;
+            sorted = unsorted.stream()
+                    .sorted(view.orders().get(order).comparator())
+                    .toList();
+        }
+        return order == 0 ? cachedItems : sorted;
     }
 
     private List<T> filtered(DashboardState state) {

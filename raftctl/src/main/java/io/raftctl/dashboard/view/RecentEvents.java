@@ -8,7 +8,9 @@ import io.raftctl.events.timeline.FoldedEvent;
 import io.raftctl.events.timeline.LeaderChange;
 import io.raftctl.events.timeline.LeaderChangeText;
 import io.raftctl.events.timeline.NodeEvent;
+import io.raftctl.events.timeline.Outage;
 import io.raftd.names.EventType;
+import io.raftd.text.Phrases;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,7 +53,8 @@ final class RecentEvents {
         state.outages()
                 .silences()
                 .forEach(silence -> all.add(new Row(
-                        silence.timeMs(), silence.node(), "stopped answering", CellStyle.BAD)));
+                        silence.timeMs(), silence.node(), "stopped answering", CellStyle.WARNING)));
+        state.downtimes().forEach(outage -> all.add(row(outage, state.endOf(outage))));
         all.addAll(elections);
         all.addAll(others(state));
         all.sort(Comparator.comparingLong(Row::timeMs));
@@ -75,6 +78,13 @@ final class RecentEvents {
             canvas.put(times + 2, i, ShortText.name(canvas, row.node, names), CellStyle.PLAIN);
             canvas.put(times + names + 4, i, row.text, row.style);
         }
+    }
+
+    private static Row row(Outage outage, long endMs) {
+        Long ms = outage.durationMs();
+        String length = ms != null ? " of " + Phrases.duration(ms) : "";
+        return new Row(
+                endMs, "", "outage" + length + ": " + outage.story().get("began"), CellStyle.BAD);
     }
 
     private static Row row(LeaderChange change) {

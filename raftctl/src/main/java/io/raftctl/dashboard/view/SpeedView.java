@@ -23,6 +23,11 @@ final class SpeedView implements View<NodeItem> {
     }
 
     @Override
+    public List<Order<NodeItem>> orders() {
+        return NodeItem.ORDERS;
+    }
+
+    @Override
     public void arrange(Layout layout, ViewInput<NodeItem> input) {
         Charts charts = input.charts();
         charts.add(layout, 2, List.of(Series.WRITES, Series.REQUESTS));

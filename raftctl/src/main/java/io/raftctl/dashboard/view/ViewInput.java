@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param items the items that match the filter
  * @param selected the index of the selected item, or -1 if there are no items
  * @param filter the operator's filter, or an empty string
- * @param count the number of items in words, and whether they are followed or filtered
- * @param zoom how far back the lanes reach
+ * @param count the number of items in words, and whether they are followed, sorted or filtered
+ * @param sorted whether the operator has chosen another order
+ * @param zoom how far back the lanes and the charts reach
  */
 record ViewInput<T>(
         DashboardState state,
@@ -23,6 +24,7 @@ record ViewInput<T>(
         int selected,
         String filter,
         String count,
+        boolean sorted,
         Zoom zoom,
         DashboardOptions options) {
     @Nullable
@@ -30,9 +32,12 @@ record ViewInput<T>(
         return selected < 0 ? null : items.get(selected);
     }
 
-    /** Returns the note for the panel with the items: {@code usual}, unless they are filtered. */
+    /**
+     * Returns the note for the panel with the items: {@code usual}, unless they are sorted or
+     * filtered.
+     */
     String note(String usual) {
-        return filter.isEmpty() ? usual : count;
+        return filter.isEmpty() && !sorted ? usual : count;
     }
 
     /** Returns a panel with a table of the items. */
@@ -42,6 +47,6 @@ record ViewInput<T>(
     }
 
     Charts charts() {
-        return new Charts(state, options.refreshMs());
+        return new Charts(state, options.refreshMs(), zoom);
     }
 }

@@ -1,5 +1,7 @@
 package io.raftctl.dashboard.view;
 
+import io.raftctl.dashboard.model.DashboardState;
+
 import java.time.Duration;
 import java.util.stream.Stream;
 
@@ -27,6 +29,16 @@ public enum Zoom {
     /** Returns the next longer span, or this one if it is the longest. */
     public Zoom out() {
         return covering(spanMs + 1);
+    }
+
+    /** Returns the shortest span that shows the last outage, if that was within an hour. */
+    public static Zoom atOpening(DashboardState state) {
+        return state.downtimes().stream()
+                .filter(outage -> state.nowMs() - state.endOf(outage) < HOUR.spanMs)
+                .reduce((older, newer) -> newer)
+                .map(outage ->
+                        covering(Math.min(HOUR.spanMs, (state.nowMs() - outage.timeMs()) * 5 / 4)))
+                .orElse(MINUTE);
     }
 
     static Zoom covering(long ms) {

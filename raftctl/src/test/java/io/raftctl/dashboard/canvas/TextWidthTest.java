@@ -15,6 +15,7 @@ class TextWidthTest {
         assertThat(TextWidth.clean("a\tb\u001b[2J", false)).isEqualTo("a\\x09b\\x1b[2J");
         assertThat(TextWidth.clean("\u202e", false)).isEqualTo("\\xe2\\x80\\xae");
         assertThat(TextWidth.clean("q\u0301\ud800", false)).isEqualTo("q??");
+        assertThat(TextWidth.clean("\u1160\u1161 ✅⭐⚡", false)).isEqualTo("?? ???");
         assertThat(TextWidth.clean("e\u0301 日 😀", false)).isEqualTo("é 日 😀");
         assertThat(TextWidth.clean("é 日 😀 ~", true)).isEqualTo("? ? ? ~");
     }

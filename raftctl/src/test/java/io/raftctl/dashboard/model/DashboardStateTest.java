@@ -55,7 +55,9 @@ class DashboardStateTest {
                 null,
                 5L,
                 null,
-                LockSurvey.NONE);
+                LockSurvey.NONE,
+                Map.of(),
+                Map.of());
     }
 
     @Test
@@ -122,7 +124,9 @@ class DashboardStateTest {
             }
             state = state.with(poll(i, events, answered(1)));
         }
-        assertThat(state.samples()).hasSize(DashboardState.SAMPLES);
+        assertThat(state.samples())
+                .as("the newest, and one of that second")
+                .hasSize(DashboardState.SAMPLES + 1);
         assertThat(state.events()).hasSize(DashboardState.EVENTS);
         assertThat(state.events().get(DashboardState.EVENTS - 1).seq()).isEqualTo(seq);
     }
@@ -143,8 +147,18 @@ class DashboardStateTest {
         ClusterView all = ClusterView.of(List.of(answered(1), answered(2)), 10);
         LogTail tail = new LogTail(3, List.of());
         Map<String, LogTail> logs = Map.of("n1", tail, "n2", tail, "n9", tail);
-        DashboardState state = DashboardState.EMPTY.with(
-                new Poll(1, List.of(), all, List.of(), logs, null, null, null, LockSurvey.NONE));
+        DashboardState state = DashboardState.EMPTY.with(new Poll(
+                1,
+                List.of(),
+                all,
+                List.of(),
+                logs,
+                null,
+                null,
+                null,
+                LockSurvey.NONE,
+                Map.of(),
+                Map.of()));
         assertThat(state.logs()).containsOnlyKeys("n1", "n2");
         state = state.with(poll(2, answered(1), silent(2))).with(poll(3, silent(1)));
         assertThat(state.logs()).containsOnlyKeys("n1", "n2");

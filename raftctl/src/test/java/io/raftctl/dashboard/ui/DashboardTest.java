@@ -74,7 +74,7 @@ class DashboardTest {
         screen.press(KeyType.Tab);
         assertThat(row(1)).contains("[2 Elections]");
         screen.press(KeyType.ReverseTab, KeyType.ReverseTab);
-        assertThat(row(1)).contains("[7 Locks]");
+        assertThat(row(1)).contains("[9 Clients]");
         screen.press(KeyType.Tab);
         assertThat(row(1)).contains("[1 Overview]");
     }

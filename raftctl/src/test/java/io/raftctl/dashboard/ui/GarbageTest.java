@@ -134,7 +134,17 @@ class GarbageTest {
         }
         logs.put("gone", new LogTail(-1, List.of()));
         return new UiEvent.Polled(new Poll(
-                0, List.of(), view, events, logs, NASTY, Long.MAX_VALUE, null, LockSurvey.NONE));
+                0,
+                List.of(),
+                view,
+                events,
+                logs,
+                NASTY,
+                Long.MAX_VALUE,
+                null,
+                LockSurvey.NONE,
+                Map.of(),
+                Map.of()));
     }
 
     private static ClusterView view(List<NodeView> nodes, @Nullable String leader) {

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.googlecode.lanterna.input.KeyType;
 import io.raftctl.dashboard.model.DashboardOptions;
+import io.raftctl.dashboard.model.Poll;
+import io.raftctl.dashboard.model.UiEvent;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the first screen of the dashboard does not mislead, whatever the window's size. */
@@ -26,10 +29,21 @@ class OverviewTest {
                 .pass(3000)
                 .poll());
         assertThat(screen.lines().get(4)).matches("│ ▸ ✖ n1 +- +unreachable 3s +- +- +- +- +│");
-        assertThat(screen.text()).containsOnlyOnce("★").contains("n1  stopped answering");
+        assertThat(screen.text()).containsOnlyOnce("★").containsPattern("n1 +▇✖·");
         assertThat(screen.press(KeyType.Enter).text())
                 .contains("connection refused")
                 .doesNotContain("GiB");
+    }
+
+    @Test
+    void statusThatIsOverdueIsShownAsOld() {
+        Poll poll =
+                cluster.pass(1000).poll().poll().with(Map.of(), Map.of("127.0.0.1:7001", 1500L));
+        assertThat(screen.on(new UiEvent.Polled(poll)).text())
+                .containsPattern("\\? n1 +leader +silent for 1s")
+                .containsPattern("n2 +follower +up")
+                .contains("1 silent")
+                .containsPattern("Writes per second ─+ - ─");
     }
 
     @Test

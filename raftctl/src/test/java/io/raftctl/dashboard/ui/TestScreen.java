@@ -1,9 +1,12 @@
 package io.raftctl.dashboard.ui;
 
+import com.googlecode.lanterna.TerminalPosition;
 import com.googlecode.lanterna.TextCharacter;
 import com.googlecode.lanterna.graphics.BasicTextImage;
 import com.googlecode.lanterna.input.KeyStroke;
 import com.googlecode.lanterna.input.KeyType;
+import com.googlecode.lanterna.input.MouseAction;
+import com.googlecode.lanterna.input.MouseActionType;
 
 import io.raftctl.dashboard.model.ActionRunner;
 import io.raftctl.dashboard.model.DashboardOptions;
@@ -11,6 +14,7 @@ import io.raftctl.dashboard.model.UiEvent;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Runs a dashboard on an in-memory screen, so that tests can press keys and read what it draws. */
 final class TestScreen {
@@ -19,7 +23,11 @@ final class TestScreen {
     private final int rows;
 
     TestScreen(DashboardOptions options, ActionRunner actions, int columns, int rows) {
-        this.dashboard = new Dashboard(options, actions);
+        this(new Dashboard(options, actions), columns, rows);
+    }
+
+    TestScreen(Dashboard dashboard, int columns, int rows) {
+        this.dashboard = dashboard;
         this.columns = columns;
         this.rows = rows;
         dashboard.on(new UiEvent.Resized(columns, rows));
@@ -50,6 +58,19 @@ final class TestScreen {
     TestScreen press(KeyStroke key) {
         dashboard.on(new UiEvent.Pressed(key));
         return this;
+    }
+
+    /** Clicks the first cell of a text on the screen. */
+    TestScreen click(String text) {
+        List<String> lines = lines();
+        int row = IntStream.range(0, rows)
+                .filter(i -> lines.get(i).contains(text))
+                .findFirst()
+                .orElseThrow();
+        return press(new MouseAction(
+                MouseActionType.CLICK_DOWN,
+                1,
+                new TerminalPosition(lines.get(row).indexOf(text), row)));
     }
 
     boolean hasQuit() {

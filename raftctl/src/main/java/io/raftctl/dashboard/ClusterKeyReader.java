@@ -1,0 +1,113 @@
+package io.raftctl.dashboard;
+
+import com.google.protobuf.ByteString;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftctl.dashboard.model.KeyReader;
+import io.raftctl.dashboard.model.UiEvent;
+import io.raftctl.dashboard.terminal.UiEventQueue;
+import io.raftctl.kv.Branch;
+import io.raftctl.kv.KeyStory;
+import io.raftd.client.ClusterClient;
+import io.raftd.tls.CertificateClaims;
+import io.raftd.tls.TlsCredentials;
+import io.raftd.tls.TlsException;
+import java.io.Closeable;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a cluster's keys for the dashboard, in the background. A request cancels the last of its
+ * kind.
+ */
+final class ClusterKeyReader implements KeyReader, Closeable {
+    private final ClusterClient client;
+    private final ByteString root;
+    private final UiEventQueue answers;
+    private final ExecutorService threads = Executors.newCachedThreadPool(work -> {
+        Thread thread = new Thread(work, "keys");
+        thread.setDaemon(true);
+        return thread;
+    });
+    private @Nullable Future<?> listing;
+    private @Nullable Future<?> reading;
+
+    ClusterKeyReader(Globals globals, UiEventQueue answers) {
+        this.answers = answers;
+        root = prefixOf(globals.clients().reach(Globals.REQUEST_TIMEOUT).tls());
+        client = globals.clients().create();
+    }
+
+    private static ByteString prefixOf(@Nullable TlsCredentials tls) {
+        try {
+            return ByteString.copyFromUtf8(
+                    tls == null ? "" : CertificateClaims.of(tls.chain().get(0)).prefix());
+        } catch (TlsException malformed) {
+            // The nodes refuse such a certificate, and the dashboard shows their reason.
+            return ByteString.EMPTY;
+        }
+    }
+
+    @Override
+    public ByteString root() {
+        return root;
+    }
+
+    @Override
+    public void list(ByteString prefix) {
+        listing = replace(
+                listing,
+                () -> new UiEvent.KeysListed(new Listed(
+                        prefix,
+                        Branch.below(client, prefix, false).stream()
+                                .sorted(Branch.LARGEST_FIRST)
+                                .toList(),
+                        null)),
+                error -> new UiEvent.KeysListed(new Listed(prefix, List.of(), error)));
+    }
+
+    @Override
+    public void read(ByteString key) {
+        reading = replace(
+                reading,
+                () -> new UiEvent.KeyRead(new Read(key, KeyStory.read(client, key), null)),
+                error -> new UiEvent.KeyRead(new Read(key, null, error)));
+    }
+
+    private Future<?> replace(
+            @Nullable Future<?> last, Supplier<UiEvent> work, Function<String, UiEvent> failed) {
+        if (last != null) {
+            last.cancel(true);
+        }
+        return threads.submit(() -> {
+            try {
+                answers.put(answer(work, failed));
+            } catch (InterruptedException cancelled) {
+                Thread.currentThread().interrupt();
+            } catch (RuntimeException e) {
+                answers.fail(e);
+            }
+        });
+    }
+
+    private static UiEvent answer(Supplier<UiEvent> work, Function<String, UiEvent> failed) {
+        try {
+            return work.get();
+        } catch (Failure e) {
+            return failed.apply(e.reason());
+        } catch (OutOfMemoryError e) {
+            return failed.apply("raftctl's heap is too small for them");
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        client.close();
+    }
+}

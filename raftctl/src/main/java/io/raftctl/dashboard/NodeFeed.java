@@ -1,0 +1,117 @@
+package io.raftctl.dashboard;
+
+import io.raftctl.clients.NodeActivity;
+import io.raftctl.cluster.ClusterProbe;
+import io.raftctl.events.JournalTail;
+import io.raftctl.events.timeline.NodeEvent;
+import io.raftctl.lock.LockSurvey;
+import io.raftctl.log.LogTail;
+import io.raftctl.log.LogTailReader;
+import io.raftd.client.Outcome;
+import io.raftd.client.view.NodeView;
+import io.raftd.protocol.wire.Activity;
+import io.raftd.protocol.wire.Barrier;
+import io.raftd.protocol.wire.Request;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Fetches what the dashboard needs of one node besides its status, in the background. */
+final class NodeFeed {
+    private static final Request BARRIER =
+            Request.newBuilder().setBarrier(Barrier.getDefaultInstance()).build();
+
+    /** How long it leaves alone what it may not read, so that it hammers no node with refusals. */
+    private static final long DENIAL_NS = TimeUnit.MINUTES.toNanos(1);
+
+    private final ClusterProbe probe;
+    private final Duration timeout;
+    private final JournalTail journal;
+    private final LogTailReader log;
+    private final Fetch<News> news = new Fetch<>();
+    private final Fetch<Service> service = new Fetch<>();
+    private long logDueAt = System.nanoTime();
+    private long locksDueAt = System.nanoTime();
+    private LockSurvey locks = LockSurvey.NONE;
+    private boolean hasSeries;
+    private Service lastService = Service.UNTRIED;
+
+    /** @param log the node's tail by its id, or empty if it cannot be read */
+    record News(
+            List<NodeEvent> events,
+            Map<String, LogTail> log,
+            @Nullable String logDenial,
+            @Nullable Activity activity) {}
+
+    /** Whether a leader serves reads. */
+    record Service(@Nullable Long readUs, @Nullable String readError, LockSurvey locks) {
+        static final Service UNTRIED =
+                new Service(null, null, LockSurvey.failed("the cluster serves no reads"));
+    }
+
+    NodeFeed(ClusterProbe probe, Duration timeout) {
+        this.probe = probe;
+        this.timeout = timeout;
+        journal = new JournalTail(probe.client(), timeout);
+        log = new LogTailReader(probe, timeout);
+    }
+
+    void begin(ExecutorService threads, NodeView node, boolean leads) {
+        news.begin(threads, () -> news(node));
+        if (leads) {
+            service.begin(threads, () -> service(node));
+        }
+    }
+
+    private News news(NodeView node) {
+        Outcome activity =
+                probe.client().ask(node.address(), NodeActivity.request(!hasSeries), timeout);
+        hasSeries |= activity.ok();
+        List<NodeEvent> events = journal.next(List.of(node.address()));
+        Map<String, LogTail> tail = Map.of();
+        if (System.nanoTime() - logDueAt >= 0) {
+            tail = log.read(List.of(node));
+            logDueAt = System.nanoTime() + (log.denial() == null ? 0 : DENIAL_NS);
+        }
+        return new News(
+                events,
+                tail,
+                log.denial(),
+                activity.ok() ? activity.response().getActivity() : null);
+    }
+
+    private Service service(NodeView leader) {
+        long begin = System.nanoTime();
+        Outcome outcome = probe.client().ask(leader.address(), BARRIER, timeout);
+        long us = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - begin);
+        if (!outcome.ok()) {
+            return new Service(null, outcome.message(), Service.UNTRIED.locks);
+        }
+        boolean hasLocks =
+                leader.status() != null && leader.status().getCoordination().getLocks() > 0;
+        if (hasLocks && System.nanoTime() - locksDueAt >= 0) {
+            locks = LockSurvey.take(probe.client(), timeout);
+            locksDueAt = System.nanoTime() + (locks.error() == null ? 0 : DENIAL_NS / 6);
+        }
+        return new Service(us, null, hasLocks ? locks : LockSurvey.NONE);
+    }
+
+    @Nullable
+    News news(long deadline) throws InterruptedException {
+        return news.take(deadline);
+    }
+
+    /** While a read is under way, the last verdict stands, but not its time. */
+    Service service(long deadline, boolean leads) throws InterruptedException {
+        Service fresh = service.take(leads ? deadline : System.nanoTime());
+        lastService = !leads
+                ? Service.UNTRIED
+                : fresh != null
+                        ? fresh
+                        : new Service(null, lastService.readError, lastService.locks);
+        return lastService;
+    }
+}
