@@ -1,5 +1,6 @@
 package io.raftctl.events.timeline;
 
+import static java.util.Objects.requireNonNull;
 import io.raftctl.events.timeline.OutageFactor.Kind;
 import io.raftd.names.EventType;
 import io.raftd.quorum.Voters;
@@ -24,6 +25,9 @@ final class LeaderLoss {
 
     /** When each voter last heard from the leader, unless it has heard from it again. */
     private final Map<String, Long> contacts = new HashMap<>();
+
+    /** The last pause of each voter. */
+    private final Map<String, NodeEvent> pauses = new HashMap<>();
 
     private final Testimony testimony;
     private final @Nullable LeaderChange next;
@@ -66,6 +70,9 @@ final class LeaderLoss {
     }
 
     private void readVoter(NodeEvent e) {
+        if (e.is(EventType.PAUSED) && (next == null || e.term() < next.term())) {
+            pauses.put(e.node(), e);
+        }
         if (e.is(EventType.CONFIG_CHANGED) && e.term() == former.term()) {
             removed = !e.flag("joint") && !e.texts("voters").contains(former.leader());
         }
@@ -122,8 +129,18 @@ final class LeaderLoss {
         return next == null
                 ? leaderMs
                 : next.votes().stream()
-                        .map(voter -> contacts.getOrDefault(voter, leaderMs))
+                        .filter(contacts::containsKey)
+                        .map(this::earliestSent)
                         .reduce(leaderMs, Math::max);
+    }
+
+    /** What a voter reads as it wakes up may have waited for it since its pause began. */
+    private long earliestSent(String voter) {
+        long heardMs = requireNonNull(contacts.get(voter));
+        NodeEvent pause = pauses.get(voter);
+        return pause != null && heardMs <= pause.timeMs() + WAKING_MS
+                ? Math.min(heardMs, pause.timeMs() - pause.numberOr("pausedMs", 0))
+                : heardMs;
     }
 
     /** An older leader records no pause, but steps down long after its voters last heard it. */

@@ -161,6 +161,22 @@ class OutageTest {
     }
 
     @Test
+    void messagesThatWaitedForPausedVotersDoNotHideTheOutage() {
+        stepsDown()
+                .pause(11_000)
+                .event("n2", "paused", 1, "pausedMs", 12_000)
+                .event("n3", "paused", 1, "pausedMs", 12_000)
+                .pause(1000);
+        journals.silence("n2", 1, "n1", 1000).silence("n3", 1, "n1", 1000);
+        elect("n2", "n3");
+
+        assertThat(stories(journals.all()))
+                .singleElement()
+                .asString()
+                .startsWith("12 s | n2 was paused; n3 was paused");
+    }
+
+    @Test
     void lengthIsUnknownIfAnOlderLeaderMayHavePaused() {
         journals.silence("n3", 1, "n1", 1000).pause(12_000);
         stepsDown();
