@@ -1,6 +1,7 @@
 package io.raftctl.events.timeline;
 
 import static java.util.Objects.requireNonNull;
+
 import io.raftctl.events.timeline.OutageFactor.Kind;
 import io.raftd.names.EventType;
 import io.raftd.quorum.Voters;
