@@ -123,6 +123,7 @@ public final class StartPreview implements DataFiles {
         throw readOnly(directory);
     }
 
+    /** Only a start moves the files. A write through their previewed names is a bug. */
     private static UnsupportedOperationException readOnly(String file) {
         return new UnsupportedOperationException("a preview cannot change " + file);
     }
