@@ -44,6 +44,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <slf4j.version>2.0.20</slf4j.version>
     <tomlj.version>2.2.0</tomlj.version>
+    <bcrypt.version>0.10.2</bcrypt.version>
 
     <!-- Several test JVMs run at once and leave no core for a concurrent collector. -->
     <test.jvm.flags>-ea -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid --enable-native-access=ALL-UNNAMED</test.jvm.flags>
@@ -140,6 +141,11 @@
         <groupId>com.googlecode.lanterna</groupId>
         <artifactId>lanterna</artifactId>
         <version>${lanterna.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>at.favre.lib</groupId>
+        <artifactId>bcrypt</artifactId>
+        <version>${bcrypt.version}</version>
       </dependency>
       <dependency>
         <groupId>org.tomlj</groupId>

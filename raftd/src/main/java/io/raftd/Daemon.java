@@ -1,5 +1,8 @@
 package io.raftd;
 
+import io.raftd.security.Caller;
+import io.raftd.server.access.PasswordLogins;
+import io.raftd.server.RequestLimits;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.raftd.budget.Pools;
@@ -37,7 +40,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.raft.Settings;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.security.AuditTrail;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import io.raftd.security.NodeTls;
 import io.raftd.server.ClientService;
 import io.raftd.server.LocalRequests;
@@ -118,7 +121,8 @@ final class Daemon {
     private final DaemonMetrics metrics;
     private final RequestDispatcher requests;
     private final DurationBuckets commits = new DurationBuckets();
-    private final @Nullable NodeTls tls;
+    private final AccessControl access;
+    private final PasswordLogins logins;
     private final SlowDiskDetector slowDisk;
     private final MonitoringPages pages;
     private final DiskWarnings diskWarnings;
@@ -206,7 +210,13 @@ final class Daemon {
         NodeOptions options = options(config, member, grace);
         int maxRequest = config.limits().maxRequest();
         Duration timeout = config.timing().electionTimeout();
-        tls = startTls(config);
+        access = AccessControl.start(
+                config,
+                (type, fields) -> journal.record(type, term, fields),
+                loop,
+                this::answerOnLoop,
+                this.fatal);
+        NodeTls tls = access.tls();
         HandshakeInfo local =
                 new HandshakeInfo(this::status, version, maxRequest, options.capabilities(), tls);
         links = new PeerLinks(sockets, local, timeout.toMillis(), peerEvents(), this.fatal);
@@ -223,6 +233,7 @@ final class Daemon {
         tracer.onCommit(((LongConsumer) commits::record).andThen(metrics::markCommitted));
         DiskThread snapshots = new DiskThread("raftd-snapshots", this.fatal);
         services = storeServices();
+        logins = new PasswordLogins(services.gate(), access.passwords(), config.limits().tokenTtl());
         Ports ports = new Ports(
                 tracer.timed(storage),
                 new PacedSnapshots(opened.storage().snapshots(), snapshots::pause, disk::busy),
@@ -269,7 +280,8 @@ final class Daemon {
                 journal,
                 archive,
                 links::moved,
-                maxRequest,
+                access.passwords(),
+                requestLimits(),
                 metrics::markServed);
         clients =
                 new ClientService(loop, this::status, local::welcome, requests, pools, this.fatal);
@@ -312,7 +324,7 @@ final class Daemon {
         CompletableFuture<ErrorCode> result = new CompletableFuture<>();
         LocalRequests.Receiver receiver =
                 (response, body) -> result.complete(ErrorCode.of(response.getCode()));
-        loop.execute(() -> clients.local().barrier(Caller.ANYONE, read, false, receiver));
+        loop.execute(() -> clients.local().barrier(Caller.NODE, read, false, receiver));
         return result;
     }
 
@@ -322,8 +334,9 @@ final class Daemon {
                 clients.local(),
                 links,
                 services,
+                logins,
                 pages,
-                new EtcdApi.Limits(config.limits().maxRequest(), pools.watches()),
+                new EtcdApi.Limits(requestLimits(), pools.watches()),
                 loop,
                 fatal);
     }
@@ -332,24 +345,19 @@ final class Daemon {
         return new StoreServices(
                 query -> node.query(query),
                 input -> nodeLoop.offer(input),
+                this::status,
                 () -> memory,
                 () -> nodeLoop.requestAfterSockets());
     }
 
-    private @Nullable NodeTls startTls(DaemonConfig config) {
-        return config.tls() == null
-                ? null
-                : TlsThreads.start(
-                        config.tls(),
-                        config.seeds(),
-                        new AuditTrail((type, fields) -> journal.record(type, term, fields)),
-                        fatal);
+    private RequestLimits requestLimits() {
+        return new RequestLimits(config.limits().maxRequest(), config.limits().maxTxnOps());
     }
 
     /** Returns the TLS layer, or null if the node does not use TLS. Any thread may call this. */
     @Nullable
     NodeTls tls() {
-        return tls;
+        return access.tls();
     }
 
     private Housekeeping housekeeping(Start start, ExecutorService background) {
@@ -380,6 +388,8 @@ final class Daemon {
     private Listener.Admission admission(DaemonConfig config) {
         return new Listener.Admission(
                 clients::connection,
+                logins,
+                access.audit(),
                 pools.connections(),
                 files.unidentified(),
                 FrameLimits.request(config.limits().maxRequest()),
@@ -584,9 +594,7 @@ final class Daemon {
             clients.close();
             etcd.close();
             links.close();
-            if (tls != null) {
-                tls.audit().flush();
-            }
+            access.audit().flush();
             tracer.flush();
             journal.close();
             journal.written()

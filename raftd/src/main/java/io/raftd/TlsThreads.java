@@ -44,10 +44,7 @@ final class TlsThreads {
                 Executors.newSingleThreadExecutor(DaemonThreads.named("raftd-tls")));
         new DefaultEventExecutor(DaemonThreads.named("raftd-tls-files"))
                 .scheduleAtFixedRate(
-                        () -> {
-                            audit.endPeriod();
-                            tls.refresh(Instant.now());
-                        },
+                        () -> tls.refresh(Instant.now()),
                         PERIOD_SECONDS,
                         PERIOD_SECONDS,
                         TimeUnit.SECONDS)

@@ -37,12 +37,12 @@ enum RetryPolicy {
                 request.getHistory().hasCompact()
                         ? WRITE
                         : request.getHistory().hasEnable() ? IDEMPOTENT : READ;
-            case PUT, DELETE, COMPARE_AND_SET, INCREMENT, RESTORE -> WRITE;
+            case PUT, DELETE, COMPARE_AND_SET, INCREMENT, AUTH_CHANGE, RESTORE -> WRITE;
             case CHANGE_MEMBERS, SNAPSHOT_SEND -> IDEMPOTENT;
             case TRANSFER -> ONCE;
             case GET, SCAN, BARRIER, STATUS, LOG_READ, LOG_STATS, LOG_VERIFY -> READ;
             case SNAPSHOT_TAKE, SNAPSHOT_LIST, SNAPSHOT_READ, BACKUP_MADE, DIAGNOSE -> READ;
-            case TRACE_READ, ACTIVITY_READ, ARCHIVE_READ, RESTART_NOTICE -> READ;
+            case TRACE_READ, ACTIVITY_READ, AUTH_READ, ARCHIVE_READ, RESTART_NOTICE -> READ;
             case EVENTS_READ, INJECT_FAULTS, MEMBER_MOVED, OP_NOT_SET -> READ;
         };
     }

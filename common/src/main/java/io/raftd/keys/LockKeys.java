@@ -1,5 +1,7 @@
 package io.raftd.keys;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.List;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,13 @@ public final class LockKeys {
         String text = new String(key, ISO_8859_1);
         String start = new String(namePrefix, ISO_8859_1);
         return text.startsWith(PREFIX + escape(start)) || text.startsWith(ONCE_PREFIX + start);
+    }
+
+    /** Returns the keys of the locks and jobs whose names start with a prefix. */
+    public static List<KeyRange> ranges(String namePrefix) {
+        return List.of(
+                KeyRange.prefix((PREFIX + escape(namePrefix)).getBytes(UTF_8)),
+                KeyRange.prefix((ONCE_PREFIX + namePrefix).getBytes(UTF_8)));
     }
 
     public static String key(String name, long lease) {

@@ -1,5 +1,7 @@
 package io.raftctl.offline;
 
+import java.util.Locale;
+import io.raftd.kv.command.AccountChange;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.Command.CompareAndSet;
@@ -96,7 +98,34 @@ final class CommandSummary implements Command.Handler<String> {
 
     @Override
     public String confined(MvccCommand.Confined c) {
-        return c.command().accept(this) + ", for the prefix " + text(c.prefix());
+        return c.command().accept(this)
+                + (c.user().isEmpty() ? ", for the prefix " + text(c.prefix()) : "");
+    }
+
+    @Override
+    public String advance(MvccCommand.Advance a) {
+        return "raise the revision to " + a.revision();
+    }
+
+    /** Leaves out the hash of a password, and the key that signs tokens. */
+    @Override
+    public String changeAccounts(AccountChange c) {
+        String keys = range(c.permission().keys());
+        return switch (c.action()) {
+            case ENABLE -> "auth enable";
+            case DISABLE -> "auth disable";
+            case ADD_USER -> "user add " + c.user();
+            case DELETE_USER -> "user delete " + c.user();
+            case SET_PASSWORD -> "user passwd " + c.user();
+            case GRANT_ROLE -> "user grant-role " + c.user() + " " + c.role();
+            case REVOKE_ROLE -> "user revoke-role " + c.user() + " " + c.role();
+            case ADD_ROLE -> "role add " + c.role();
+            case DELETE_ROLE -> "role delete " + c.role();
+            case GRANT_PERMISSION ->
+                "role grant-permission " + c.role() + " "
+                        + c.permission().type().name().toLowerCase(Locale.ROOT) + " " + keys;
+            case REVOKE_PERMISSION -> "role revoke-permission " + c.role() + " " + keys;
+        };
     }
 
     @Override
@@ -137,15 +166,16 @@ final class CommandSummary implements Command.Handler<String> {
 
     @Override
     public String begin(RestoreStep.Begin b) {
-        return "restore begins: " + Phrases.count(b.items(), "key") + ", " + b.bytes() + " B, id "
+        return (b.isImport() ? "import of revision " + b.revision() : "restore") + " begins: " + Phrases.count(b.items(), "key") + ", " + b.bytes() + " B, id "
                 + b.id();
     }
 
     @Override
     public String batch(RestoreStep.Batch b) {
-        return "restore, batch " + b.number() + ": "
-                + Phrases.count(b.pairs().size(), "key") + ", from "
-                + text(b.pairs().get(0).key());
+        return (b.isImport() ? "import" : "restore") + ", batch " + b.number() + ": "
+                + (b.leases().isEmpty() ? "" : Phrases.count(b.leases().size(), "lease") + ", ")
+                + Phrases.count(b.pairs().size(), "key")
+                + (b.pairs().isEmpty() ? "" : ", from " + text(b.pairs().get(0).key()));
     }
 
     @Override

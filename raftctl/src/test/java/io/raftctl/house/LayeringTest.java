@@ -89,6 +89,7 @@ class LayeringTest {
     private static final String MEMORY = "io.raftd.memory";
     private static final String WORK = "io.raftd.work";
     private static final String READ = "io.raftd.read";
+    private static final String ACCOUNTS = "io.raftd.accounts";
     private static final String QUORUM = "io.raftd.quorum";
     private static final String NAMES = "io.raftd.names";
     private static final String TEXT = "io.raftd.text";
@@ -134,10 +135,10 @@ class LayeringTest {
             Map.entry(TRACE, Set.of(RAFT, NODE, PROTOCOL)),
             Map.entry(
                     TRANSPORT, Set.of(BUDGET, TRACE, SECURITY, TLS, RAFT, NODE, METRICS, PROTOCOL)),
-            Map.entry(KV, Set.of(RAFT, NODE, WORK, FILES)),
+            Map.entry(ACCOUNTS, Set.of()),
+            Map.entry(KV, Set.of(ACCOUNTS, RAFT, NODE, WORK, FILES)),
             Map.entry(
-                    SERVER,
-                    Set.of(
+                    SERVER, Set.of(ACCOUNTS,
                             BUDGET, WATCH, WORK, READ, SECURITY, TLS, RAFT, NODE, KV, METRICS,
                             FILES, PROTOCOL)),
             Map.entry(
@@ -200,7 +201,7 @@ class LayeringTest {
                             METRICS,
                             MONITORING)),
             Map.entry(TLS, Set.of(FILES)),
-            Map.entry(SECURITY, Set.of(RAFT, PROTOCOL, TLS)),
+            Map.entry(SECURITY, Set.of(ACCOUNTS, RAFT, PROTOCOL, TLS)),
             Map.entry(UNITS, Set.of()),
             Map.entry(SIGNALS, Set.of()),
             Map.entry(FILES, Set.of()),
@@ -208,7 +209,7 @@ class LayeringTest {
             Map.entry(CLIENT, Set.of(TLS, PROTOCOL)),
             Map.entry(OUTPUT, Set.of()),
             Map.entry(CLI, Set.of(TLS, PROTOCOL, CLIENT, OUTPUT, FILES, UNITS, SIGNALS)),
-            Map.entry(OFFLINE, Set.of(RAFT, NODE, STORAGE, KV, WORK, FILES, PROTOCOL, CLI)),
+            Map.entry(OFFLINE, Set.of(ACCOUNTS, RAFT, NODE, STORAGE, KV, WORK, FILES, PROTOCOL, CLI)),
             Map.entry(TIMELINE, Set.of()),
             Map.entry(PROCESS, Set.of(CLI, FILES, PROTOCOL, SIGNALS)),
             Map.entry(
@@ -251,9 +252,9 @@ class LayeringTest {
             describe("are in a package of verbs", type -> isVerbLayer(layer(type)));
 
     /** Maps each library to the classes that may use it. */
-    private static final Map<String, DescribedPredicate<JavaClass>> LIBRARIES = Map.of(
-            "io.netty", in(ETCD, SECURITY, TRANSPORT, SERVER, MONITORING, DAEMON),
-            "com.google.protobuf",
+    private static final Map<String, DescribedPredicate<JavaClass>> LIBRARIES = Map.ofEntries(
+            Map.entry("io.netty", in(ETCD, SECURITY, TRANSPORT, SERVER, MONITORING, DAEMON)),
+            Map.entry("com.google.protobuf",
                     in(
                                     BUDGET,
                                     DASHBOARD_UI,
@@ -267,8 +268,8 @@ class LayeringTest {
                                     TRACE,
                                     SERVER,
                                     MONITORING)
-                            .or(VERBS),
-            "picocli",
+                            .or(VERBS)),
+            Map.entry("picocli",
                     in(
                             PLAYGROUND,
                             DAEMON,
@@ -279,12 +280,13 @@ class LayeringTest {
                             BENCH,
                             KV_VERBS,
                             RECOVER,
-                            IMPORT),
-            "com.google.gson", in(ETCD, OUTPUT),
-            "org.jline", in(SHELL, DASHBOARD_UI).or(belongToAnyOf(SystemTerminal.class)),
-            "com.googlecode.lanterna", in(DASHBOARD_UI),
-            "org.tomlj", in(CONFIG),
-            "org.openjdk.jmh", in(),
+                            IMPORT)),
+            Map.entry("com.google.gson", in(ETCD, OUTPUT)),
+            Map.entry("org.jline", in(SHELL, DASHBOARD_UI).or(belongToAnyOf(SystemTerminal.class))),
+            Map.entry("com.googlecode.lanterna", in(DASHBOARD_UI)),
+            Map.entry("org.tomlj", in(CONFIG)),
+            Map.entry("at.favre.lib", in(SECURITY)),
+            Map.entry("org.openjdk.jmh", in()),
             // raftctl runs without the logging libraries, so code shared with raftctl must not log.
             "org.slf4j",
                     in(
@@ -297,8 +299,8 @@ class LayeringTest {
                             CONFIG,
                             LOGGING,
                             HOST,
-                            DISK),
-            "ch.qos.logback", in(LOGGING));
+                            DISK)),
+            Map.entry("ch.qos.logback", in(LOGGING)));
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .importPaths(Sources.MODULES.stream()
@@ -306,7 +308,7 @@ class LayeringTest {
                     .toList());
 
     /** The code that runs on a single thread, both in the daemon and in the simulator. */
-    private static final DescribedPredicate<JavaClass> SIMULATED = in(RAFT, NODE, KV, WATCH, WORK);
+    private static final DescribedPredicate<JavaClass> SIMULATED = in(RAFT, NODE, KV, ACCOUNTS, WATCH, WORK);
 
     @Test
     void everyPackageBelongsToALayer() {

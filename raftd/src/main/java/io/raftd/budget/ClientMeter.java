@@ -49,7 +49,7 @@ public final class ClientMeter {
             case GET, SCAN -> reads;
             case PUT, DELETE, COMPARE_AND_SET, INCREMENT, RESTORE -> writes;
             case TXN, LEASE, HISTORY ->
-                Permissions.neededFor(request) == AccessRole.WRITER ? writes : reads;
+                Permissions.writes(request) ? writes : reads;
             default -> others;
         };
     }

@@ -40,11 +40,11 @@ public final class ClientTable {
 
     /** A member that forwards writes has counted them for its own clients. */
     public ClientMeter of(Caller caller) {
-        if (caller.forwards()) {
+        if (caller.credentials().forwards()) {
             return unlisted();
         }
         Who who =
-                new Who(caller.certificate() == null ? "" : caller.name().getName(), caller.host());
+                new Who(caller.name().getProven() ? caller.name().getName() : "", caller.host());
         ClientMeter meter = meters.get(who);
         if (meter == null && (meters.size() < CAPACITY || dropIdle())) {
             meter = new ClientMeter(++lastId, who.name, who.host);

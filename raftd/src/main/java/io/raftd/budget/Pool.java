@@ -1,7 +1,9 @@
 package io.raftd.budget;
 
-import io.raftd.protocol.wire.PoolUsage;
 import io.raftd.security.Caller;
+import io.raftd.security.Rights;
+import io.raftd.protocol.wire.PoolUsage;
+import io.raftd.security.Credentials;
 import io.raftd.text.Phrases;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.Certificates;
@@ -16,8 +18,8 @@ import java.util.function.LongSupplier;
  *
  * <p>There are no fixed quotas, because one busy client should be able to use most of an idle node.
  * Instead, whoever has much must leave some: a connection takes more only while it has at most 3
- * times what would stay free, and a certificate 7 times. The last sixteenth of the pool is kept for
- * other nodes and for admins with a certificate. Connections that use very little memory may take
+ * times what would stay free, and a certificate or user 7 times. The last sixteenth of the pool is kept for
+ * other nodes and for admins who have proved it. Connections that use very little memory may take
  * half of it, so that a client without a certificate can still make a small call.
  */
 public final class Pool {
@@ -34,7 +36,7 @@ public final class Pool {
     private long used;
     private long refusals;
 
-    /** What one certificate has, or one host without a certificate. */
+    /** What one certificate or user has, or one host without either. */
     private static final class Client {
         long used;
     }
@@ -69,14 +71,16 @@ public final class Pool {
     }
 
     /** Opens the account of one connection. An account that has nothing needs no closing. */
-    public Account account(Caller caller) {
-        X509Certificate certificate = caller.certificate();
+    public Account account(Credentials caller) {
+        Credentials.Certified certificate = caller.certificate();
         if (certificate == null) {
             return new Account("clients on " + caller.host(), false, false);
         }
-        String client =
-                "certificate '" + Certificates.shorten(Certificates.name(certificate)) + "'";
-        return new Account(client, true, caller.role() == AccessRole.ADMIN);
+        Rights rights = caller.fixedRights();
+        return new Account(
+                "certificate '" + certificate.name().getName() + "'",
+                true,
+                rights != null && rights.role() == AccessRole.ADMIN);
     }
 
     /** Opens an account for work that this node or another does on behalf of many clients. */
@@ -105,15 +109,32 @@ public final class Pool {
 
     /** One connection's part of the pool. */
     public final class Account {
-        private final String who;
-        private final boolean certified;
-        private final boolean privileged;
+        private String who;
+        private String user = "";
+        private boolean certified;
+        private boolean privileged;
         private long own;
 
         private Account(String who, boolean certified, boolean privileged) {
             this.who = who;
             this.certified = certified;
             this.privileged = privileged;
+        }
+
+        /** Counts this account for the caller from now on, if that is a stored user. */
+        public void assignTo(Caller caller) {
+            Rights rights = caller.rights();
+            if (rights != null && rights.isUser()) {
+                privileged = rights.include(AccessRole.ADMIN);
+                if (!user.equals(rights.user())) {
+                    long held = own;
+                    add(-held);
+                    user = rights.user();
+                    who = "user '" + user + "'";
+                    certified = true;
+                    add(held);
+                }
+            }
         }
 
         /** Takes the amount and returns true, or takes nothing and returns false. */

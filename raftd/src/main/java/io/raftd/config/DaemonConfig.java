@@ -111,7 +111,9 @@ public record DaemonConfig(
             SnapshotPolicy snapshots,
             int maxRequest,
             StateBudget state,
-            Duration history) {}
+            Duration history,
+            int maxTxnOps,
+            Duration tokenTtl) {}
 
     /** How far back the node's archive should reach, and its size limit, or 0 for the default. */
     public record KeepLog(Duration time, long maxBytes) {}
@@ -172,7 +174,13 @@ public record DaemonConfig(
                                 Runtime.getRuntime().maxMemory()),
                         options.get(
                                 Setting.HISTORY,
-                                text -> Setting.HISTORY.within(text, Quantities::duration))),
+                                text -> Setting.HISTORY.within(text, Quantities::duration)),
+                        Math.toIntExact(options.get(
+                                Setting.MAX_TXN_OPS,
+                                text -> Setting.MAX_TXN_OPS.within(text, Quantities::integer))),
+                        options.get(
+                                Setting.TOKEN_TTL,
+                                text -> Setting.TOKEN_TTL.within(text, Quantities::duration))),
                 new KeepLog(
                         options.get(
                                 Setting.KEEP_LOG,

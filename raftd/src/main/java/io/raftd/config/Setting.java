@@ -89,10 +89,22 @@ public enum Setting {
             "Refuse a certificate that its CA was not allowed to issue, because of the CA's"
                     + " name constraints, usages or path length. Without this setting, raftctl"
                     + " health warns of such a certificate."),
+    CLIENT_CERTS(
+            "MODE",
+            "required",
+            "Whether clients need a certificate: required or optional. Those without one log in"
+                    + " with a password, and have full access until 'raftctl auth enable'."),
+    TOKEN_TTL(
+            "DURATION",
+            "0",
+            "0",
+            "8760h",
+            "How long the token of an etcd client's login can start new calls. With 0, it lasts"
+                    + " until the password changes. Several clients never log in again."),
     ACCEPT_PLAIN(
             null,
             null,
-            "Also accept connections without TLS. Such connections have full"
+            "Also accept connections without TLS. Without a login they have full"
                     + " access, so use this setting only while you move a running cluster to"
                     + " TLS."),
     INSECURE(
@@ -156,6 +168,13 @@ public enum Setting {
                     + " least 1GiB. The node also deletes them to leave 512MiB and room for two"
                     + " snapshots free on the disk."),
     MAX_REQUEST("SIZE", "1536KiB", "1KiB", "7MiB", "The size limit for a key plus its value."),
+    MAX_TXN_OPS(
+            "COUNT",
+            "128",
+            "128",
+            "4096",
+            "The most conditions in a transaction, and the most operations in each of its"
+                    + " branches. Give all nodes the same value."),
     MAX_STATE(
             "SIZE",
             null,
@@ -225,6 +244,8 @@ public enum Setting {
             Map.entry("listen-metrics-urls", METRICS_LISTEN),
             Map.entry("log-outputs", LOG_FILE),
             Map.entry("snapshot-count", SNAPSHOT_ENTRIES),
+            Map.entry("client-cert-auth", CLIENT_CERTS),
+            Map.entry("auth-token-ttl", TOKEN_TTL),
             Map.entry("quota-backend-bytes", MAX_STATE),
             Map.entry("trusted-ca-file", CACERT),
             Map.entry("cert-file", CERT),

@@ -32,6 +32,7 @@ public record TlsConfig(
             Setting.PEER_CERT,
             Setting.PEER_KEY,
             Setting.LOCAL_TLS,
+            Setting.CLIENT_CERTS,
             Setting.TLS_MIN_VERSION);
 
     /** Returns whether the settings turn TLS on. */
@@ -60,6 +61,8 @@ public record TlsConfig(
             }
             NodeTls.Accepted accepted = new NodeTls.Accepted(
                     options.isOn(Setting.ACCEPT_PLAIN),
+                    options.choice(Setting.CLIENT_CERTS, List.of("required", "optional"))
+                            .equals("optional"),
                     options.get(Setting.TLS_MIN_VERSION, TlsConfig::versionsFrom));
             NodeCertificate certificate = new NodeCertificate(
                     files,

@@ -1,5 +1,8 @@
 package io.raftd.etcd;
 
+import io.raftd.server.RequestLimits;
+import io.raftd.server.access.Gate;
+import io.raftd.server.access.PasswordLogins;
 import io.netty.channel.EventLoop;
 import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.node.Node;
@@ -22,6 +25,8 @@ final class Backend {
     private final RequestRouter router;
     private final StoreServices services;
     private final EventLoop loop;
+    private final PasswordLogins logins;
+    private final int maxOperations;
     private final int maxWriteBytes;
     private final long memberId;
     private long clusterId;
@@ -38,9 +43,12 @@ final class Backend {
             Node node,
             RequestRouter router,
             StoreServices services,
-            int maxRequest,
+            PasswordLogins logins,
+            RequestLimits limits,
             EventLoop loop) {
-        maxWriteBytes = Math.max(ETCD_WRITE_BYTES, maxRequest);
+        maxWriteBytes = Math.max(ETCD_WRITE_BYTES, limits.maxBytes());
+        maxOperations = limits.maxOperations();
+        this.logins = logins;
         this.node = node;
         this.router = router;
         this.services = services;
@@ -56,6 +64,18 @@ final class Backend {
 
     int maxWriteBytes() {
         return maxWriteBytes;
+    }
+
+    int maxOperations() {
+        return maxOperations;
+    }
+
+    Gate gate() {
+        return services.gate();
+    }
+
+    PasswordLogins logins() {
+        return logins;
     }
 
     NodeStatus status() {

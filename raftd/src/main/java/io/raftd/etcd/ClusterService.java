@@ -1,5 +1,6 @@
 package io.raftd.etcd;
 
+import io.raftd.security.Permissions;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.wire.AlarmRequest;
 import io.raftd.etcd.wire.AlarmResponse;
@@ -17,7 +18,7 @@ import java.util.List;
 
 /**
  * Serves the methods of etcd's API that report the cluster's members, this node's status and this
- * node's alarms. Clients with any access role may call these methods.
+ * node's alarms. 
  */
 final class ClusterService {
     private ClusterService() {}
@@ -36,7 +37,7 @@ final class ClusterService {
             call.fail(EtcdErrors.NO_LEADER);
             return;
         }
-        String scheme = call.caller().certificate() == null ? "http://" : "https://";
+        String scheme = call.caller().credentials().secured() ? "https://" : "http://";
         MemberListResponse.Builder response =
                 MemberListResponse.newBuilder().setHeader(call.backend().header());
         for (Member member : members.members()) {
@@ -58,6 +59,9 @@ final class ClusterService {
         StatusResponse.Builder response = StatusResponse.newBuilder()
                 .setHeader(call.backend().header())
                 .setVersion(RpcApi.ETCD_VERSION)
+                .setStorageVersion(RpcApi.ETCD_VERSION)
+                .setDbSizeQuota(now.machine().size().maxBytes())
+                .setDowngradeInfo(StatusResponse.DowngradeInfo.getDefaultInstance())
                 .setDbSize(bytes)
                 .setDbSizeInUse(bytes)
                 .setRaftIndex(now.log().commitIndex())
@@ -82,10 +86,23 @@ final class ClusterService {
      * active exactly as long as its cause exists.
      */
     static void alarm(EtcdCall call, AlarmRequest request) {
-        if (request.getAction() != AlarmRequest.AlarmAction.GET) {
-            call.fail(EtcdErrors.unimplemented(call.rpc().method().path()));
-            return;
+        if (request.getAction() == AlarmRequest.AlarmAction.GET) {
+            call.require(Permissions.Need.LOGIN, () -> listAlarms(call, request));
+        } else {
+            call.require(Permissions.Need.MANAGEMENT, () -> disarm(call, request));
         }
+    }
+
+    private static void disarm(EtcdCall call, AlarmRequest request) {
+        if (request.getAction() == AlarmRequest.AlarmAction.DEACTIVATE
+                && alarms(call.backend().status()).isEmpty()) {
+            call.reply(AlarmResponse.newBuilder().setHeader(call.backend().header()).build());
+        } else {
+            call.fail(EtcdErrors.unimplemented(call.rpc().method().path()));
+        }
+    }
+
+    private static void listAlarms(EtcdCall call, AlarmRequest request) {
         AlarmResponse.Builder response =
                 AlarmResponse.newBuilder().setHeader(call.backend().header());
         for (AlarmType alarm : alarms(call.backend().status())) {

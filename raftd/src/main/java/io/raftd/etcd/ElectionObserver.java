@@ -1,5 +1,7 @@
 package io.raftd.etcd;
 
+import io.raftd.protocol.Txns;
+import io.raftd.etcd.rpc.RpcStatus;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 
 import com.google.protobuf.ByteString;
@@ -48,6 +50,7 @@ final class ElectionObserver implements RpcListener, Watcher {
             }
             if (call.rpc().isOpen()) {
                 watch = feed.open(QueueKeys.all(name), revision + 1, false, this);
+                onRightsChanged();
             }
         });
     }
@@ -77,6 +80,15 @@ final class ElectionObserver implements RpcListener, Watcher {
     @Override
     public void compacted(long oldest) {
         findLeader();
+    }
+
+    @Override
+    public void onRightsChanged() {
+        RpcStatus denied = watch == null ? null : call.recheck(Txns.span(QueueKeys.all(name)));
+        if (denied != null) {
+            onCancel();
+            call.fail(denied);
+        }
     }
 
     @Override

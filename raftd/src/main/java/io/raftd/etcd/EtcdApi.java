@@ -1,11 +1,26 @@
 package io.raftd.etcd;
 
+import io.raftd.etcd.wire.NameRequest;
+import io.raftd.etcd.wire.UserPasswordRequest;
+import io.raftd.security.Tokens;
+import io.raftd.etcd.wire.RoleRevokeRequest;
+import io.raftd.security.Caller;
+import io.raftd.etcd.wire.RoleRequest;
+import io.raftd.etcd.wire.RoleGrantRequest;
+import io.raftd.etcd.wire.UserAddRequest;
+import io.raftd.etcd.wire.HashRequest;
+import io.raftd.etcd.wire.UserGrantRequest;
+import io.raftd.etcd.wire.UserRevokeRequest;
+import io.raftd.server.access.PasswordLogins;
+import io.raftd.budget.ClientMeter;
+import io.raftd.server.RequestLimits;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.Message;
 import io.netty.channel.EventLoop;
 import io.raftd.budget.Pool;
 import io.raftd.etcd.rpc.RpcApi;
+import io.raftd.security.Permissions.Need;
 import io.raftd.etcd.rpc.RpcCall;
 import io.raftd.etcd.rpc.RpcListener;
 import io.raftd.etcd.rpc.RpcMethod;
@@ -41,7 +56,7 @@ import io.raftd.metrics.RequestType;
 import io.raftd.monitoring.MonitoringPages;
 import io.raftd.monitoring.Page;
 import io.raftd.node.Node;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import io.raftd.server.LocalRequests;
 import io.raftd.server.store.StoreServices;
 import io.raftd.transport.PeerLinks;
@@ -62,6 +77,7 @@ import java.util.function.Function;
  */
 public final class EtcdApi implements RpcApi {
     private static final long TICK_MS = 100;
+    private static final String BEARER = "Bearer ";
 
     /**
      * A client can mark a stream as requiring a leader. Such a stream ends when this node has known
@@ -72,12 +88,8 @@ public final class EtcdApi implements RpcApi {
     /** As in etcd, a message may be this much larger than the largest write. */
     private static final int MESSAGE_OVERHEAD = 512 << 10;
 
-    /**
-     * What the API's clients may use.
-     *
-     * @param maxRequest the setting {@code --max-request}
-     */
-    public record Limits(int maxRequest, Pool watches) {}
+    /** What the API's clients may use. */
+    public record Limits(RequestLimits request, Pool watches) {}
 
     private final Backend backend;
     private final Pool watchMemory;
@@ -85,6 +97,7 @@ public final class EtcdApi implements RpcApi {
     private final IdentityHashMap<RpcMethod, Function<EtcdCall, RpcListener>> services =
             new IdentityHashMap<>();
     private final Map<RpcCall, RpcListener> requiringLeader = new HashMap<>();
+    private final Map<RpcCall, RpcListener> streams = new HashMap<>();
     private int leaderlessTicks;
 
     /**
@@ -96,13 +109,15 @@ public final class EtcdApi implements RpcApi {
             LocalRequests local,
             PeerLinks links,
             StoreServices services,
+            PasswordLogins logins,
             MonitoringPages pages,
             Limits limits,
             EventLoop loop,
             Consumer<Throwable> fatal) {
         watchMemory = limits.watches;
-        RequestRouter router = new RequestRouter(node, local, links, loop);
-        backend = new Backend(node, router, services, limits.maxRequest, loop);
+        RequestRouter router = new RequestRouter(node, local, services.gate(), links, loop);
+        backend = new Backend(node, router, services, logins, limits.request, loop);
+        services.gate().onChange(this::rightsChanged);
         this.pages = pages;
         addKeys();
         addLeases();
@@ -179,12 +194,12 @@ public final class EtcdApi implements RpcApi {
         unary(
                 "/etcdserverpb.Cluster/MemberList",
                 MemberListRequest.getDefaultInstance(),
-                ClusterService::memberList,
+                needing(Need.LOGIN, ClusterService::memberList),
                 "/v3/cluster/member/list");
         unary(
                 maintenance + "Status",
                 StatusRequest.getDefaultInstance(),
-                (call, request) -> ClusterService.status(call),
+                needing(Need.LOGIN, (call, request) -> ClusterService.status(call)),
                 "/v3/maintenance/status");
         unary(
                 maintenance + "Alarm",
@@ -197,32 +212,58 @@ public final class EtcdApi implements RpcApi {
                 SnapshotRequest.getDefaultInstance(),
                 SnapshotStream::new,
                 "/v3/maintenance/snapshot");
-        // The state has no gaps that a defragmentation could close.
-        alreadyTrue(maintenance + "Defragment", "/v3/maintenance/defragment");
-    }
-
-    /** Adds the methods that succeed in an etcd whose authentication is off and has no users. */
-    private void addAuth() {
-        String auth = "/etcdserverpb.Auth/";
-        alreadyTrue(auth + "AuthStatus", "/v3/auth/status");
-        alreadyTrue(auth + "AuthDisable", "/v3/auth/disable");
-        alreadyTrue(auth + "UserList", "/v3/auth/user/list");
-        alreadyTrue(auth + "RoleList", "/v3/auth/role/list");
         unary(
-                auth + "Authenticate",
-                AuthenticateRequest.getDefaultInstance(),
-                (call, request) -> call.fail(EtcdErrors.NO_AUTHENTICATION),
-                "/v3/auth/authenticate");
-    }
-
-    /** Adds a method that has nothing to do, and whose answer is empty apart from its header. */
-    private void alreadyTrue(String path, String json) {
-        unary(
-                path,
+                maintenance + "Hash",
                 EmptyRequest.getDefaultInstance(),
-                (call, request) -> call.reply(
-                        EmptyResponse.newBuilder().setHeader(backend.header()).build()),
-                json);
+                (call, request) -> HashService.hash(call, 0, false),
+                "/v3/maintenance/hash");
+        unary(
+                maintenance + "HashKV",
+                HashRequest.getDefaultInstance(),
+                (call, request) -> HashService.hash(call, request.getRevision(), true),
+                "/v3/maintenance/hashkv");
+        // The state has no gaps that a defragmentation could close.
+        unary(
+                maintenance + "Defragment",
+                EmptyRequest.getDefaultInstance(),
+                needing(Need.MANAGEMENT, (call, request) -> call.replyEmpty()),
+                "/v3/maintenance/defragment");
+    }
+
+    /** Guards a method that sends no native request, whose rule would otherwise apply. */
+    private static <T> BiConsumer<EtcdCall, T> needing(Need need, BiConsumer<EtcdCall, T> service) {
+        return (call, request) -> call.require(need, () -> service.accept(call, request));
+    }
+
+    private void addAuth() {
+        NameRequest name = NameRequest.getDefaultInstance();
+        RoleRequest role = RoleRequest.getDefaultInstance();
+        auth("Authenticate", "authenticate", AuthenticateRequest.getDefaultInstance(), AuthService::authenticate);
+        auth("AuthEnable", "enable", AuthService::enable);
+        auth("AuthDisable", "disable", AuthService::disable);
+        auth("AuthStatus", "status", AuthService::status);
+        auth("UserList", "user/list", AuthService::listUsers);
+        auth("UserGet", "user/get", name, AuthService::getUser);
+        auth("UserAdd", "user/add", UserAddRequest.getDefaultInstance(), AuthService::addUser);
+        auth("UserDelete", "user/delete", name, AuthService::deleteUser);
+        auth("UserChangePassword", "user/changepw", UserPasswordRequest.getDefaultInstance(), AuthService::changePassword);
+        auth("UserGrantRole", "user/grant", UserGrantRequest.getDefaultInstance(), AuthService::grantRole);
+        auth("UserRevokeRole", "user/revoke", UserRevokeRequest.getDefaultInstance(), AuthService::revokeRole);
+        auth("RoleList", "role/list", AuthService::listRoles);
+        auth("RoleGet", "role/get", role, AuthService::getRole);
+        auth("RoleAdd", "role/add", name, AuthService::addRole);
+        auth("RoleDelete", "role/delete", role, AuthService::deleteRole);
+        auth("RoleGrantPermission", "role/grant", RoleGrantRequest.getDefaultInstance(), AuthService::grantPermission);
+        auth("RoleRevokePermission", "role/revoke", RoleRevokeRequest.getDefaultInstance(), AuthService::revokePermission);
+    }
+
+    private void auth(String method, String json, Consumer<EtcdCall> service) {
+        auth(method, json, EmptyRequest.getDefaultInstance(), (call, none) -> service.accept(call));
+    }
+
+    private <T extends Message> void auth(
+            String method, String json, T type, BiConsumer<EtcdCall, T> service) {
+        unary("/etcdserverpb.Auth/" + method, type, service, "/v3/auth/" + json);
     }
 
     private void addProbes() {
@@ -319,9 +360,40 @@ public final class EtcdApi implements RpcApi {
     }
 
     @Override
-    public RpcService connect(Caller caller) {
-        Pool.Account account = watchMemory.account(caller);
-        return rpc -> start(new EtcdCall(backend, caller, account, rpc, rpc::close));
+    public ClientMeter meter(Credentials presented) {
+        return backend.router().meter(backend.gate().identify(presented));
+    }
+
+    @Override
+    public RpcService connect(Credentials presented, Pool.Account requests) {
+        Pool.Account watches = watchMemory.account(presented);
+        return rpc -> {
+            Caller caller = backend.gate().identify(withToken(presented, rpc));
+            requests.assignTo(caller);
+            watches.assignTo(caller);
+            return start(new EtcdCall(backend, caller, watches, rpc, rpc::close));
+        };
+    }
+
+    /** The expiry of a token counts only here, so it ends no stream. */
+    private static Credentials withToken(Credentials presented, RpcCall rpc) {
+        String value = rpc.metadata("token");
+        value = value == null || value.isEmpty() ? rpc.metadata("authorization") : value;
+        if (value == null || value.isEmpty()) {
+            return presented;
+        }
+        String token = value.regionMatches(true, 0, BEARER, 0, BEARER.length())
+                ? value.substring(BEARER.length())
+                : value;
+        return presented.withToken(Tokens.hasExpired(token, System.currentTimeMillis()) ? "" : token);
+    }
+
+    private void rightsChanged() {
+        Map.copyOf(streams).forEach((rpc, listener) -> {
+            if (rpc.isOpen()) {
+                listener.onRightsChanged();
+            }
+        });
     }
 
     private RpcListener start(EtcdCall call) {
@@ -336,8 +408,11 @@ public final class EtcdApi implements RpcApi {
             return request -> {};
         }
         RpcListener listener = requireNonNull(services.get(method)).apply(call);
-        if (method.kind() != Kind.UNARY && call.requiresLeader()) {
-            requiringLeader.put(call.rpc(), listener);
+        if (method.kind() != Kind.UNARY) {
+            streams.put(call.rpc(), listener);
+            if (call.requiresLeader()) {
+                requiringLeader.put(call.rpc(), listener);
+            }
         }
         return listener;
     }
@@ -355,6 +430,7 @@ public final class EtcdApi implements RpcApi {
     private void tick() {
         backend.router().checkConnection();
         requiringLeader.keySet().removeIf(rpc -> !rpc.isOpen());
+        streams.keySet().removeIf(rpc -> !rpc.isOpen());
         leaderlessTicks = backend.hasLeader() ? 0 : leaderlessTicks + 1;
         if (leaderlessTicks >= MAX_LEADERLESS_TICKS) {
             Map.copyOf(requiringLeader).forEach((rpc, listener) -> {

@@ -1,5 +1,8 @@
 package io.raftd.etcd;
 
+import io.raftd.etcd.wire.EmptyResponse;
+import io.raftd.security.Denial;
+import org.jspecify.annotations.Nullable;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 
@@ -26,6 +29,7 @@ import java.util.function.Consumer;
  * A call of etcd's API that this node is serving. To serve the call, a service uses this record to
  * send requests in raftd's own protocol. Those requests run with the access rights of the caller.
  *
+ * @param caller as it was when the call began. Each request is checked with its newest rights.
  * @param watchMemory pays for the watches of the call's connection
  * @param onError receives the error of a request that fails
  */
@@ -56,6 +60,10 @@ record EtcdCall(
         rpc.reply(response);
     }
 
+    void replyEmpty() {
+        reply(EmptyResponse.newBuilder().setHeader(backend.header()).build());
+    }
+
     /** Returns a feed for watches that send to this call. It must be resumed when there is room. */
     WatchFeed watchFeed() {
         return backend.watches().feed(rpc::submit, () -> rpc.hasRoom(Scheduler.SLICE));
@@ -78,16 +86,18 @@ record EtcdCall(
      * {@link #withHistory}). Passes a successful response to {@code then}.
      */
     void ask(Request request, Consumer<Response> then) {
-        if (authorize(request)) {
-            withHistory(() -> send(request, (response, body) -> then.accept(response)));
-        }
+        ask(request, request, then);
+    }
+
+    /** Sends a request in place of another one, if the caller may send that. */
+    void ask(Request equivalent, Request sent, Consumer<Response> then) {
+        withHistory(
+                equivalent, () -> send(equivalent, sent, (response, body) -> then.accept(response)));
     }
 
     /** Runs an action once this node has applied all that is committed now. */
     void whenCurrent(Runnable action) {
-        if (authorize(BARRIER)) {
-            barrier(BARRIER, false, action);
-        }
+        barrier(BARRIER, false, action);
     }
 
     /**
@@ -96,13 +106,11 @@ record EtcdCall(
      */
     void whenCurrent(Request equivalent, boolean stale, Runnable action) {
         Runnable read = () -> barrier(equivalent, stale, action);
-        if (!authorize(equivalent)) {
-            return;
-        }
+        
         if (isHealthCheck(equivalent.getTxn())) {
             read.run();
         } else {
-            withHistory(read);
+            withHistory(equivalent, read);
         }
     }
 
@@ -118,30 +126,56 @@ record EtcdCall(
 
     /** Works like {@link #ask}, but does not enable the history of changes. */
     void inspect(Request request, LocalRequests.Receiver then) {
-        if (authorize(request)) {
-            send(request, then);
-        }
+        send(request, request, then);
     }
 
     /**
-     * Runs an action once this node keeps a history of changes. If necessary, first enables the
+     * Runs an action once this node keeps a history of changes. It enables the
      * history by raising the cluster's feature level. Even a read needs the history, because the
      * client may later start a watch from the revision that the read returned.
      */
     void withHistory(Runnable action) {
+        inspect(ENABLE_HISTORY, (enabled, unused) -> whenCurrent(action));
+    }
+
+    private void withHistory(Request equivalent, Runnable action) {
         if (backend.keepsHistory()) {
             action.run();
         } else {
-            inspect(ENABLE_HISTORY, (enabled, unused) -> whenCurrent(action));
+            authorize(equivalent, () -> withHistory(action));
         }
     }
 
-    private boolean authorize(Request request) {
-        boolean allowed = backend.router().authorize(caller, request);
-        if (!allowed) {
-            fail(EtcdErrors.DENIED);
+    /** Runs an action if the caller may send a request, and otherwise fails the call. */
+    void authorize(Request request, Runnable action) {
+        backend.router().authorize(caller, request, ifOk((response, body) -> action.run()));
+    }
+
+    /** Runs an action if the caller has what a call without keys needs. */
+    void require(Permissions.Need need, Runnable action) {
+        String path = rpc.method().path();
+        String name = path.substring(path.lastIndexOf('/') + 1);
+        Runnable answered = rpc.holdMemory();
+        backend.gate().check(caller, now -> Permissions.denial(now, need, name), (now, denial) -> {
+            if (denial == null) {
+                action.run();
+            } else {
+                fail(EtcdErrors.of(denial));
+            }
+            answered.run();
+        });
+    }
+
+    /** Returns why the caller may no longer watch these keys, or null if it may. */
+    @Nullable
+    RpcStatus recheck(KeySpan keys) {
+        Caller now = backend.gate().refresh(caller);
+        Denial denial = Permissions.denial(now, Permissions.watch(keys));
+        if (denial == null) {
+            return null;
         }
-        return allowed;
+        denial.record(now);
+        return EtcdErrors.of(denial);
     }
 
     private void barrier(Request equivalent, boolean stale, Runnable action) {
@@ -154,8 +188,8 @@ record EtcdCall(
                         ifOk((response, body) -> action.run()));
     }
 
-    private void send(Request request, LocalRequests.Receiver then) {
-        backend.router().send(caller, request, rpc::isOpen, ifOk(then));
+    private void send(Request equivalent, Request request, LocalRequests.Receiver then) {
+        backend.router().send(caller, equivalent, request, rpc::isOpen, ifOk(then));
     }
 
     private LocalRequests.Receiver ifOk(LocalRequests.Receiver then) {

@@ -1,5 +1,10 @@
 package io.raftd.etcd;
 
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import io.raftd.server.call.ClientResponse;
+import java.util.Locale;
+import io.raftd.security.Denial;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.kv.command.Declined;
@@ -26,6 +31,12 @@ final class EtcdErrors {
     static final RpcStatus DENIED = error(RpcCode.PERMISSION_DENIED, "permission denied");
     static final RpcStatus NO_AUTHENTICATION =
             error(RpcCode.FAILED_PRECONDITION, "authentication is not enabled");
+    static final RpcStatus NO_USER = invalid("user name is empty");
+    static final RpcStatus NO_ROLE = invalid("role name is empty");
+    static final RpcStatus NO_PERMISSION = invalid("permission not given");
+    static final RpcStatus INVALID_MANAGEMENT = invalid("invalid auth management");
+    static final RpcStatus WRONG_LOGIN =
+            invalid("authentication failed, invalid user ID or password");
     static final RpcStatus NO_LEADER = error(RpcCode.UNAVAILABLE, "no leader");
     static final RpcStatus REVISION_GONE = new RpcStatus(
             RpcCode.UNAVAILABLE,
@@ -65,8 +76,35 @@ final class EtcdErrors {
             case LEASE_EXISTS -> error(RpcCode.FAILED_PRECONDITION, "lease already exists");
             case KEY_NOT_FOUND -> KEY_NOT_FOUND;
             case DUPLICATE_KEY -> invalid("duplicate key given in txn request");
+            case NO_LOGIN -> NO_USER;
+            case INVALID_LOGIN -> error(RpcCode.UNAUTHENTICATED, "invalid auth token");
+            case USER_EXISTS -> unmet("user name already exists");
+            case USER_NOT_FOUND -> unmet("user name not found");
+            case ROLE_EXISTS -> unmet("role name already exists");
+            case ROLE_NOT_FOUND -> unmet("role name not found");
+            case ROLE_NOT_GRANTED -> unmet("role is not granted to the user");
+            case PERMISSION_NOT_GRANTED -> unmet("permission is not granted to the role");
+            case NO_ROOT_USER -> unmet("root user does not exist");
+            case NO_ROOT_ROLE -> unmet("root user does not have root role");
+            case ROOT_IS_NEEDED -> INVALID_MANAGEMENT;
             default -> byCode(response);
         };
+    }
+
+    static RpcStatus of(Denial denial) {
+        return of(ClientResponse.denied(denial).response());
+    }
+
+    /** Returns an error as etcd puts it into the answer that cancels a watch. */
+    static String cancelReason(RpcStatus error) {
+        String code = Stream.of(error.code().name().split("_"))
+                .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining());
+        return "rpc error: code = " + code + " desc = " + error.message();
+    }
+
+    private static RpcStatus unmet(String text) {
+        return error(RpcCode.FAILED_PRECONDITION, text);
     }
 
     private static RpcStatus byCode(Response response) {
@@ -95,16 +133,16 @@ final class EtcdErrors {
      */
     static RpcStatus unimplemented(String path) {
         String method = path.startsWith("/v3/") ? path : path.substring(path.lastIndexOf('/') + 1);
-        boolean auth = path.startsWith("/etcdserverpb.Auth/") || path.startsWith("/v3/auth/");
+        
         String command = switch (method) {
             case "MemberAdd", "/v3/cluster/member/add" -> "member add";
             case "MemberRemove", "/v3/cluster/member/remove" -> "member remove";
             case "MemberUpdate", "/v3/cluster/member/update" -> "member update";
             case "MemberPromote", "/v3/cluster/member/promote" -> "member promote";
             case "MoveLeader", "/v3/maintenance/transfer-leadership" -> "leader transfer";
-            case "Hash", "HashKV", "Alarm", "/v3/maintenance/hash" -> "doctor";
+            case "Alarm" -> "doctor";
             case "Downgrade", "/v3/maintenance/downgrade" -> "version";
-            default -> auth ? "tls --help" : "--help";
+            default -> "--help";
         };
         return new RpcStatus(
                 RpcCode.UNIMPLEMENTED,

@@ -129,7 +129,7 @@ final class KvService {
             TxnRequest request,
             boolean single,
             @Nullable Consumer<Message> consumer) {
-        if (!admit(call, KvValidation.check(request))) {
+        if (!admit(call, KvValidation.check(request, call.backend().maxOperations()))) {
             return;
         }
         boolean stale = isSerializable(request.getSuccessList())

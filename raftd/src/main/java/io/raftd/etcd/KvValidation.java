@@ -18,11 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class KvValidation {
     private KvValidation() {}
 
-    static @Nullable RpcStatus check(TxnRequest txn) {
-        return check(txn, Transaction.MAX_OPERATIONS);
-    }
-
-    private static @Nullable RpcStatus check(TxnRequest txn, int allowed) {
+    static @Nullable RpcStatus check(TxnRequest txn, int allowed) {
         int left = allowed
                 - Math.max(
                         txn.getCompareCount(),

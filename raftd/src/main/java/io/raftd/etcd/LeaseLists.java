@@ -1,5 +1,7 @@
 package io.raftd.etcd;
 
+import io.raftd.security.Caller;
+import io.raftd.server.store.LeaseSight;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 
 import com.google.protobuf.ByteString;
@@ -43,13 +45,16 @@ final class LeaseLists {
             response.setTTL((lease.remainingMs() - 1) / 1000)
                     .setGrantedTTL(LeaseService.seconds(lease.ttlMs()));
         }
-        KeyRange visible = KeyRange.prefix(read.call.caller().prefix().toByteArray());
+        LeaseSight sight = sight(read);
+        if (withKeys && !sight.lists(view, id)) {
+            return quota -> read.fail(EtcdErrors.DENIED);
+        }
         byte[] first = lease != null && withKeys ? view.keyAfter(id, new byte[0]) : null;
         LongField<ByteString> keys = new LongField<>(
                 read,
                 () -> Walk.iterate(first, key -> view.keyAfter(id, key)).map(key -> {
                     read.reader.touch();
-                    return visible.contains(key) ? unsafeWrap(key) : null;
+                    return sight.shows(key) ? unsafeWrap(key) : null;
                 }),
                 ByteString::size);
         return quota -> {
@@ -61,6 +66,11 @@ final class LeaseLists {
                         () -> null));
             }
         };
+    }
+
+    private static LeaseSight sight(EtcdRead read) {
+        Caller caller = read.call.backend().gate().refresh(read.call.caller());
+        return new LeaseSight(caller, caller.prefix().toByteArray());
     }
 
     static void leases(EtcdCall call) {
@@ -75,8 +85,10 @@ final class LeaseLists {
         long nowMs = backend.status().machine().clusterTimeMs();
         LeaseLeasesResponse.Builder response =
                 LeaseLeasesResponse.newBuilder().setHeader(backend.header(read.reader.revision()));
+        LeaseSight sight = sight(read);
         Supplier<Walk<SortedWalk.Entry>> unsorted = () -> Walk.iterate(
                         view.after(0, nowMs), lease -> view.after(lease.id(), nowMs))
+                .map(lease -> sight.lists(view, lease.id()) ? lease : null)
                 .map(lease -> new SortedWalk.Entry(
                         lease.remainingMs(),
                         Frame.EMPTY,

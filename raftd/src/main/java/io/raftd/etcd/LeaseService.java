@@ -60,7 +60,7 @@ final class LeaseService {
     /**
      * Sends a lease operation, and adds the key prefix to which the caller's certificate is
      * restricted. A follower may forward the request to the leader, which cannot see that
-     * certificate.
+     * certificate. Only a certificate that states its rights has one.
      */
     static void ask(EtcdCall call, LeaseOp.Builder op, Consumer<Response> then) {
         call.ask(

@@ -126,11 +126,13 @@ final class QueueWaiter implements RpcListener, Watcher, Contender.Call {
             then.run();
             return;
         }
+        Request request = Request.newBuilder().setTxn(KvTranslation.txn(removal)).build();
         call.backend()
                 .router()
                 .send(
                         call.caller(),
-                        Request.newBuilder().setTxn(KvTranslation.txn(removal)).build(),
+                        request,
+                        request,
                         call.backend()::hasLeader,
                         (response, body) -> then.run());
     }

@@ -1,5 +1,9 @@
 package io.raftd.etcd;
 
+import io.raftd.security.Actions;
+import io.raftd.server.access.Gate;
+import io.raftd.security.Denial;
+import java.util.function.BiConsumer;
 import io.netty.channel.EventLoop;
 import io.raftd.budget.ClientMeter;
 import io.raftd.metrics.RequestType;
@@ -38,11 +42,13 @@ public final class RequestRouter {
     private final Node node;
     private final ReplicaId self;
     private final LocalRequests local;
+    private final Gate gate;
     private final PeerLinks links;
     private final EventLoop loop;
     private @Nullable LeaderConnection connection;
 
-    public RequestRouter(Node node, LocalRequests local, PeerLinks links, EventLoop loop) {
+    public RequestRouter(Node node, LocalRequests local, Gate gate, PeerLinks links, EventLoop loop) {
+        this.gate = gate;
         this.node = node;
         this.self = node.status().self();
         this.local = local;
@@ -50,28 +56,39 @@ public final class RequestRouter {
         this.loop = loop;
     }
 
-    /** Returns whether the caller may send a request. A denial is audited. */
-    public boolean authorize(Caller caller, Request request) {
-        return local.authorize(caller, request);
+    /** Answers whether the caller may send a request, without sending it. */
+    void authorize(Caller caller, Request request, LocalRequests.Receiver receiver) {
+        gate.check(caller, now -> Permissions.denial(now, request), (now, denial) -> {
+            if (denial == null) {
+                receiver.receive(Response.getDefaultInstance(), Frame.EMPTY);
+            } else {
+                local.deny(now, request, denial, (response, body) -> {
+                    meter(now).answersTo(request).count(response);
+                    receiver.receive(response, body);
+                });
+            }
+        });
     }
 
     /**
-     * Sends a request that {@link #authorize} has allowed. Retries end when {@code wanted} returns
-     * false. The receiver gets exactly one response.
+     * Sends a request if the caller may send its equivalent. Retries end when {@code wanted}
+     * returns false. The receiver gets exactly one response.
      */
-    public void send(
+    void send(
             Caller caller,
+            Request equivalent,
             Request request,
             BooleanSupplier wanted,
             LocalRequests.Receiver receiver) {
         boolean alone = request.hasSnapshotTake() || request.hasSnapshotRead();
         new Delivery(
                         caller,
+                        equivalent,
                         request,
                         alone,
                         wanted,
                         receiver,
-                        to -> local.send(caller, request, to))
+                        (checked, to) -> local.send(checked, request, to))
                 .attempt();
     }
 
@@ -85,10 +102,11 @@ public final class RequestRouter {
         new Delivery(
                         caller,
                         read,
+                        read,
                         stale,
                         wanted,
                         receiver,
-                        to -> local.barrier(caller, read, stale, to))
+                        (checked, to) -> local.barrier(checked, read, stale, to))
                 .attempt();
     }
 
@@ -131,8 +149,8 @@ public final class RequestRouter {
     }
 
     /**
-     * The leader cannot see the caller's certificate, but logs its name and checks the leases of a
-     * transaction.
+     * The leader cannot see the caller's credentials, but logs its name, checks its leases, and
+     * makes sure that no right has gone since this node's check.
      */
     private static Request onBehalfOf(Caller caller, Request request) {
         Request.Builder forwarded = request.toBuilder().setCaller(caller.name());
@@ -144,17 +162,18 @@ public final class RequestRouter {
 
     private static boolean needsLeader(Request request) {
         return request.getHistory().hasEnable()
-                || Permissions.neededFor(request) == AccessRole.WRITER;
+                || request.hasAuthChange() || Permissions.writes(request);
     }
 
     /** Sends one request, and retries it until there is a final answer. */
     private final class Delivery implements LocalRequests.Receiver {
-        private final Caller caller;
+        private Caller caller;
+        private final Request equivalent;
         private final Request request;
         private final boolean withoutLeader;
         private final BooleanSupplier wanted;
         private final LocalRequests.Receiver receiver;
-        private final Consumer<LocalRequests.Receiver> serveHere;
+        private final BiConsumer<Caller, LocalRequests.Receiver> serveHere;
         private final long start = loop.ticker().nanoTime();
         private long backoffMs = 1;
 
@@ -163,11 +182,13 @@ public final class RequestRouter {
 
         Delivery(
                 Caller caller,
+                Request equivalent,
                 Request request,
                 boolean withoutLeader,
                 BooleanSupplier wanted,
                 LocalRequests.Receiver receiver,
-                Consumer<LocalRequests.Receiver> serveHere) {
+                BiConsumer<Caller, LocalRequests.Receiver> serveHere) {
+            this.equivalent = equivalent;
             this.caller = caller;
             this.request = request;
             this.wanted = wanted;
@@ -177,15 +198,23 @@ public final class RequestRouter {
         }
 
         void attempt() {
+            gate.check(caller, now -> Permissions.denial(now, equivalent), this::route);
+        }
+
+        private void route(Caller checked, @Nullable Denial denial) {
             ReplicaId leader = node.leader();
+            caller = checked;
             counted = false;
-            if (leader == null && !withoutLeader) {
+            if (denial != null) {
+                counted = true;
+                local.deny(caller, request, denial, this);
+            } else if (leader == null && !withoutLeader) {
                 // Fail without passing the request to the node. Otherwise the node's metrics would
                 // count each retry as a failed request.
                 LeaderConnection.fail(this, ErrorCode.NO_LEADER);
             } else if (leader == null || leader.equals(self) || !needsLeader(request)) {
                 counted = true;
-                serveHere.accept(this);
+                serveHere.accept(caller, this);
             } else {
                 forward(leader, onBehalfOf(caller, request), this);
             }
@@ -214,6 +243,9 @@ public final class RequestRouter {
             ErrorCode code = ErrorCode.of(response.getCode());
             if (!counted && (code == ErrorCode.NO_LEADER || code == ErrorCode.UNKNOWN_OUTCOME)) {
                 local.countFailure(RequestType.of(request), code, loop.ticker().nanoTime() - start);
+            }
+            if (code != null && code != ErrorCode.DENIED && Permissions.isAudited(caller, request)) {
+                caller.record(Actions.of(request), code, null);
             }
             meter(caller).answersTo(request).count(response);
             receiver.receive(response, body);

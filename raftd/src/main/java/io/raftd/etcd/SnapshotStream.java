@@ -1,5 +1,6 @@
 package io.raftd.etcd;
 
+import io.raftd.etcd.rpc.RpcApi;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 
 import com.google.protobuf.Message;
@@ -97,6 +98,7 @@ final class SnapshotStream implements RpcListener {
                 .setHeader(call.backend().header())
                 .setRemainingBytes(snapshot.getBytes() - offset)
                 .setBlob(unsafeWrap(blob))
+                .setVersion(RpcApi.ETCD_VERSION)
                 .build();
     }
 }

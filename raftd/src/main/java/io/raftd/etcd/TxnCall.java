@@ -117,6 +117,7 @@ final class TxnCall {
                     call.fail(error);
                 })
                 .ask(
+                        Request.newBuilder().setTxn(txn).build(),
                         Request.newBuilder()
                                 .setTxn(KvTranslation.withoutKeys(txn))
                                 .build(),

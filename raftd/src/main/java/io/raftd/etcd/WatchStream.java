@@ -1,5 +1,9 @@
 package io.raftd.etcd;
 
+import io.raftd.security.Denial;
+import io.raftd.security.Permissions;
+import static java.util.Objects.requireNonNull;
+import io.raftd.etcd.rpc.RpcStatus;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.netty.util.concurrent.Future;
@@ -42,7 +46,7 @@ final class WatchStream implements RpcListener {
     private final Backend backend;
     private final WatchFeed feed;
     private final Map<Long, StreamedWatch> watches = new HashMap<>();
-    private final Map<Long, Long> charges = new HashMap<>();
+    private final Map<Long, KeySpan> spans = new HashMap<>();
 
     /**
      * The ids of the latest watches that a compaction has ended. If the client cancels such a
@@ -53,6 +57,7 @@ final class WatchStream implements RpcListener {
     private final Future<?> ticking;
     private long nextId;
     private boolean betweenFragments;
+    private boolean authorizing;
 
     /**
      * The revision that the answer to a progress request must reach, or 0 if no such request is
@@ -93,7 +98,10 @@ final class WatchStream implements RpcListener {
             return;
         }
         switch (request.getRequestUnionCase()) {
-            case CREATE_REQUEST -> create(request.getCreateRequest());
+            case CREATE_REQUEST -> {
+                authorize(request.getCreateRequest());
+                return;
+            }
             case CANCEL_REQUEST -> cancel(request.getCancelRequest().getWatchId());
             case PROGRESS_REQUEST -> requestProgress();
             case REQUESTUNION_NOT_SET -> {
@@ -103,17 +111,69 @@ final class WatchStream implements RpcListener {
         call.rpc().pauseInput(!call.rpc().hasRoom(0));
     }
 
-    private void create(WatchCreateRequest request) {
+    /** The stream reads nothing while the node catches up to confirm a denial. */
+    private void authorize(WatchCreateRequest request) {
         KeySpan span = KvTranslation.span(
                 request.getKey().isEmpty() ? ZERO : request.getKey(), request.getRangeEnd());
+        if (Permissions.denial(backend.gate().refresh(call.caller()), Permissions.watch(span))
+                == null) {
+            create(request, span);
+            call.rpc().pauseInput(!call.rpc().hasRoom(0));
+        } else {
+            authorizing = true;
+            call.rpc().pauseInput(true);
+            Runnable decide = () -> decideWhenFree(request, span);
+            call.catching(denied -> decide.run()).authorize(Permissions.watch(span), decide);
+        }
+    }
+
+    /** Waits until no other response is under way, and goes by the rights of that moment. */
+    private void decideWhenFree(WatchCreateRequest request, KeySpan span) {
+        if (!call.rpc().isOpen()) {
+            return;
+        }
+        if (betweenFragments || !call.rpc().hasRoom(0)) {
+            backend.loop()
+                    .schedule(
+                            () -> decideWhenFree(request, span),
+                            PROGRESS_RETRY_MS,
+                            TimeUnit.MILLISECONDS);
+            return;
+        }
+        Denial denial =
+                Permissions.denial(backend.gate().refresh(call.caller()), Permissions.watch(span));
+        if (denial == null) {
+            create(request, span);
+        } else {
+            refuse(EtcdErrors.cancelReason(EtcdErrors.of(denial)));
+        }
+        authorizing = false;
+        call.rpc().pauseInput(false);
+    }
+
+    @Override
+    public void onRightsChanged() {
+        for (long id : List.copyOf(spans.keySet())) {
+            RpcStatus denied = call.recheck(requireNonNull(spans.get(id)));
+            if (denied == null) {
+                continue;
+            }
+            if (betweenFragments || !call.rpc().hasRoom(0)) {
+                call.fail(denied);
+                return;
+            }
+            requireNonNull(forget(id)).close();
+            call.rpc()
+                    .send(response(id)
+                            .setCanceled(true)
+                            .setCancelReason(EtcdErrors.cancelReason(denied))
+                            .build());
+        }
+    }
+
+    private void create(WatchCreateRequest request, KeySpan span) {
         KeyRange keys = Txns.range(span);
-        Request equivalent = Request.newBuilder()
-                .setHistory(HistoryOp.newBuilder()
-                        .setWatch(HistoryOp.Watch.newBuilder().setKeys(span)))
-                .build();
-        if (!backend.router().authorize(call.caller(), equivalent)) {
-            refuse("rpc error: code = PermissionDenied desc = " + EtcdErrors.DENIED.message());
-        } else if (!keys.contains(keys.key())) {
+        if (!keys.contains(keys.key())) {
             refuse("mvcc: watcher range is empty");
         } else if (request.getWatchId() != 0 && watches.containsKey(request.getWatchId())) {
             refuse("mvcc: duplicate watch ID provided on the WatchStream");
@@ -125,7 +185,7 @@ final class WatchStream implements RpcListener {
                 refuse("raftd: " + call.watchMemory().refusal());
             } else {
                 watch.open(feed, keys);
-                charges.put(id, bytes);
+                spans.put(id, span);
                 meter.addWatches(1);
                 watches.put(id, watch);
                 call.rpc().send(response(id).setCreated(true).build());
@@ -139,7 +199,7 @@ final class WatchStream implements RpcListener {
      */
     void setBetweenFragments(boolean between) {
         betweenFragments = between;
-        call.rpc().pauseInput(between);
+        call.rpc().pauseInput(between || authorizing);
     }
 
     /** Forgets a watch that a compaction has ended. */
@@ -152,8 +212,11 @@ final class WatchStream implements RpcListener {
     }
 
     private @Nullable StreamedWatch forget(long id) {
-        call.watchMemory().release(charges.getOrDefault(id, 0L));
-        meter.addWatches(charges.remove(id) == null ? 0 : -1);
+        KeySpan span = spans.remove(id);
+        if (span != null) {
+            call.watchMemory().release(Pools.watchBytes(span));
+            meter.addWatches(-1);
+        }
         return watches.remove(id);
     }
 
@@ -229,7 +292,7 @@ final class WatchStream implements RpcListener {
 
     @Override
     public void onRoom() {
-        call.rpc().pauseInput(betweenFragments);
+        call.rpc().pauseInput(betweenFragments || authorizing);
         feed.resume();
     }
 

@@ -76,7 +76,7 @@ public final class KeyValueStore implements StateMachine {
     }
 
     private KeyValueStore(HistorySpace space, StoreHeap heap, KeySpace empty) {
-        this(space, heap, empty, new Restores(empty, null, null), new Sessions());
+        this(space, heap, empty, new Restores(empty, null, null, 0), new Sessions());
     }
 
     KeyValueStore(
@@ -251,6 +251,9 @@ public final class KeyValueStore implements StateMachine {
     private Task<CommandResult> start(Proposal proposal) {
         SessionStamp stamp = proposal.hasSession() ? proposal.stamp() : null;
         CommandResult known = stamp == null ? null : sessions.admit(stamp, clusterTimeMs());
+        if (known == null && proposal.isOutdated(keys.accounts())) {
+            return new Applying(unused -> CommandResult.Rejected.RIGHTS_CHANGED, null);
+        }
         return known == null
                 ? new Applying(runner.start(proposal.command()), stamp)
                 : new Applying(unused -> known, null);
@@ -360,7 +363,7 @@ public final class KeyValueStore implements StateMachine {
 
     @Override
     public long heapBytes() {
-        return keys.table().bytes() + keys.leases().bytes() + sessions.bytes();
+        return keys.table().bytes() + keys.leases().bytes() + sessions.bytes() + keys.accounts().heapBytes();
     }
 
     @Override

@@ -28,9 +28,10 @@ import org.jspecify.annotations.Nullable;
  * Numbers are big-endian. Sizes in parentheses are in bytes.
  *
  * <pre>
- *   state    = version(1) applied index(8) cluster time in ms(8)
+ *   state    = [5] version(1) applied index(8) cluster time in ms(8)
  *              restored                             from version 2 on
  *              revision(8)                          relative to the last restore
+ *              length(4) accounts imported at(8)    after a 5; see AccountsFormat
  *              leases history                       from version 3 on
  *              count(8) item*                       in order of keys, unsigned
  *              count(8) session*                    in order of ids, unsigned
@@ -61,13 +62,16 @@ import org.jspecify.annotations.Nullable;
  *   staging  = 0 | 1 id(16) items(8) bytes(8) digest(8)               the announced totals
  *                    next batch(8) expiry in ms(8)
  *                    count(8) (length(2) key length(4) value)*        in order of keys, unsigned
+ *            | 2 the same up to the expiry, revision(8)               an import, after a 5
+ *                count(8) (id(8) ttl in ms(8))* count(8) item*
  * </pre>
  *
  * The writer uses the oldest version that can hold the state. It uses version 4 once the history
  * has been trimmed (feature level 4), and version 3 if the store keeps leases and a history of
  * changes, which is the case from feature level 2 on. Otherwise it uses version 2 if a restore has
  * been committed or is in progress, and version 1 in all other cases. A restore replaces the
- * store's items with items that a client uploads.
+ * store's items with items that a client uploads. A state with users, roles or an import (feature
+ * level 4) has a 5 before its version.
  *
  * <p>Writing and parsing are streamed, so their memory use does not depend on the size of the
  * state. {@link StateReader} validates all input.
@@ -77,6 +81,9 @@ public final class StateCodec {
     static final byte WITH_RESTORES = 2;
     static final byte WITH_HISTORY = 3;
     static final byte TRIMMED = 4;
+    static final byte EXTENDED = 5;
+
+    static final byte STAGED_IMPORT = 2;
     static final byte GRANTED_LEASE = 0;
     static final byte IMPLICIT_LEASE = 1;
     static final byte OWNED_LEASE = 2;
@@ -122,6 +129,12 @@ public final class StateCodec {
         boolean plain =
                 !store.history.isStarted() && store.restored == null && store.staging == null;
         byte withHistory = store.history.isSelfContained() ? WITH_HISTORY : TRIMMED;
+        boolean extended = keys.accounts().revision() > 0
+                || store.importedAt > 0
+                || store.staging != null && store.staging.begin().isImport();
+        if (extended) {
+            out.writeByte(EXTENDED);
+        }
         out.writeByte(plain ? PLAIN : store.history.isStarted() ? withHistory : WITH_RESTORES);
         out.writeLong(keys.index());
         out.writeLong(keys.nowMs());
@@ -129,6 +142,11 @@ public final class StateCodec {
             write(store.restored, out);
         }
         out.writeLong(keys.revision() - keys.base());
+        if (extended) {
+            out.writeInt(keys.accounts().encoded().length);
+            out.write(keys.accounts().encoded());
+            out.writeLong(store.importedAt);
+        }
         if (store.history.isStarted()) {
             write(keys.leases(), out);
             write(store.history, out);
@@ -158,19 +176,34 @@ public final class StateCodec {
 
     private static void write(@Nullable StagedRestore staging, DataOutputStream out)
             throws IOException {
-        out.writeBoolean(staging != null);
         if (staging == null) {
+            out.writeByte(0);
             return;
         }
+        boolean imports = staging.begin().isImport();
+        out.writeByte(imports ? STAGED_IMPORT : 1);
         write(staging.begin().id(), out);
         out.writeLong(staging.begin().items());
         out.writeLong(staging.begin().bytes());
         out.writeLong(staging.begin().digest());
         out.writeLong(staging.mark().next());
         out.writeLong(staging.mark().expiresMs());
+        if (imports) {
+            out.writeLong(staging.begin().revision());
+            out.writeLong(staging.leases().byId().size());
+            staging.leases().byId().forEach((id, lease) -> {
+                out.writeLong(lease.id());
+                out.writeLong(lease.ttlMs());
+                return true;
+            });
+        }
         out.writeLong(staging.table().size());
         for (TreeCursor at = staging.table().tree().cursor(); at.isValid(); at.next()) {
-            write(at.key(), at.cell().unpack().value(), out);
+            if (imports) {
+                write(at.key(), at.cell().unpack(), true, out);
+            } else {
+                write(at.key(), at.cell().unpack().value(), out);
+            }
         }
     }
 

@@ -1,5 +1,7 @@
 package io.raftd.kv;
 
+import io.raftd.kv.apply.RestoreTotals;
+import io.raftd.accounts.Accounts;
 import io.raftd.kv.apply.Restores;
 import io.raftd.kv.apply.Restores.Restored;
 import io.raftd.kv.apply.StagedRestore;
@@ -41,6 +43,9 @@ final class StateLoader implements StateReader.Sink {
     private final KeyTable table = new KeyTable();
     private final Sessions sessions = new Sessions();
     private final KeyTable staged = new KeyTable();
+    private final LeaseTable stagedLeases = new LeaseTable(0, 0);
+    private Accounts accounts = Accounts.NONE;
+    private long importedAt;
     private Depth depth;
     private LeaseTable leases = new LeaseTable(0, 0);
     private long clusterTimeMs;
@@ -91,6 +96,13 @@ final class StateLoader implements StateReader.Sink {
     }
 
     @Override
+    public void extension(Accounts stored, long revision) {
+        accounts = stored;
+        importedAt = revision;
+        count(stored.heapBytes());
+    }
+
+    @Override
     public void leases(LeaseTable empty) {
         leases = empty;
     }
@@ -123,11 +135,8 @@ final class StateLoader implements StateReader.Sink {
     @Override
     public void item(byte[] key, Cell cell) throws IOException {
         keys++;
-        count(Pair.bytes(key, cell.value())
-                + (cell.lease() == 0 ? 0 : LeaseTable.LINK_BYTES + key.length));
-        if (depth != Depth.NOTHING && cell.lease() != 0 && leases.get(cell.lease()) == null) {
-            throw new IOException(
-                    "state: a key has the unknown lease " + Long.toHexString(cell.lease()));
+        if (count(RestoreTotals.bytes(key, cell.value(), cell.lease())) != Depth.NOTHING) {
+            checkLease(cell, leases);
         }
         if (depth == Depth.ALL) {
             table.put(key, history.link(key, cell));
@@ -145,16 +154,32 @@ final class StateLoader implements StateReader.Sink {
     }
 
     @Override
-    public void staged(byte[] key, Cell cell) {
+    public void staged(Granted lease) {
+        if (count(LeaseTable.LEASE_BYTES) == Depth.ALL) {
+            stagedLeases.add(lease);
+        }
+    }
+
+    @Override
+    public void staged(byte[] key, Cell cell) throws IOException {
         keys++;
-        if (count(Pair.bytes(key, cell.value())) == Depth.ALL) {
+        if (count(RestoreTotals.bytes(key, cell.value(), cell.lease())) == Depth.ALL) {
+            checkLease(cell, stagedLeases);
             staged.put(key, cell);
+            stagedLeases.move(key, 0, cell.lease());
         }
     }
 
     @Override
     public void staging(Begin begin, Mark mark) {
-        staging = new StagedRestore(begin, staged, mark);
+        staging = new StagedRestore(begin, staged, stagedLeases, mark);
+    }
+
+    private static void checkLease(Cell cell, LeaseTable known) throws IOException {
+        if (cell.lease() != 0 && known.get(cell.lease()) == null) {
+            throw new IOException(
+                    "state: a key has the unknown lease " + Long.toHexString(cell.lease()));
+        }
     }
 
     /** Returns the store that {@link #read} has found. */
@@ -170,7 +195,8 @@ final class StateLoader implements StateReader.Sink {
         KeySpace loaded = new KeySpace(
                 table, leases, changes, restored == null ? 0 : restored.before(), read.revision());
         loaded.advance(read.appliedIndex(), read.clusterTimeMs());
+        loaded.setAccounts(accounts);
         return new KeyValueStore(
-                space, heap, loaded, new Restores(loaded, restored, staging), sessions);
+                space, heap, loaded, new Restores(loaded, restored, staging, importedAt), sessions);
     }
 }

@@ -1,5 +1,9 @@
 package io.raftd.kv;
 
+import io.raftd.kv.mvcc.KeySpace;
+import io.raftd.accounts.AccountsFormat;
+import io.raftd.kv.apply.RestoreTotals;
+import io.raftd.accounts.Accounts;
 import io.raftd.kv.apply.Restores.Restored;
 import io.raftd.kv.apply.StagedRestore;
 import io.raftd.kv.apply.StagedRestore.Mark;
@@ -46,6 +50,8 @@ public final class StateReader {
         /** Receives the last committed restore. */
         default void restored(Restored restored) {}
 
+        default void extension(Accounts accounts, long importedAt) {}
+
         /** Receives an empty lease table. Its leases then arrive through {@link #lease}. */
         default void leases(LeaseTable empty) {}
 
@@ -65,8 +71,11 @@ public final class StateReader {
         /** Receives a session. The sink may keep it, because the reader no longer modifies it. */
         default void session(SessionState session) {}
 
+        /** Receives a lease of the import in progress. */
+        default void staged(LeaseTable.Granted lease) {}
+
         /** Receives an item of the restore in progress. */
-        default void staged(byte[] key, Cell cell) {}
+        default void staged(byte[] key, Cell cell) throws IOException {}
 
         /** Receives the metadata of the restore in progress, after all of its items. */
         default void staging(Begin begin, Mark mark) {}
@@ -85,6 +94,7 @@ public final class StateReader {
     private final Object owner = new Object();
 
     private byte format;
+    private boolean extended;
     private long clusterTimeMs;
     private @Nullable Restored restored;
     /** The store's revision, relative to the last restore. */
@@ -134,7 +144,10 @@ public final class StateReader {
 
     private void begin() throws IOException {
         format = in.int8();
-        if (format < StateCodec.PLAIN || format > StateCodec.TRIMMED) {
+        extended = format == StateCodec.EXTENDED;
+        format = extended ? in.int8() : format;
+        if (format < (extended ? StateCodec.WITH_HISTORY : StateCodec.PLAIN)
+                || format > StateCodec.TRIMMED) {
             throw in.refusal("version " + format + " is not known to this version");
         }
         appliedIndex = natural("applied index");
@@ -146,6 +159,9 @@ public final class StateReader {
         long before = restored == null ? 0 : restored.before();
         revision = within(restored == null ? 0 : 1, Long.MAX_VALUE - before, "revision");
         fullRevision = before + revision;
+        if (extended) {
+            extension();
+        }
         if (format >= StateCodec.WITH_HISTORY) {
             leases();
             if (format == StateCodec.TRIMMED) {
@@ -186,6 +202,22 @@ public final class StateReader {
         restored = new Restored(id(), natural("revision before it"));
         digest += restored.hash();
         sink.restored(restored);
+    }
+
+    private void extension() throws IOException {
+        int length = in.int32();
+        if (length < 0 || length > Accounts.MAX_BYTES) {
+            throw in.refusal("accounts of " + length + " bytes are not within the limit");
+        }
+        Accounts accounts;
+        try {
+            accounts = AccountsFormat.decode(in.bytes(length));
+        } catch (IllegalArgumentException e) {
+            throw in.refusal(String.valueOf(e.getMessage()));
+        }
+        long importedAt = within(0, fullRevision, "revision of the import");
+        digest += KeySpace.hash(accounts) + importedAt;
+        sink.extension(accounts, importedAt);
     }
 
     private UUID id() throws IOException {
@@ -260,15 +292,19 @@ public final class StateReader {
     }
 
     private Cell cell(byte[] key) throws IOException {
-        byte[] value = value(key);
-        boolean leases = format >= StateCodec.WITH_HISTORY;
         // Stored revisions are relative to the last restore. A key with a lease survives a restore,
         // so it can be older than the restore and have revisions below 1.
-        long created =
-                within(leases ? 1 + revision - fullRevision : 1, revision, "create revision");
-        long modified = within(created, revision, "mod revision");
-        return Cell.of(
-                key, value, created, modified, atLeastOne("version"), leases ? in.int64() : 0);
+        boolean leases = format >= StateCodec.WITH_HISTORY;
+        return cell(key, leases ? 1 + revision - fullRevision : 1, revision);
+    }
+
+    private Cell cell(byte[] key, long oldest, long newest) throws IOException {
+        byte[] value = value(key);
+        long created = within(oldest, newest, "create revision");
+        long modified = within(created, newest, "mod revision");
+        long version = atLeastOne("version");
+        long lease = format >= StateCodec.WITH_HISTORY ? in.int64() : 0;
+        return Cell.of(key, value, created, modified, version, lease);
     }
 
     private byte[] key() throws IOException {
@@ -290,38 +326,53 @@ public final class StateReader {
     }
 
     private void staging() throws IOException {
-        if (!flag("staging")) {
+        byte kind = in.int8();
+        boolean imports = extended && kind == StateCodec.STAGED_IMPORT;
+        if (!imports && !flag(kind, "staging")) {
             if (restored == null && format == StateCodec.WITH_RESTORES) {
                 throw in.refusal("this format version needs a restore, but none is recorded");
             }
             return;
         }
-        Begin begin = new Begin(
-                id(),
-                natural("number of items announced"),
-                within(0, RestoreStep.MAX_BYTES, "bytes announced"),
-                in.int64());
+        UUID id = id();
+        long announced = natural("number of items announced");
+        long bytes = within(0, RestoreStep.MAX_BYTES, "bytes announced");
+        long announcedDigest = in.int64();
         long next = natural("next batch");
         long expiresMs =
                 within(clusterTimeMs + 1, clusterTimeMs + StagedRestore.LIFETIME_MS, "expiry");
-        long staged = within(next, next == 0 ? 0 : begin.items(), "number of items staged");
+        long theirs = imports ? within(1, RestoreStep.MAX_REVISION, "revision to import") : 0;
+        Begin begin = new Begin(id, announced, bytes, announcedDigest, theirs);
+        RestoreTotals totals = new RestoreTotals();
+        if (imports) {
+            stagedLeases(totals);
+        }
+        long staged =
+                within(imports ? 0 : next, next == 0 ? 0 : announced, "number of items staged");
         last = LEAST;
-        long bytes = 0;
-        long sum = 0;
         for (long i = 0; i < staged; i++) {
             byte[] key = key();
-            byte[] value = value(key);
-            bytes += Pair.bytes(key, value);
-            if (bytes > begin.bytes()) {
-                throw in.refusal("more is staged than the " + begin.bytes() + " bytes announced");
+            Cell cell = imports ? cell(key, 1, theirs) : Cell.restored(key, value(key));
+            totals.add(key, cell);
+            if (totals.bytes() > bytes) {
+                throw in.refusal("more is staged than the " + bytes + " bytes announced");
             }
-            Cell cell = Cell.restored(key, value);
-            sum += cell.hash();
             sink.staged(key, cell);
         }
-        Mark mark = new Mark(next, bytes, sum, last, expiresMs);
+        Mark mark = new Mark(next, totals.bytes(), totals.digest(), last, expiresMs);
         digest += StagedRestore.hash(begin, mark);
         sink.staging(begin, mark);
+    }
+
+    private void stagedLeases(RestoreTotals totals) throws IOException {
+        last = new byte[Long.BYTES];
+        for (long left = natural("number of leases staged"); left > 0; left--) {
+            RestoreStep.Lease lease = new RestoreStep.Lease(
+                    ByteWords.at(ascending(Long.BYTES, "lease"), 0),
+                    within(1, MvccCommand.MAX_TTL_MS, "ttl"));
+            totals.add(lease);
+            sink.staged(RestoreTotals.granted(lease));
+        }
     }
 
     private void session() throws IOException {
@@ -389,7 +440,10 @@ public final class StateReader {
     }
 
     private boolean flag(String what) throws IOException {
-        byte flag = in.int8();
+        return flag(in.int8(), what);
+    }
+
+    private boolean flag(byte flag, String what) throws IOException {
         if (flag != 0 && flag != 1) {
             throw in.refusal(what + " " + flag + " is neither 0 nor 1");
         }

@@ -18,6 +18,7 @@ final class StoreSnapshot implements StateMachine.View {
     final Restores.@Nullable Restored restored;
     final @Nullable StagedRestore staging;
     final Sessions sessions;
+    final long importedAt;
     final long digest;
     private final KeySpace live;
     private final AtomicBoolean urgent = new AtomicBoolean();
@@ -30,6 +31,7 @@ final class StoreSnapshot implements StateMachine.View {
         keys = live.pin();
         history = new HistorySnapshot(live.history());
         restored = store.restores().last();
+        importedAt = store.restores().importedAt();
         staging = staged == null ? null : staged.pin();
         sessions = store.sessions().fork();
         digest = store.digest();

@@ -1,5 +1,7 @@
 package io.raftd.security;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import io.raftd.text.Advice;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateAuthority;
@@ -31,6 +33,12 @@ public record AccessPolicy(Map<CertificateRule, AccessRole> roles, List<Certific
      * several rules match, the weakest role applies.
      */
     AccessRole roleOf(X509Certificate certificate) throws TlsException {
+        return Objects.requireNonNullElse(givenRole(certificate), AccessRole.MONITOR);
+    }
+
+    /** Works like {@link #roleOf}, but returns null if neither a claim nor a rule gives a role. */
+    @Nullable
+    AccessRole givenRole(X509Certificate certificate) throws TlsException {
         CertificateClaims claims = CertificateClaims.of(certificate);
         for (CertificateRule rule : denied) {
             if (rule.selects(certificate)
@@ -51,7 +59,7 @@ public record AccessPolicy(Map<CertificateRule, AccessRole> roles, List<Certific
                 .filter(rule -> rule.getKey().selects(certificate))
                 .map(Map.Entry::getValue)
                 .min(Comparator.naturalOrder())
-                .orElse(AccessRole.MONITOR);
+                .orElse(null);
     }
 
     /** Returns whether a rule gives the certificate a role. */

@@ -25,8 +25,11 @@ public final class AuditTrail {
     /** The value of the {@code action} field in the event for a refused connection. */
     static final String CONNECT = "connect";
 
+    /** The same for a refused login. */
+    public static final String LOG_IN = "log in";
+
     /**
-     * After this many different events, the trail drops new events for refused connections. The
+     * After this many different events, the trail drops new refusals of unknown callers. The
      * limit is lower than {@link #MAX_DISTINCT}, because anyone can cause such events.
      */
     static final int MAX_CONNECTS = 16;
@@ -42,6 +45,7 @@ public final class AuditTrail {
     private final BiConsumer<EventType, Map<String, ?>> journal;
     private final Map<Map<String, @Nullable Object>, Long> repetitions = new LinkedHashMap<>();
     private final Map<Map<String, @Nullable Object>, Long> logReads = new LinkedHashMap<>();
+    private final boolean coversPlain;
     private long periods;
     private long dropped;
 
@@ -49,18 +53,29 @@ public final class AuditTrail {
      * Creates a trail. {@code journal} receives each event's type and fields, and must not block.
      */
     public AuditTrail(BiConsumer<EventType, Map<String, ?>> journal) {
+        this(journal, true);
+    }
+
+    /** {@code usesTls} is false for a node that has no TLS. */
+    public AuditTrail(BiConsumer<EventType, Map<String, ?>> journal, boolean usesTls) {
         this.journal = journal;
+        coversPlain = usesTls;
+    }
+
+    /** Returns whether callers without TLS are recorded even if the cluster has no users. */
+    boolean coversPlain() {
+        return coversPlain;
     }
 
     /** Returns whether the event was written, and not only counted. */
-    synchronized boolean record(
-            @Nullable X509Certificate certificate,
+    public synchronized boolean record(
+            @Nullable String who,
             String host,
             String action,
             ErrorCode result,
             @Nullable String reason) {
         Map<String, @Nullable Object> event = new LinkedHashMap<>();
-        event.put("who", certificate == null ? null : Certificates.shortName(certificate));
+        event.put("who", who);
         event.put("from", host);
         event.put("action", action);
         event.put("result", result.name());
@@ -70,7 +85,7 @@ public final class AuditTrail {
             counts.merge(event, 1L, Long::sum);
             return false;
         }
-        if (counts.size() < (action.equals(CONNECT) ? MAX_CONNECTS : MAX_DISTINCT)) {
+        if (counts.size() < (isForAnyone(who, action) ? MAX_CONNECTS : MAX_DISTINCT)) {
             counts.put(event, 0L);
         } else if (result == ErrorCode.DENIED) {
             dropped++;
@@ -78,6 +93,10 @@ public final class AuditTrail {
         }
         write(event, 1);
         return true;
+    }
+
+    private static boolean isForAnyone(@Nullable String who, String action) {
+        return who == null || action.equals(CONNECT) || action.equals(LOG_IN);
     }
 
     /** Records the counted repetitions and the number of dropped refusals. */

@@ -1,86 +1,58 @@
 package io.raftd.security;
 
-import com.google.protobuf.ByteString;
-import io.netty.channel.Channel;
-import io.raftd.protocol.ErrorCode;
-import io.raftd.protocol.wire.CallerName;
-import io.raftd.protocol.wire.Request;
-import io.raftd.tls.AccessRole;
-import io.raftd.tls.Certificates;
-import java.net.InetSocketAddress;
-import java.security.cert.X509Certificate;
+import io.raftd.accounts.Accounts;
 import org.jspecify.annotations.Nullable;
-
+import io.raftd.protocol.ErrorCode;
+import com.google.protobuf.ByteString;
+import io.raftd.tls.AccessRole;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.CallerName;
 /**
- * The authenticated party at the other end of a connection.
+ * A name with rights. A certificate or a password only proves the name.
  *
- * @param certificate the verified certificate, or null on a plain connection
- * @param prefix the prefix of the keys that the caller may use. An empty prefix allows all keys.
- * @param host the caller's IP address
- * @param audit the node's audit trail, or null if the node does not use TLS
- * @param name what the log calls the caller: the name in its certificate, or else its IP address
- * @param forwards whether the caller is a member that passes on the writes of its own clients
+ * @param accounts the users and roles from which the rights were derived
+ * @param name what the log calls the caller: its user, its certificate, or else its IP address
+ * @param rights null if the caller must log in, or its login does not hold
  */
 public record Caller(
-        @Nullable X509Certificate certificate,
-        AccessRole role,
-        ByteString prefix,
-        String host,
-        @Nullable AuditTrail audit,
-        CallerName name,
-        boolean forwards) {
-    public Caller(
-            @Nullable X509Certificate certificate,
-            AccessRole role,
-            ByteString prefix,
-            String host,
-            @Nullable AuditTrail audit) {
-        this(
-                certificate,
-                role,
-                prefix,
-                host,
-                audit,
-                CallerName.newBuilder()
-                        .setName(certificate == null ? host : Certificates.shortName(certificate))
-                        .setProven(certificate != null)
-                        .build(),
-                false);
-    }
-    /**
-     * Stands for every caller on a node that does not use TLS. Such a node allows everything and
-     * audits nothing.
-     */
-    public static final Caller ANYONE =
-            new Caller(null, AccessRole.ADMIN, ByteString.EMPTY, "", null);
+        Credentials credentials, Accounts accounts, CallerName name, @Nullable Rights rights) {
+    /** The node itself, which may do everything. */
+    public static final Caller NODE = new Caller(
+            Credentials.ANYONE,
+            Accounts.NONE,
+            CallerName.getDefaultInstance(),
+            Rights.of(AccessRole.ADMIN));
 
-    /** Returns a caller like {@link #ANYONE} that knows its host. */
-    public static Caller plain(Channel channel) {
-        return new Caller(null, AccessRole.ADMIN, ByteString.EMPTY, hostOf(channel), null);
+    public String host() {
+        return credentials.host();
     }
 
-    /** Returns the IP address at the other end of a channel. */
-    public static String hostOf(Channel channel) {
-        return channel.remoteAddress() instanceof InetSocketAddress remote
-                ? remote.getAddress().getHostAddress()
-                : "unknown";
+    /** Returns the prefix in the caller's certificate, or nothing. */
+    public ByteString prefix() {
+        return rights == null ? ByteString.EMPTY : rights.prefix();
     }
 
-    /**
-     * Returns this caller as a member that forwards writes. It gets the role for that, because a
-     * certificate from an external certificate authority names none.
-     */
-    public Caller forwarding() {
-        return new Caller(certificate, AccessRole.WRITER, prefix, host, audit, name, true);
+    /** Returns the name of the stored user, or "" if the caller is none. */
+    public String user() {
+        return rights == null ? "" : rights.user();
     }
+
+    
 
     /** Returns on whose behalf a request comes. Only a member may speak for another caller. */
     public CallerName nameFor(Request request) {
-        return forwards ? request.getCaller() : name;
+        return credentials.forwards() ? request.getCaller() : name;
     }
 
-    /** Records an action in the audit trail, and returns whether it is not a recent repetition. */
+    /**
+     * Records an action in the audit trail, and returns whether it is not a recent repetition. A
+     * node that has neither TLS nor users records nothing.
+     */
     public boolean record(String action, ErrorCode result, @Nullable String reason) {
-        return audit != null && audit.record(certificate, host, action, result, reason);
+        AuditTrail audit = credentials.audit();
+        return audit != null
+                && (audit.coversPlain() || accounts.revision() > 0)
+                && audit.record(
+                        name.getProven() ? name.getName() : null, host(), action, result, reason);
     }
 }

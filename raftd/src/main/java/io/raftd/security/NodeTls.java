@@ -54,9 +54,14 @@ public final class NodeTls {
      * The kinds of connection that a node accepts.
      *
      * @param plain whether connections without TLS are allowed too
+     * @param anonymous whether clients with TLS need no certificate
      * @param tlsVersions the JDK's names of the allowed versions
      */
-    public record Accepted(boolean plain, List<String> tlsVersions) {}
+    public record Accepted(boolean plain, boolean anonymous, List<String> tlsVersions) {
+        public Accepted(boolean plain, List<String> tlsVersions) {
+            this(plain, false, tlsVersions);
+        }
+    }
 
     /**
      * What the other side presented in a handshake.
@@ -71,7 +76,7 @@ public final class NodeTls {
      * @param isNode whether this node has dialled the other side, or that has proved to be a node
      */
     private record Admitted(
-            Presented presented, CertificatePath path, AccessRole role, boolean isNode) {}
+            Presented presented, CertificatePath path, @Nullable AccessRole role, boolean isNode) {}
 
     /**
      * Creates the TLS layer of a node.
@@ -104,17 +109,21 @@ public final class NodeTls {
      */
     public void checkPeer(
             Channel channel,
-            Caller caller,
+            Credentials caller,
             String id,
             String host,
             ReplicaId self,
             @Nullable Configuration members)
             throws TlsException {
-        X509Certificate presented = caller.certificate();
-        if (presented == null) {
+        if (!caller.secured()) {
             // The node has accepted this plain connection because of --accept-plain.
             return;
         }
+        if (caller.certificate() == null) {
+            throw new TlsException(
+                    "a node needs a certificate, but " + id + " sent none", "give it --tls DIR");
+        }
+        X509Certificate presented = caller.certificate().x509();
         InUse own = certificate.inUse();
         Admitted facts = admitted.get(channel);
         if (own.separatesCas() && (facts == null || !facts.presented.asPeer)) {
@@ -132,12 +141,12 @@ public final class NodeTls {
                 channel, (same, was) -> new Admitted(was.presented, was.path, was.role, true));
     }
 
-    private boolean isVouchedFor(CertificatePath path, AccessRole role) {
+    private boolean isVouchedFor(CertificatePath path, @Nullable AccessRole role) {
         return role == AccessRole.ADMIN || certificate.inUse().isOnlyForPeers(path);
     }
 
     /** Throws if a verified certificate is only a client's, whichever side has dialled. */
-    private void checkMayBeNode(CertificatePath path, AccessRole role) throws TlsException {
+    private void checkMayBeNode(CertificatePath path, @Nullable AccessRole role) throws TlsException {
         X509Certificate leaf = path.certificates().get(0);
         if (path.certificates().stream().anyMatch(certificate.inUse()::isOnlyForClients)) {
             throw new TlsException(
@@ -151,18 +160,16 @@ public final class NodeTls {
         }
     }
 
-    public AuditTrail audit() {
-        return audit;
-    }
+    
 
     public TlsStatus status() {
-        TlsStatus.Builder status = certificate.status().toBuilder().setAcceptsPlain(accepted.plain);
+        TlsStatus.Builder status = certificate.status().toBuilder().setAcceptsPlain(accepted.plain).setOptionalCertificates(accepted.anonymous);
         warnings.addTo(status);
         return status.build();
     }
 
     /** Returns the caller of a plain connection, or throws if the node requires TLS. */
-    public Caller acceptPlain(Channel channel) throws TlsException {
+    public Credentials acceptPlain(Channel channel) throws TlsException {
         if (!accepted.plain) {
             throw audited(
                     channel,
@@ -172,7 +179,7 @@ public final class NodeTls {
                                     + "', but the connection is plain",
                             "run again with --tls DIR"));
         }
-        return new Caller(null, AccessRole.ADMIN, ByteString.EMPTY, Caller.hostOf(channel), audit);
+        return Credentials.plain(channel, audit);
     }
 
     /**
@@ -182,7 +189,7 @@ public final class NodeTls {
      * @param selector chooses among the offered ALPN names, on the thread for cryptography
      * @param urgent whether this handshake may overtake others
      */
-    public Future<Caller> accept(
+    public Future<Credentials> accept(
             Channel channel, Function<List<String>, String> selector, boolean urgent) {
         SSLEngine engine = certificate.inUse().server().newUnverifiedEngine(accepted.tlsVersions);
         engine.setHandshakeApplicationProtocolSelector(
@@ -194,7 +201,7 @@ public final class NodeTls {
      * Starts TLS on a connection to a peer at {@code host}. The future works as in {@link #accept}.
      * It fails with NotSslRecordException if the other node does not use TLS.
      */
-    public Future<Caller> connect(Channel channel, String host) {
+    public Future<Credentials> connect(Channel channel, String host) {
         // Older nodes know only the second name.
         SSLEngine engine = certificate
                 .inUse()
@@ -203,14 +210,14 @@ public final class NodeTls {
         return secure(channel, engine, Side.SERVER, true);
     }
 
-    private Future<Caller> secure(Channel channel, SSLEngine engine, Side other, boolean urgent) {
+    private Future<Credentials> secure(Channel channel, SSLEngine engine, Side other, boolean urgent) {
         Executor executor = queue.executorFor(channel, urgent);
         SslHandler handler = new SslHandler(engine, executor);
         if (other == Side.CLIENT) {
             // The listener has its own timeout, which leaves out the node's pauses.
             handler.setHandshakeTimeoutMillis(0);
         }
-        Promise<Caller> result = channel.eventLoop().newPromise();
+        Promise<Credentials> result = channel.eventLoop().newPromise();
         handler.handshakeFuture().addListener(handshake -> {
             if (!handshake.isSuccess()) {
                 result.tryFailure(explain(channel, handshake.cause(), other));
@@ -253,7 +260,11 @@ public final class NodeTls {
         return forPeers ? certificate.inUse().forPeers() : certificate.inUse().forClients();
     }
 
-    private Caller admit(Channel channel, Presented presented) throws TlsException {
+    private Credentials admit(Channel channel, Presented presented) throws TlsException {
+        String host = Credentials.hostOf(channel);
+        if (presented.chain.isEmpty() && accepted.anonymous && !presented.asPeer) {
+            return new Credentials(host, true, null, null, false, audit);
+        }
         if (presented.chain.isEmpty()) {
             throw new TlsException(
                     "the node requires a certificate signed by '" + clientCa()
@@ -262,15 +273,16 @@ public final class NodeTls {
         }
         X509Certificate leaf = presented.chain.get(0);
         CertificatePath path = verify(presented, presented.at);
-        AccessRole role = policy.roleOf(leaf);
+        AccessRole role = policy.givenRole(leaf);
         if (presented.side == Side.SERVER) {
             checkMayBeNode(path, role);
         }
         warnings.admitted(policy, leaf);
         admitted.put(channel, new Admitted(presented, path, role, presented.side == Side.SERVER));
         channel.closeFuture().addListener(closed -> admitted.remove(channel));
-        ByteString prefix = ByteString.copyFromUtf8(CertificateClaims.of(leaf).prefix());
-        return new Caller(leaf, role, prefix, Caller.hostOf(channel), audit);
+        Rights rights = role == null ? null : Rights.of(role, CertificateClaims.of(leaf).prefix());
+        return new Credentials(
+                host, true, new Credentials.Certified(leaf, rights), null, false, audit);
     }
 
     private String clientCa() {
@@ -303,8 +315,8 @@ public final class NodeTls {
     private TlsException audited(
             Channel channel, List<X509Certificate> chain, TlsException refusal) {
         audit.record(
-                chain.isEmpty() ? null : chain.get(0),
-                Caller.hostOf(channel),
+                chain.isEmpty() ? null : Certificates.shortName(chain.get(0)),
+                Credentials.hostOf(channel),
                 AuditTrail.CONNECT,
                 ErrorCode.DENIED,
                 refusal.getMessage());
@@ -375,12 +387,12 @@ public final class NodeTls {
             if (facts.isNode) {
                 checkMayBeNode(path, facts.role);
             }
-            unchanged = policy.roleOf(presented.chain.get(0)) == facts.role;
+            unchanged = policy.givenRole(presented.chain.get(0)) == facts.role;
             warnings.admitted(policy, presented.chain.get(0));
             admitted.computeIfPresent(
                     channel, (same, was) -> new Admitted(presented, path, was.role, was.isNode));
         } catch (TlsException e) {
-            log.info("closing the connection with {}: {}", Caller.hostOf(channel), e.getMessage());
+            log.info("closing the connection with {}: {}", Credentials.hostOf(channel), e.getMessage());
         } finally {
             if (!unchanged) {
                 channel.close();

@@ -1,43 +1,58 @@
 package io.raftd.security;
 
-import com.google.protobuf.ByteString;
-import io.raftd.keys.LockKeys;
-import io.raftd.protocol.ErrorCode;
+import io.raftd.text.ShellWord;
+import io.raftd.tls.CertificateClaims;
 import io.raftd.protocol.Txns;
-import io.raftd.protocol.wire.ArchiveRead;
-import io.raftd.protocol.wire.ChangeMembers;
 import io.raftd.protocol.wire.HistoryOp;
-import io.raftd.protocol.wire.KeySpan;
-import io.raftd.protocol.wire.MemberInfo;
+import io.raftd.keys.LockKeys;
+import io.raftd.text.Advice;
+import io.raftd.protocol.wire.ArchiveRead;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Rejection;
+import io.raftd.tls.Certificates;
+import com.google.protobuf.ByteString;
+import io.raftd.protocol.wire.Txn;
+import io.raftd.protocol.wire.KeySpan;
+import io.raftd.tls.AccessRole;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.ResponseOrBuilder;
-import io.raftd.protocol.wire.Txn;
-import io.raftd.text.Advice;
-import io.raftd.text.ShellWord;
-import io.raftd.tls.AccessRole;
-import io.raftd.tls.CertificateClaims;
-import io.raftd.tls.Certificates;
-import java.security.cert.X509Certificate;
-import java.util.Locale;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import io.raftd.accounts.Accounts;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.raftd.accounts.User;
+import io.raftd.keys.KeyRange;
+import io.raftd.protocol.wire.AuthChange;
+import io.raftd.protocol.wire.AuthRead;
 
-/**
- * Defines the role that each kind of client request needs, and checks that the caller has that
- * role.
- */
+/** The rules for what a caller may do. They are the same in every protocol. */
 public final class Permissions {
-    private static final Logger log = LoggerFactory.getLogger(Permissions.class);
     private static final String OUTSIDE_PREFIX = "outside the certificate's prefix";
+    private static final String OUTSIDE_ROLES = "outside the user's roles";
 
     private Permissions() {}
 
-    /** Returns the weakest role that may send the request. */
-    public static AccessRole neededFor(Request request) {
+    /** What a call needs that names no keys. Some need more once there are users. */
+    public enum Need {
+        LOGIN(AccessRole.MONITOR, AccessRole.MONITOR),
+        MANAGEMENT(AccessRole.MONITOR, AccessRole.ADMIN),
+
+        /** Snapshots have all keys, and the hashes of the passwords. */
+        WHOLE_STATE(AccessRole.READER, AccessRole.ADMIN);
+
+        private final AccessRole withoutUsers;
+        private final AccessRole withUsers;
+
+        Need(AccessRole withoutUsers, AccessRole withUsers) {
+            this.withoutUsers = withoutUsers;
+            this.withUsers = withUsers;
+        }
+
+        AccessRole role(Accounts accounts) {
+            return accounts.users().isEmpty() ? withoutUsers : withUsers;
+        }
+    }
+
+    /** Returns the weakest role that may send the request, whatever its keys. */
+    public static AccessRole neededFor(Request request, Accounts accounts) {
         return switch (request.getOpCase()) {
             case STATUS,
                     BARRIER,
@@ -47,17 +62,17 @@ public final class Permissions {
                     LOG_STATS,
                     SNAPSHOT_LIST,
                     OP_NOT_SET -> AccessRole.MONITOR;
-            // A reader may take a snapshot, because that is the first step of saving one.
-            case GET, SCAN, SNAPSHOT_TAKE, SNAPSHOT_READ, BACKUP_MADE -> AccessRole.READER;
+            case GET, SCAN -> AccessRole.READER;
+            // Taking a snapshot is the first step of saving one.
+            case SNAPSHOT_TAKE, SNAPSHOT_READ, BACKUP_MADE -> Need.WHOLE_STATE.role(accounts);
             case PUT, DELETE, COMPARE_AND_SET, INCREMENT -> AccessRole.WRITER;
-            case TXN -> Txns.writes(request.getTxn()) ? AccessRole.WRITER : AccessRole.READER;
-            case LEASE -> request.getLease().hasRead() ? AccessRole.READER : AccessRole.WRITER;
-            case HISTORY ->
-                request.getHistory().hasCompact() ? AccessRole.WRITER : AccessRole.READER;
+            case TXN, LEASE, HISTORY -> writes(request) ? AccessRole.WRITER : AccessRole.READER;
             // Only an admin may read the log and old snapshots, because they hold deleted values.
-            case ARCHIVE_READ ->
-                request.getArchiveRead().getPartCase() == ArchiveRead.PartCase.PART_NOT_SET
-                        ? AccessRole.MONITOR
+            case ARCHIVE_READ -> readsFiles(request) ? AccessRole.ADMIN : AccessRole.MONITOR;
+            case AUTH_READ -> Need.MANAGEMENT.role(accounts);
+            case AUTH_CHANGE ->
+                request.getAuthChange().getAction() == AuthChange.Action.DISABLE
+                        ? Need.MANAGEMENT.role(accounts)
                         : AccessRole.ADMIN;
             case LOG_READ,
                     LOG_VERIFY,
@@ -72,63 +87,128 @@ public final class Permissions {
         };
     }
 
-    /** Works like {@link #refusal}, and records a refusal in the audit trail. */
-    public static @Nullable String check(Caller caller, Request request) {
-        String refusal = refusal(caller, request);
-        if (refusal != null) {
-            // The audit trail must not quote the key prefix, because clients with the monitor role
-            // can read the trail but may not see keys.
-            boolean roleSuffices = caller.role().includes(neededFor(request));
-            String reason = roleSuffices ? OUTSIDE_PREFIX : refusal;
-            // etcd's clients are told only "permission denied", so the log has to say why.
-            if (caller.record(action(request), ErrorCode.DENIED, reason)) {
-                log.warn("refused a request from {}: {}", caller.host(), reason);
-            }
-        }
-        return refusal;
+    /** Returns whether a transaction, or a request on leases or the history, changes the store. */
+    public static boolean writes(Request request) {
+        return request.hasTxn() && Txns.writes(request.getTxn())
+                || request.hasLease() && !request.getLease().hasRead()
+                || request.getHistory().hasCompact();
     }
 
-    /**
-     * Records in the audit trail that the store has refused the use of a lease outside the caller's
-     * prefix. {@link #check} cannot detect this case, because only the store knows the keys of a
-     * lease.
-     */
-    public static void auditAnswer(Caller caller, ResponseOrBuilder answer) {
-        if (!caller.prefix().isEmpty()
-                && answer.getRejection().getCause() == Rejection.Cause.OUTSIDE_PREFIX) {
-            caller.record("lease change", ErrorCode.DENIED, OUTSIDE_PREFIX);
-        }
+    /** Returns whether the answer has bytes of the log or of a snapshot. */
+    public static boolean readsFiles(Request request) {
+        return request.hasLogRead()
+                || request.hasSnapshotRead()
+                || request.getArchiveRead().getPartCase() != ArchiveRead.PartCase.PART_NOT_SET;
     }
 
-    /** Returns the reason for refusing the request, or null if the request is allowed. */
-    public static @Nullable String refusal(Caller caller, Request request) {
-        X509Certificate certificate = caller.certificate();
-        if (certificate == null) {
+    /** Returns the request whose rule applies to a watch on these keys. */
+    public static Request watch(KeySpan keys) {
+        return Request.newBuilder()
+                .setHistory(HistoryOp.newBuilder()
+                        .setWatch(HistoryOp.Watch.newBuilder().setKeys(keys)))
+                .build();
+    }
+
+    /** Returns whether the audit trail gets this request even if it is allowed. */
+    public static boolean isAudited(Caller caller, Request request) {
+        return neededFor(request, caller.accounts()) == AccessRole.ADMIN
+                && !request.hasAuthRead()
+                && !request.hasSnapshotRead()
+                && !caller.credentials().forwards();
+    }
+
+    /** Returns why the caller may not make a call that names no keys, or null if it may. */
+    public static @Nullable Denial denial(Caller caller, Need need, String action) {
+        Rights rights = caller.rights();
+        if (rights == null) {
+            return unknown(caller, action);
+        }
+        AccessRole needed = need.role(caller.accounts());
+        return rights.include(needed) ? null : lacksRole(caller, rights, needed, action);
+    }
+
+    /** Returns why the caller may not send the request, or null if it may. */
+    public static @Nullable Denial denial(Caller caller, Request request) {
+        Rights rights = caller.rights();
+        if (rights == null) {
+            return unknown(caller, Actions.of(request));
+        }
+        AccessRole needed = neededFor(request, caller.accounts());
+        if (rights.include(needed)
+                || staysWithin(request, rights)
+                || request.hasAuthRead() && isOwn(request.getAuthRead(), caller)
+                // The member that forwards it has checked its client.
+                || request.hasAuthChange() && caller.credentials().forwards()) {
             return null;
         }
-        AccessRole needed = neededFor(request);
-        if (!caller.role().includes(needed)) {
-            return Advice.join(
-                    Certificates.describe(certificate) + " has the role " + caller.role()
-                            + ", but '" + action(request) + "' needs " + needed,
-                    howToGet(needed, certificate));
+        if (rights.isUser() && namesKeys(request)) {
+            return new Denial(
+                    Rejection.Cause.UNSPECIFIED,
+                    Actions.of(request),
+                    Advice.join(
+                            describe(caller) + " has no right to these keys",
+                            "see its roles: raftctl user get " + ShellWord.of(rights.user())),
+                    OUTSIDE_ROLES);
         }
-        if (needed != AccessRole.MONITOR
-                && !caller.prefix().isEmpty()
-                && !staysWithin(request, caller.prefix())) {
-            String prefix = caller.prefix().toStringUtf8();
-            return Advice.join(
-                    Certificates.describe(certificate) + " allows only keys that start with '"
-                            + prefix + "'",
-                    stepWithin(prefix, request, needed));
+        if (!rights.role().includes(needed)) {
+            return lacksRole(caller, rights, needed, Actions.of(request));
         }
-        return null;
+        String prefix = rights.prefix().toStringUtf8();
+        return new Denial(
+                Rejection.Cause.UNSPECIFIED,
+                Actions.of(request),
+                Advice.join(
+                        describe(caller) + " allows only keys that start with '" + prefix + "'",
+                        stepWithin(prefix, request, needed)),
+                OUTSIDE_PREFIX);
     }
 
-    private static String howToGet(AccessRole role, X509Certificate certificate) {
-        return CertificateClaims.statesRole(certificate)
+    /** Records that the store has refused the use of a lease, whose keys only it knows. */
+    public static void auditAnswer(Caller caller, ResponseOrBuilder answer) {
+        if (answer.getRejection().getCause() == Rejection.Cause.OUTSIDE_PREFIX
+                && !caller.credentials().forwards()
+                && !(caller.prefix().isEmpty() && caller.user().isEmpty())) {
+            String reason = caller.user().isEmpty() ? OUTSIDE_PREFIX : OUTSIDE_ROLES;
+            caller.record("lease change", ErrorCode.DENIED, reason);
+        }
+    }
+
+    private static Denial unknown(Caller caller, String action) {
+        boolean tried = caller.credentials().token() != null;
+        String problem =
+                tried ? "the login is no longer valid" : "the cluster requires a login";
+        return new Denial(
+                tried ? Rejection.Cause.INVALID_LOGIN : Rejection.Cause.NO_LOGIN,
+                action,
+                Advice.join(problem, tried ? "log in again" : "run again with --user NAME"),
+                problem);
+    }
+
+    private static Denial lacksRole(
+            Caller caller, Rights rights, AccessRole needed, String action) {
+        String has = rights.isUser() ? " lacks the role " + needed + ", which '" + action + "' needs"
+                : " has the role " + rights.role() + ", but '" + action + "' needs " + needed;
+        String message = Advice.join(describe(caller) + has, howToGet(needed, caller));
+        return new Denial(Rejection.Cause.UNSPECIFIED, action, message, message);
+    }
+
+    private static String describe(Caller caller) {
+        Credentials.Certified certificate = caller.credentials().certificate();
+        return caller.user().isEmpty() && certificate != null
+                ? Certificates.describe(certificate.x509())
+                : "user '" + caller.name().getName() + "'";
+    }
+
+    private static String howToGet(AccessRole role, Caller caller) {
+        Credentials.Certified certificate = caller.credentials().certificate();
+        if (certificate == null || !caller.user().isEmpty()) {
+            return "as an admin, run: raftctl user grant-role "
+                    + ShellWord.of(caller.name().getName()) + " "
+                    + (role == AccessRole.ADMIN ? Accounts.ROOT : role);
+        }
+        return CertificateClaims.statesRole(certificate.x509())
                 ? "raftctl tls client DIR NAME --role " + role
-                : "add \"" + Certificates.shortName(certificate) + "\" = \"" + role
+                : "add \"" + certificate.name().getName() + "\" = \"" + role
                         + "\" under [roles] in each node's configuration file, and send SIGHUP";
     }
 
@@ -145,124 +225,83 @@ public final class Permissions {
         };
     }
 
-    private static Stream<Txn.Op> operations(Txn txn) {
-        return Stream.concat(txn.getThenList().stream(), txn.getOtherwiseList().stream());
+    /** A user may read its own entry, and the roles that it has. */
+    private static boolean isOwn(AuthRead read, Caller caller) {
+        User self = caller.accounts().users().get(caller.user());
+        return self != null
+                && (read.getUser().equals(caller.user()) || self.roles().contains(read.getRole()));
     }
 
-    private static boolean staysWithin(Request request, ByteString prefix) {
-        // A fence makes a write conditional on a key. That key must be within the prefix, or must
-        // be the key of a lock.
+    private static boolean namesKeys(Request request) {
+        return switch (request.getOpCase()) {
+            case GET, SCAN, PUT, DELETE, COMPARE_AND_SET, INCREMENT, TXN -> true;
+            default -> request.getHistory().hasRead() || request.getHistory().hasWatch();
+        };
+    }
+
+    /** Returns whether the caller's ranges allow a request for which its role is not enough. */
+    private static boolean staysWithin(Request request, Rights rights) {
+        // A fence makes a write conditional on a key, which must be readable or that of a lock.
         ByteString fence = request.getFence().getKey();
         if (request.hasFence()
-                && !fence.startsWith(prefix)
+                && !mayRead(fence, rights)
                 && !fence.toStringUtf8().startsWith(LockKeys.PREFIX)) {
             return false;
         }
+        boolean reads = rights.isUser() || !rights.readable().isEmpty();
         HistoryOp history = request.getHistory();
         return switch (request.getOpCase()) {
-            case TXN -> staysWithin(request.getTxn(), prefix);
+            case GET -> mayRead(request.getGet().getKey(), rights);
+            case SCAN ->
+                rights.readable()
+                        .covers(KeyRange.prefix(request.getScan().getPrefix().toByteArray()));
+            case PUT -> mayWrite(request.getPut().getKey(), false, rights);
+            case DELETE -> mayWrite(request.getDelete().getKey(), false, rights);
+            case COMPARE_AND_SET -> mayWrite(request.getCompareAndSet().getKey(), true, rights);
+            case INCREMENT -> mayWrite(request.getIncrement().getKey(), true, rights);
+            case TXN -> reads && staysWithin(request.getTxn(), rights);
             // Only the store knows the keys of a lease, so the store checks them.
-            case LEASE -> true;
+            case LEASE ->
+                writes(request) ? rights.isUser() || !rights.writable().isEmpty() : reads;
             case HISTORY ->
                 switch (history.getKindCase()) {
-                    case READ -> staysWithin(history.getRead().getKeys(), prefix);
-                    case WATCH -> staysWithin(history.getWatch().getKeys(), prefix);
-                    case ENABLE, CANCEL -> true;
+                    case READ -> mayRead(history.getRead().getKeys(), rights);
+                    case WATCH -> mayRead(history.getWatch().getKeys(), rights);
+                    case ENABLE, CANCEL -> reads;
                     case COMPACT, KIND_NOT_SET -> false;
                 };
-            default -> covers(prefix, scope(request));
+            default -> false;
         };
     }
 
-    private static boolean staysWithin(Txn txn, ByteString prefix) {
-        return txn.getComparesList().stream()
-                        .allMatch(compare -> staysWithin(compare.getKeys(), prefix))
-                && operations(txn).allMatch(op -> switch (op.getKindCase()) {
-                    case RANGE -> staysWithin(op.getRange().getKeys(), prefix);
-                    case PUT -> covers(prefix, op.getPut().getKey());
-                    case DELETE -> staysWithin(op.getDelete().getKeys(), prefix);
-                    case TXN -> staysWithin(op.getTxn(), prefix);
-                    case KIND_NOT_SET -> false;
-                });
+    private static boolean staysWithin(Txn txn, Rights rights) {
+        return txn.getComparesList().stream().allMatch(test -> mayRead(test.getKeys(), rights))
+                && txn.getThenList().stream().allMatch(op -> staysWithin(op, rights))
+                && txn.getOtherwiseList().stream().allMatch(op -> staysWithin(op, rights));
     }
 
-    private static boolean staysWithin(KeySpan keys, ByteString prefix) {
-        return covers(prefix, ByteString.copyFrom(Txns.range(keys).commonPrefix()));
-    }
-
-    /**
-     * Returns whether a certificate's prefix allows a key. The key must start with the prefix, or
-     * must belong to a lock whose name starts with the prefix.
-     */
-    private static boolean covers(ByteString prefix, ByteString key) {
-        return key.startsWith(prefix)
-                || LockKeys.belongsTo(key.toByteArray(), prefix.toByteArray());
-    }
-
-    /**
-     * Returns the common prefix of all keys that the request can touch. This method does not handle
-     * transaction, lease or history requests.
-     */
-    private static ByteString scope(Request request) {
-        return switch (request.getOpCase()) {
-            case GET -> request.getGet().getKey();
-            case SCAN -> request.getScan().getPrefix();
-            case PUT -> request.getPut().getKey();
-            case DELETE -> request.getDelete().getKey();
-            case COMPARE_AND_SET -> request.getCompareAndSet().getKey();
-            case INCREMENT -> request.getIncrement().getKey();
-            default -> ByteString.EMPTY;
+    private static boolean staysWithin(Txn.Op op, Rights rights) {
+        return switch (op.getKindCase()) {
+            case RANGE -> mayRead(op.getRange().getKeys(), rights);
+            case PUT -> mayWrite(op.getPut().getKey(), op.getPut().getPrevious(), rights);
+            case DELETE ->
+                rights.writable().covers(Txns.range(op.getDelete().getKeys()))
+                        && (!op.getDelete().getPrevious()
+                                || mayRead(op.getDelete().getKeys(), rights));
+            case TXN -> staysWithin(op.getTxn(), rights);
+            case KIND_NOT_SET -> false;
         };
     }
 
-    /**
-     * Describes a request for the audit trail, such as "member remove n2". The description never
-     * contains a key or a value.
-     */
-    public static String action(Request request) {
-        String action = switch (request.getOpCase()) {
-            case CHANGE_MEMBERS ->
-                (request.getChangeMembers().getDryRun() ? "plan " : "")
-                        + change(request.getChangeMembers());
-            case TRANSFER -> "leader transfer " + request.getTransfer().getTarget();
-            case RESTART_NOTICE -> "restart " + request.getRestartNotice().getNode();
-            case MEMBER_MOVED ->
-                "member update " + member(request.getMemberMoved().getMember());
-            case RESTORE -> "snapshot restore " + words(request.getRestore().getStepCase());
-            case SNAPSHOT_SEND ->
-                "snapshot install " + request.getSnapshotSend().getNode();
-            default -> words(request.getOpCase());
-        };
-        return action.substring(0, Math.min(action.length(), 400)).strip();
+    private static boolean mayRead(KeySpan keys, Rights rights) {
+        return rights.readable().covers(Txns.range(keys));
     }
 
-    private static String change(ChangeMembers change) {
-        return switch (change.getChangeCase()) {
-            case ADD_LEARNER -> "member add " + member(change.getAddLearner().getMember());
-            case PROMOTE -> "member promote " + change.getPromote().getNode();
-            case DEMOTE -> "member demote " + change.getDemote().getNode();
-            case REMOVE -> "member remove " + change.getRemove().getNode();
-            case REPLACE ->
-                "member replace " + change.getReplace().getOld().getNode() + " "
-                        + change.getReplace().getNew().getNode();
-            case UPDATE ->
-                "member update " + change.getUpdate().getMember().getNode() + " "
-                        + change.getUpdate().getAddress();
-            case RECONFIGURE ->
-                change.getReconfigure().getVotersList().stream()
-                        .map(seat -> seat.getMember().getNode())
-                        .collect(Collectors.joining(",", "member reconfigure ", ""));
-            case SET_LEASE -> change.getSetLease().hasLease() ? "read-lease on" : "read-lease off";
-            case RAISE_LEVEL -> "feature-level raise " + change.getRaiseLevel();
-            case CHANGE_NOT_SET -> "member";
-        };
+    private static boolean mayRead(ByteString key, Rights rights) {
+        return rights.readable().contains(key.toByteArray());
     }
 
-    private static String member(MemberInfo member) {
-        return member.getNode() + " " + member.getAddress();
-    }
-
-    private static String words(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    private static boolean mayWrite(ByteString key, boolean reveals, Rights rights) {
+        return rights.writable().contains(key.toByteArray()) && (!reveals || mayRead(key, rights));
     }
 }

@@ -1,5 +1,8 @@
 package io.raftd.server;
 
+import io.raftd.security.Actions;
+import io.raftd.protocol.wire.Rejection;
+import io.raftd.server.access.Gate;
 import static java.util.Objects.requireNonNull;
 
 import io.netty.channel.ChannelHandlerContext;
@@ -44,7 +47,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     static final long MAX_WAITING_BYTES = 8 << 20;
 
     private final ClientService service;
-    private final Caller caller;
+    private Caller caller;
     private final Pool.Account account;
     private final ClientMeter meter;
     private final ClientWatches watches;
@@ -67,22 +70,41 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     private boolean dirty;
 
     ClientConnection(ClientService service, Caller caller, Pools pools) {
-        this.account = pools.requests().account(caller);
+        this.account = pools.requests().account(caller.credentials());
+        account.assignTo(caller);
         this.service = service;
         this.caller = caller;
         meter = pools.clients().of(caller);
         output = service.output();
-        watches = new ClientWatches(
-                this, pools.watches().account(caller), service.requests().services());
+        Pool.Account watchMemory = pools.watches().account(caller.credentials());
+        watchMemory.assignTo(caller);
+        watches = new ClientWatches(this, watchMemory, service.requests().services());
     }
 
     long nanoTime() {
         return service.ticker.nanoTime();
     }
 
-    @Override
-    public Caller caller() {
-        return caller;
+    /** Ends the watches that the client may no longer have. */
+    void rightsChanged() {
+        if (refresh()) {
+            watches.recheck(caller);
+        }
+    }
+
+    /**
+     * Updates the caller. If its login no longer holds, closes the connection, so that the client
+     * logs in again, and returns false.
+     */
+    private boolean refresh() {
+        caller = service.gate().refresh(caller);
+        boolean lapsed = caller.rights() == null && caller.credentials().token() != null;
+        ChannelHandlerContext ctx = context;
+        if (lapsed && ctx != null) {
+            ctx.flush();
+            ctx.close();
+        }
+        return !lapsed;
     }
 
     @Override
@@ -148,11 +170,47 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
             return;
         }
         int bytes = frame.prefix().rest() + fields * RequestFields.FIELD_BYTES;
-        Arrival arrival = service.arrival(this, frame.id(), bytes, request);
-        if (caller.audit() != null && !authorize(arrival, request)) {
+        if (!refresh()) {
             return;
         }
-        service.requests().execute(arrival, request, frame.body());
+        Arrival arrival = service.arrival(this, caller, frame.id(), bytes, request);
+        if (Permissions.denial(caller, request) == null
+                && !service.gate().isTooEarly(caller, request)) {
+            execute(arrival, request, frame.body());
+        } else if (account.take(arrival.bytes())) {
+            checkAgain(arrival, request, frame.body());
+        } else {
+            arrival.answer(ClientResponse.failed(ErrorCode.BUSY, account.refusal()));
+        }
+    }
+
+    private void execute(Arrival arrival, Request request, byte[] body) {
+        if (Permissions.isAudited(arrival.caller(), request)) {
+            audited.put(arrival.id(), Actions.of(request));
+        }
+        service.requests().execute(arrival, request, body);
+    }
+
+    /** Decides on a request once the node has caught up. The request is charged until then. */
+    private void checkAgain(Arrival first, Request request, byte[] body) {
+        Gate gate = service.gate();
+        Gate.Decision decision = (checked, denial) -> {
+            account.release(first.bytes());
+            Arrival arrival = first.as(checked);
+            if (denial != null) {
+                arrival.answer(ClientResponse.denied(denial));
+            } else if (gate.isTooEarly(checked, request)) {
+                arrival.answer(ClientResponse.failed(ErrorCode.NO_LEADER, "no leader"));
+            } else if (context != null) {
+                execute(arrival, request, body);
+            }
+        };
+        Runnable check = () -> gate.check(caller, now -> Permissions.denial(now, request), decision);
+        if (gate.isTooEarly(caller, request)) {
+            gate.catchUp(check);
+        } else {
+            check.run();
+        }
     }
 
     private static ClientResponse tooManyFields(int fields) {
@@ -161,16 +219,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
                 "the request has " + fields + " fields; the limit is " + RequestFields.MAX_FIELDS);
     }
 
-    /** Returns whether the caller may send the request. If not, refuses the request. */
-    private boolean authorize(Arrival arrival, Request request) {
-        String refusal = Permissions.check(caller, request);
-        if (refusal != null) {
-            arrival.answer(ClientResponse.failed(ErrorCode.DENIED, refusal));
-        } else if (Permissions.neededFor(request) == AccessRole.ADMIN) {
-            audited.put(arrival.id(), Permissions.action(request));
-        }
-        return refusal == null;
-    }
+    
 
     private void audit(long id, ClientResponse answer) {
         Permissions.auditAnswer(caller, answer.header());
@@ -204,6 +253,9 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         if (waiting.get(pending.id()) != pending) {
             return;
         }
+        if (isLapsedLogin(answer)) {
+            return;
+        }
         waiting.remove(pending.id());
         audit(pending.id(), answer);
         waitingBytes -= pending.bytes();
@@ -222,8 +274,15 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     @Override
     public void answer(long id, ClientResponse answer) {
-        audit(id, answer);
-        write(answer.frame(id));
+        if (!isLapsedLogin(answer)) {
+            audit(id, answer);
+            write(answer.frame(id));
+        }
+    }
+
+    private boolean isLapsedLogin(ClientResponse answer) {
+        return answer.header().getRejection().getCause() == Rejection.Cause.INVALID_LOGIN
+                && !refresh();
     }
 
     /**
@@ -231,7 +290,9 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
      * members.
      */
     void welcome(byte[] welcome) {
-        write(Frame.of(FrameKind.WELCOME, 0, welcome, Frame.EMPTY));
+        if (caller.rights() != null) {
+            write(Frame.of(FrameKind.WELCOME, 0, welcome, Frame.EMPTY));
+        }
     }
 
     /** Sends one more response to a watch request, which gets a stream of responses. */

@@ -1,5 +1,7 @@
 package io.raftd.server;
 
+import io.raftd.server.access.Gate;
+import io.raftd.security.Caller;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
@@ -10,7 +12,7 @@ import io.raftd.metrics.RequestType;
 import io.raftd.node.NodeStatus;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Welcome;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import io.raftd.server.call.ClientOutput;
 import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.RequestOrigin;
@@ -103,6 +105,7 @@ public final class ClientService implements AutoCloseable {
         ticker = loop.ticker();
         clock = new RunningClock(ticker.nanoTime());
         answers = new MemoryPool(pools.answerBytes());
+        gate().onChange(() -> List.copyOf(connections).forEach(ClientConnection::rightsChanged));
         local = new LocalRequests(
                 this, output(), pools.requests().nodeAccount("the etcd API"), pools.clients());
         this.sweeping = loop.scheduleWithFixedDelay(
@@ -115,8 +118,8 @@ public final class ClientService implements AutoCloseable {
     }
 
     /** Returns a handler for a new client connection. */
-    public ChannelHandler connection(Caller caller) {
-        return new ClientConnection(this, caller, pools);
+    public ChannelHandler connection(Credentials caller) {
+        return new ClientConnection(this, gate().identify(caller), pools);
     }
 
     /** Sends the responses that were written since the last flush. */
@@ -184,11 +187,17 @@ public final class ClientService implements AutoCloseable {
         return local;
     }
 
-    ClientRequest.Arrival arrival(RequestOrigin origin, long id, int bytes, Request request) {
+    Gate gate() {
+        return requests.services().gate();
+    }
+
+    ClientRequest.Arrival arrival(
+            RequestOrigin origin, Caller caller, long id, int bytes, Request request) {
         long now = ticker.nanoTime();
         RequestMeter meter = Objects.requireNonNull(requests.meters().get(RequestType.of(request)));
         return new ClientRequest.Arrival(
                 origin,
+                new ClientRequest.Clearance(caller, request, gate()),
                 id,
                 REQUEST_BYTES + bytes,
                 now,

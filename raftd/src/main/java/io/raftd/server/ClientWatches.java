@@ -1,5 +1,9 @@
 package io.raftd.server;
 
+import io.raftd.security.Permissions;
+import io.raftd.security.Denial;
+import io.raftd.security.Caller;
+import io.raftd.protocol.wire.KeySpan;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.ByteString;
@@ -59,7 +63,7 @@ final class ClientWatches implements RequestOrigin.Watching {
     private final LocalStore store;
     private final Map<Long, Opened> open = new HashMap<>();
 
-    private record Opened(Watch watch, Sender sender, long bytes) {}
+    private record Opened(Watch watch, Sender sender, long bytes, KeySpan keys) {}
 
     ClientWatches(ClientConnection connection, Pool.Account account, StoreServices services) {
         this.connection = connection;
@@ -88,7 +92,7 @@ final class ClientWatches implements RequestOrigin.Watching {
         }
         Sender sender = new Sender(id, request);
         Watch watch = feed.open(keys, request.getFrom(), request.getPrevious(), sender);
-        open.put(id, new Opened(watch, sender, bytes));
+        open.put(id, new Opened(watch, sender, bytes, request.getKeys()));
         connection.meter().addWatches(1);
         sender.scheduleProgress();
         return ClientResponse.of(Response.newBuilder().setChanges(progress(watch)));
@@ -130,6 +134,18 @@ final class ClientWatches implements RequestOrigin.Watching {
                 .setThrough(watches.through(watch))
                 .setRevision(totals.revision())
                 .setOldest(totals.oldest());
+    }
+
+    /** Ends the watches on keys that the caller may not read. */
+    void recheck(Caller caller) {
+        for (Opened opened : List.copyOf(open.values())) {
+            Denial denial = Permissions.denial(caller, Permissions.watch(opened.keys));
+            if (denial != null) {
+                denial.record(caller);
+                watches.close(requireNonNull(forget(opened.sender.id)).watch);
+                opened.sender.send(ClientResponse.denied(denial).header());
+            }
+        }
     }
 
     void countAsUnread() {

@@ -1,5 +1,6 @@
 package io.raftd.server;
 
+import io.raftd.security.Denial;
 import io.raftd.budget.ClientMeter;
 import io.raftd.budget.ClientTable;
 import io.raftd.budget.Pool;
@@ -52,27 +53,16 @@ public final class LocalRequests {
         this.output = output;
     }
 
-    /**
-     * Returns whether the caller may send a request. A denial is recorded in the audit trail and in
-     * the metrics.
-     */
-    public boolean authorize(Caller caller, Request request) {
-        String refusal = Permissions.check(caller, request);
-        if (refusal != null) {
-            arrival(
-                            caller,
-                            request,
-                            (response, body) -> meter(caller).answersTo(request).count(response))
-                    .answer(ClientResponse.failed(ErrorCode.DENIED, refusal));
-        }
-        return refusal == null;
+    /** Answers a request with its denial, which counts in the metrics. */
+    public void deny(Caller caller, Request request, Denial denial, Receiver receiver) {
+        arrival(caller, request, receiver).answer(ClientResponse.denied(denial));
     }
 
     public ClientMeter meter(Caller caller) {
         return clients.of(caller);
     }
 
-    /** Carries out a request that {@link #authorize} has allowed. */
+    /** Carries out a request that the gate has allowed. */
     public void send(Caller caller, Request request, Receiver receiver) {
         service.requests().execute(arrival(caller, request, receiver), request, Frame.EMPTY);
     }
@@ -80,7 +70,7 @@ public final class LocalRequests {
     /** Answers once the store is recent enough for a read, which the caller then does itself. */
     public void barrier(Caller caller, Request read, boolean stale, Receiver receiver) {
         service.requests()
-                .barrier(service.arrival(new Origin(caller, receiver), 0, 0, read), stale);
+                .barrier(service.arrival(new Origin(receiver), caller, 0, 0, read), stale);
     }
 
     /** Records in the metrics a request that failed without having been sent. */
@@ -91,7 +81,7 @@ public final class LocalRequests {
 
     private ClientRequest.Arrival arrival(Caller caller, Request request, Receiver receiver) {
         return service.arrival(
-                new Origin(caller, receiver), 0, request.getSerializedSize(), request);
+                new Origin(receiver), caller, 0, request.getSerializedSize(), request);
     }
 
     void expire(long now, NodeStatus status) {
@@ -104,18 +94,14 @@ public final class LocalRequests {
     }
 
     private final class Origin implements RequestOrigin {
-        private final Caller caller;
+        
         private final Receiver receiver;
 
-        Origin(Caller caller, Receiver receiver) {
-            this.caller = caller;
+        Origin(Receiver receiver) {
             this.receiver = receiver;
         }
 
-        @Override
-        public Caller caller() {
-            return caller;
-        }
+        
 
         @Override
         public ClientMeter meter() {

@@ -1,5 +1,8 @@
 package io.raftd.server;
 
+import io.raftd.protocol.wire.KeySpan;
+import io.raftd.server.store.AccountRequests;
+import io.raftd.security.Passwords;
 import com.google.protobuf.ByteString;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.Query;
@@ -65,6 +68,7 @@ public final class RequestDispatcher {
     private final ActivityReport activity;
     private final StoreCalls calls;
     private final MvccRequests coordination;
+    private final AccountRequests accounts;
     private final Map<RequestType, RequestMeter> meters = RequestMeter.perType();
     private final EventJournal journal;
     private final ArchiveRequests archive;
@@ -75,7 +79,7 @@ public final class RequestDispatcher {
      * Creates a dispatcher.
      *
      * @param faults null if fault injection is off
-     * @param maxBytes the limit for the combined size of a key and its value
+     
      */
     public RequestDispatcher(
             Inbox inbox,
@@ -86,8 +90,10 @@ public final class RequestDispatcher {
             EventJournal journal,
             ArchiveRequests archive,
             PeerAddresses addresses,
-            int maxBytes,
+            Passwords passwords,
+            RequestLimits limits,
             Runnable served) {
+        maxBytes = limits.maxBytes();
         this.inbox = inbox;
         this.report = report;
         this.services = services;
@@ -99,8 +105,8 @@ public final class RequestDispatcher {
         this.activity = new ActivityReport(report);
         this.calls = new StoreCalls(
                 inbox, report::node, levels, services.readers(), journal, maxBytes, served);
-        this.coordination = new MvccRequests(calls, services, report::node);
-        this.maxBytes = maxBytes;
+        this.coordination = new MvccRequests(calls, services, report::node, limits.maxOperations());
+        accounts = new AccountRequests(calls, passwords, services.store());
     }
 
     public ActivityReport activity() {
@@ -173,7 +179,11 @@ public final class RequestDispatcher {
                         request.getScan().getAfter().size());
             case TXN ->
                 TxnDecoder.largestPut(request.getTxn(), put -> put.getKey().size());
-            case BARRIER,
+            case AUTH_CHANGE -> {
+                KeySpan keys = request.getAuthChange().getPermission().getKeys();
+                yield Math.max(keys.getKey().size(), keys.getEnd().size());
+            }
+            case BARRIER, AUTH_READ,
                     LEASE,
                     HISTORY,
                     STATUS,
@@ -215,6 +225,8 @@ public final class RequestDispatcher {
             case TXN -> coordination.transaction(arrival, request);
             case LEASE -> coordination.lease(arrival, request);
             case HISTORY -> coordination.history(arrival, request);
+            case AUTH_READ -> accounts.read(arrival, request.getAuthRead());
+            case AUTH_CHANGE -> accounts.change(arrival, request);
             case BARRIER -> barrier(arrival, false);
             case STATUS -> arrival.answer(report.answer());
             case TRANSFER -> transfer(arrival, request.getTransfer().getTarget());

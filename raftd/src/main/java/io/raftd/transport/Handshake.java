@@ -1,5 +1,11 @@
 package io.raftd.transport;
 
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import io.raftd.security.Denial;
+import io.raftd.security.Caller;
+import io.raftd.security.Permissions;
+import io.raftd.protocol.wire.Welcome;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -22,7 +28,7 @@ import io.raftd.protocol.NodeId;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.raft.model.ReplicaId;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import io.raftd.security.NodeTls;
 import io.raftd.tls.TlsException;
 import io.raftd.transport.accept.ProtocolDetector;
@@ -45,13 +51,14 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
 
     private final Listener listener;
     private long waitedMs;
+    private boolean loggingIn;
     private @Nullable Future<?> timeout;
 
     /**
      * The identity of the other side of the connection, or null until {@link ProtocolDetector} has
      * authenticated that side.
      */
-    private @Nullable Caller caller;
+    private @Nullable Credentials caller;
 
     Handshake(Listener listener) {
         this.listener = listener;
@@ -72,6 +79,8 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         waitedMs += STEP_MS;
         if (waitedMs < TIMEOUT_MS) {
             checkLater(ctx);
+        } else if (loggingIn) {
+            RejectHandler.send(ctx.channel(), ErrorCode.BUSY, "too many logins are waiting");
         } else if (caller == null && ctx.pipeline().get(SslHandler.class) != null) {
             // A refusal cannot be sent in the middle of a TLS handshake.
             ctx.close();
@@ -83,7 +92,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-        if (event instanceof Caller authenticated) {
+        if (event instanceof Credentials authenticated) {
             caller = authenticated;
         } else {
             ctx.fireUserEventTriggered(event);
@@ -100,7 +109,10 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, Frame frame) throws IOException {
-        Caller sender = requireNonNull(caller, "a frame arrived before authentication");
+        Credentials sender = requireNonNull(caller, "a frame arrived before authentication");
+        if (loggingIn) {
+            throw new FrameException(ErrorCode.INVALID, "a frame came before the login was done");
+        }
         Hello hello = parse(frame);
         boolean relay = hello.getPurpose() == Hello.Purpose.RELAY;
         if (hello.getPurpose() != Hello.Purpose.CLIENT && !relay) {
@@ -113,7 +125,10 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         listener.onHello(hello);
         checkTarget(hello);
         switch (hello.getPurpose()) {
-            case CLIENT, RELAY -> admitClient(ctx, hello, sender);
+            case CLIENT, RELAY -> {
+                logIn(ctx, hello, sender, charge(ctx, hello, sender));
+                return;
+            }
             case PEER -> {
                 checkCluster(hello);
                 admitNode(ctx, FrameKind.MESSAGE, hello);
@@ -122,10 +137,11 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             default ->
                 throw new FrameException(ErrorCode.INVALID, "the HELLO has an unknown purpose");
         }
-        if (!relay) {
-            byte[] welcome = listener.local.welcome().toByteArray();
-            ctx.writeAndFlush(Frame.of(FrameKind.WELCOME, 0, welcome, Frame.EMPTY));
-        }
+        welcome(ctx, listener.local.welcome());
+    }
+
+    private void welcome(ChannelHandlerContext ctx, Welcome welcome) {
+        ctx.writeAndFlush(Frame.of(FrameKind.WELCOME, 0, welcome.toByteArray(), Frame.EMPTY));
         ctx.pipeline().remove(this);
     }
 
@@ -142,7 +158,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
     }
 
     /** Throws unless the sender's certificate belongs to the node that the HELLO names. */
-    private void checkNodeIdentity(ChannelHandlerContext ctx, Caller sender, Hello hello)
+    private void checkNodeIdentity(ChannelHandlerContext ctx, Credentials sender, Hello hello)
             throws IOException {
         NodeTls tls = listener.local.tls();
         if (tls == null) {
@@ -192,7 +208,8 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         }
     }
 
-    private void admitClient(ChannelHandlerContext ctx, Hello hello, Caller client)
+    /** Counts a client's connection, and returns the account that pays for it. */
+    private Pool.Account charge(ChannelHandlerContext ctx, Hello hello, Credentials client)
             throws FrameException {
         Listener.Admission admission = listener.admission;
         boolean named = !hello.getCluster().isEmpty();
@@ -207,19 +224,64 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
         if (full != null) {
             throw new FrameException(ErrorCode.BUSY, full);
         }
-        if (hello.getPurpose() == Hello.Purpose.RELAY) {
+        return account;
+    }
+
+    private void logIn(
+            ChannelHandlerContext ctx, Hello hello, Credentials client, Pool.Account account)
+            throws FrameException {
+        if (hello.getUser().isEmpty() || client.forwards()) {
+            admitClient(ctx, hello, client, account);
+            return;
+        }
+        loggingIn = true;
+        listener.identified(ctx.channel());
+        BooleanSupplier waits = () -> !ctx.isRemoved() && ctx.channel().isActive();
+        Consumer<FrameException> refuse = cause -> {
+            if (waits.getAsBoolean()) {
+                RejectHandler.send(ctx.channel(), cause.code(), String.valueOf(cause.getMessage()));
+            }
+        };
+        Consumer<Credentials> admit = proven -> {
+            try {
+                if (waits.getAsBoolean()) {
+                    admitClient(ctx, hello, proven, account);
+                }
+            } catch (FrameException e) {
+                refuse.accept(e);
+            }
+        };
+        listener.admission
+                .logins()
+                .logIn(client, hello.getUser(), hello.getPassword(), waits, admit, refuse);
+    }
+
+    private void admitClient(
+            ChannelHandlerContext ctx, Hello hello, Credentials client, Pool.Account account)
+            throws FrameException {
+        Listener.Admission admission = listener.admission;
+        Caller known = admission.logins().identify(client);
+        account.assignTo(known);
+        Denial denial = Permissions.denial(known, Permissions.Need.LOGIN, "relay");
+        if (hello.getPurpose() == Hello.Purpose.CLIENT) {
+            admit(
+                    ctx,
+                    admission.requestLimits(),
+                    listener.clientBudget,
+                    admission.clients().apply(client));
+            Welcome full = listener.local.welcome();
+            welcome(ctx, denial == null ? full : full.toBuilder().clearMembers().clearLeader().build());
+        } else if (denial == null) {
             ctx.pipeline()
                     .addAfter(
                             ctx.name(),
                             null,
-                            listener.relays.open(ctx.channel(), client, hello.getRelayTo()));
-            return;
+                            listener.relays.open(ctx.channel(), known, hello.getRelayTo()));
+            ctx.pipeline().remove(this);
+        } else {
+            denial.record(known);
+            throw new FrameException(ErrorCode.DENIED, denial.message());
         }
-        admit(
-                ctx,
-                admission.requestLimits(),
-                listener.clientBudget,
-                admission.clients().apply(client));
     }
 
     private void admitNode(ChannelHandlerContext ctx, FrameKind kind, Hello hello)

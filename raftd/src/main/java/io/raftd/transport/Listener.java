@@ -1,5 +1,7 @@
 package io.raftd.transport;
 
+import io.raftd.security.AuditTrail;
+import io.raftd.security.Logins;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
@@ -14,7 +16,7 @@ import io.raftd.node.port.Inbox;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.wire.Hello;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import io.raftd.transport.accept.HttpClients;
 import io.raftd.transport.accept.ProtocolDetector;
 import io.raftd.transport.accept.UnidentifiedConnections;
@@ -64,7 +66,9 @@ public final class Listener {
      *     than the keepalive interval.
      */
     public record Admission(
-            Function<Caller, ChannelHandler> clients,
+            Function<Credentials, ChannelHandler> clients,
+            Logins logins,
+            @Nullable AuditTrail audit,
             Pool connections,
             int maxUnidentified,
             FrameLimits requestLimits,
@@ -161,14 +165,14 @@ public final class Listener {
         boolean urgent = unidentified.add(accepted);
         sockets.own(accepted)
                 .pipeline()
-                .addLast(new ProtocolDetector(local.tls(), urgent, http, this::admitHttpClient))
+                .addLast(new ProtocolDetector(local.tls(), admission.audit(), urgent, http, this::admitHttpClient))
                 .addLast(new FrameDecoder(FrameLimits.FIRST, clientBudget))
                 .addLast(new FrameEncoder())
                 .addLast(new Handshake(this))
                 .addLast(rejectHandler);
     }
 
-    private @Nullable String admitHttpClient(Channel accepted, Caller caller) {
+    private @Nullable String admitHttpClient(Channel accepted, Credentials caller) {
         String claimed = claim.refusal();
         return claimed != null
                 ? claimed

@@ -23,7 +23,7 @@ import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.Refused;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.raft.model.ReplicaId;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import io.raftd.security.NodeTls;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsException;
@@ -410,10 +410,10 @@ final class PeerLink implements ForwardingLink {
                             TimeUnit.MILLISECONDS);
         }
 
-        private void authenticated(ChannelHandlerContext ctx, Caller peer) {
+        private void authenticated(ChannelHandlerContext ctx, Credentials peer) {
             try {
                 Certificates.checkNode(
-                        requireNonNull(peer.certificate()),
+                        requireNonNull(peer.certificate()).x509(),
                         target == null ? null : target.node(),
                         Endpoint.parse(address).host());
                 sendHello(ctx);

@@ -4,7 +4,7 @@ import io.netty.channel.Channel;
 import io.raftd.budget.Pool;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.FrameException;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -31,7 +31,7 @@ final class RelaySlots {
     }
 
     /** Gives the client's connection a slot until it closes. */
-    Slot take(Channel client, Caller caller) throws FrameException {
+    Slot take(Channel client, Credentials caller) throws FrameException {
         Pool.Account account = pool.account(caller);
         while (!account.take(1)) {
             long now = clock.getAsLong();

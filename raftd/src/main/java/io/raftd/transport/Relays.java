@@ -1,5 +1,6 @@
 package io.raftd.transport;
 
+import io.raftd.security.Caller;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -17,7 +18,7 @@ import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -51,7 +52,7 @@ final class Relays {
     /** Returns the handler that connects the client to the member with this address. */
     ChannelHandler open(Channel client, Caller caller, String address) throws FrameException {
         Member target = member(address);
-        return new Opening(caller, target, slots.take(client, caller));
+        return new Opening(caller, target, slots.take(client, caller.credentials()));
     }
 
     private Member member(String address) throws FrameException {

@@ -1,5 +1,8 @@
 package io.raftd.budget;
 
+import io.raftd.security.Credentials;
+import io.raftd.security.Callers;
+import io.raftd.accounts.Accounts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -21,7 +24,11 @@ class ClientTableTest {
     private final ClientTable table = new ClientTable();
 
     private static Caller at(int host) {
-        return new Caller(null, AccessRole.ADMIN, ByteString.EMPTY, "host" + host, null);
+        return at(host, false);
+    }
+
+    private static Caller at(int host, boolean forwards) {
+        return new Callers().identify(new Credentials("host" + host, false, null, null, forwards, null), Accounts.NONE);
     }
 
     private static void answer(ClientMeter meter, ErrorCode code) {
@@ -32,7 +39,7 @@ class ClientTableTest {
     void redirectsAndForwardedWritesDoNotCount() {
         Stream.of(ErrorCode.NOT_LEADER, ErrorCode.OK, ErrorCode.BUSY)
                 .forEach(code -> answer(table.of(at(1)), code));
-        answer(table.of(at(1).forwarding()), ErrorCode.OK);
+        answer(table.of(at(1, true)), ErrorCode.OK);
         assertThat(table.report().get(0))
                 .extracting(Activity.Client::getWrites, Activity.Client::getRefused)
                 .containsExactly(1L, 1L);

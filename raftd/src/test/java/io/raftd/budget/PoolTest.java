@@ -1,10 +1,11 @@
 package io.raftd.budget;
 
+import io.raftd.security.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.raftd.protocol.wire.PoolUsage;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateAuthority;
 import io.raftd.tls.CertificateClaims;
@@ -17,10 +18,10 @@ class PoolTest {
 
     private final Pool pool = Pool.ofCount("watches", 1600);
 
-    private static Caller caller(String name, AccessRole role) {
+    private static Credentials caller(String name, AccessRole role) {
         X509Certificate certificate =
                 CA.issue(name, CertificateClaims.ofClient(role, ""), DAY).certificate();
-        return new Caller(certificate, role, ByteString.EMPTY, "10.0.0.1", null);
+        return new Credentials("10.0.0.1", true, new Credentials.Certified(certificate, Rights.of(role)), null, false, null);
     }
 
     private static int takeAll(Pool.Account account) {
@@ -31,7 +32,7 @@ class PoolTest {
         return taken;
     }
 
-    private void takeAllWithManyConnections(Caller caller) {
+    private void takeAllWithManyConnections(Credentials caller) {
         for (int i = 0; i < 2000; i++) {
             takeAll(pool.account(caller));
         }
@@ -39,16 +40,16 @@ class PoolTest {
 
     @Test
     void aConnectionLeavesAQuarter() {
-        Pool.Account leaky = pool.account(Caller.ANYONE);
+        Pool.Account leaky = pool.account(Credentials.ANYONE);
         assertThat(takeAll(leaky)).isEqualTo(1125);
-        assertThat(takeAll(pool.account(Caller.ANYONE))).isEqualTo(281);
+        assertThat(takeAll(pool.account(Credentials.ANYONE))).isEqualTo(281);
         leaky.release(1125);
         assertThat(pool.used()).isEqualTo(281);
     }
 
     @Test
     void aCertificateLeavesAnEighthAndIsNamed() {
-        Caller leaky = caller("web", AccessRole.WRITER);
+        Credentials leaky = caller("web", AccessRole.WRITER);
         takeAllWithManyConnections(leaky);
         assertThat(pool.account(leaky).refusal())
                 .isEqualTo("too many watches: 1312 of 1600 are in use, 1312 by certificate 'web';"
@@ -61,7 +62,7 @@ class PoolTest {
 
     @Test
     void adminsAndNodesFindRoomInAFullPool() {
-        takeAllWithManyConnections(Caller.ANYONE);
+        takeAllWithManyConnections(Credentials.ANYONE);
         assertThat(pool.account(caller("web", AccessRole.WRITER)).take(1)).isFalse();
         takeAllWithManyConnections(caller("root", AccessRole.ADMIN));
         assertThat(pool.used()).isGreaterThan(1500);
@@ -71,17 +72,17 @@ class PoolTest {
     @Test
     void aSmallCallFitsWhenLargeOnesDoNot() {
         Pool memory = Pool.ofBytes("requests", () -> 16 << 20);
-        assertThat(memory.account(Caller.ANYONE).take(15 << 20)).isTrue();
-        assertThat(memory.account(Caller.ANYONE).take(20_000)).isFalse();
-        assertThat(memory.account(Caller.ANYONE).take(2000)).isTrue();
+        assertThat(memory.account(Credentials.ANYONE).take(15 << 20)).isTrue();
+        assertThat(memory.account(Credentials.ANYONE).take(20_000)).isFalse();
+        assertThat(memory.account(Credentials.ANYONE).take(2000)).isTrue();
     }
 
     @Test
     void lowerLimitLeavesRoomBesideWhatIsInUse() {
         long[] planned = {32 << 20};
         Pool memory = Pool.ofBytes("requests", () -> planned[0]);
-        Pool.Account streams = memory.account(Caller.ANYONE);
-        Pool.Account other = memory.account(Caller.ANYONE);
+        Pool.Account streams = memory.account(Credentials.ANYONE);
+        Pool.Account other = memory.account(Credentials.ANYONE);
         assertThat(streams.take(16 << 20)).isTrue();
         planned[0] = 2 << 20;
         assertThat(other.take(4 << 20)).isFalse();

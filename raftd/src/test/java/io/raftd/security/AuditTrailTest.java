@@ -31,7 +31,7 @@ class AuditTrailTest {
 
     @Test
     void openDashboardLeavesTwoEventsInManyPeriods() {
-        String action = Permissions.action(
+        String action = Actions.of(
                 Request.newBuilder().setLogRead(LogRead.getDefaultInstance()).build());
         for (int i = 0; i < AuditTrail.LOG_READ_PERIODS; i++) {
             trail.record(null, "10.0.0.9", action, ErrorCode.OK, null);
@@ -56,7 +56,7 @@ class AuditTrailTest {
             trail.record(null, "10.0.0." + i, "connect", ErrorCode.DENIED, null);
         }
         for (int i = AuditTrail.MAX_CONNECTS; i < AuditTrail.MAX_DISTINCT + 2; i++) {
-            trail.record(null, "10.0.0." + i, "put", ErrorCode.DENIED, null);
+            trail.record("web", "10.0.0." + i, "put", ErrorCode.DENIED, null);
         }
         trail.record(null, "10.0.0.1", "member remove n2", ErrorCode.OK, null);
         trail.flush();

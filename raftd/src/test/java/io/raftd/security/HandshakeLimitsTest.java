@@ -18,11 +18,11 @@ class HandshakeLimitsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void onlyAnAuthenticatedCallerMaySendMuch(boolean authenticated) {
-        Promise<Caller> result = channel.eventLoop().newPromise();
+        Promise<Credentials> result = channel.eventLoop().newPromise();
         channel.pipeline().addLast(new HandshakeGuard(result));
         channel.writeInbound(Unpooled.wrappedBuffer(new byte[HandshakeGuard.MAX_BYTES]));
         if (authenticated) {
-            result.setSuccess(Caller.ANYONE);
+            result.setSuccess(Credentials.ANYONE);
         }
         channel.writeInbound(Unpooled.wrappedBuffer(new byte[1]));
         assertThat(channel.isOpen()).isEqualTo(authenticated);

@@ -54,7 +54,7 @@ class NodeTlsTest {
     private final class Connection {
         final EmbeddedChannel node = new EmbeddedChannel();
         final EmbeddedChannel other = new EmbeddedChannel();
-        final Future<Caller> caller;
+        final Future<Credentials> caller;
 
         Connection(NodeTls tls, SSLEngine engine) {
             connections.add(this);

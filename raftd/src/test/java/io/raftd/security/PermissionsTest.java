@@ -1,5 +1,6 @@
 package io.raftd.security;
 
+import io.raftd.accounts.Accounts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -21,27 +22,32 @@ class PermissionsTest {
             CertificateAuthority.create(Validity.days(1)).certificate();
     private static final String MONITOR =
             "barrier status log_stats snapshot_list events_read trace_read activity_read"
-                    + " archive_read";
+                    + " archive_read auth_read";
     private static final String READ = " get scan txn";
     private static final String SAVE = " snapshot_take snapshot_read backup_made history";
     private static final String WRITE = " put delete compare_and_set increment lease";
 
+    private static Caller certified(AccessRole role, String prefix) {
+        var certificate = new Credentials.Certified(CERTIFICATE, Rights.of(role, prefix));
+        return new Callers().identify(new Credentials("", true, certificate, null, false, null), Accounts.NONE);
+    }
+
     /** Tries every kind of request, with {@code key} in its key or prefix field. */
     private static void assertAllowed(AccessRole role, String prefix, String key, String expected) {
-        Caller caller = new Caller(CERTIFICATE, role, ByteString.copyFromUtf8(prefix), "", null);
+        Caller caller = certified(role, prefix);
         List<String> allowed = new ArrayList<>();
         for (var kind : Request.getDescriptor().getOneofs().get(0).getFields()) {
             var operation = Request.newBuilder().newBuilderForField(kind);
             kind.getMessageType().getFields().stream()
                     .filter(field -> field.getName().matches("key|prefix"))
                     .forEach(field -> operation.setField(field, ByteString.copyFromUtf8(key)));
-            String refusal = Permissions.refusal(
+            Denial refusal = Permissions.denial(
                     caller,
                     Request.newBuilder().setField(kind, operation.build()).build());
             if (refusal == null) {
                 allowed.add(kind.getName());
             } else {
-                assertThat(refusal).doesNotContain("secret");
+                assertThat(refusal.message()).doesNotContain("secret");
             }
         }
         assertThat(allowed).containsExactlyInAnyOrder(expected.split(" "));
@@ -58,7 +64,7 @@ class PermissionsTest {
                 "secret",
                 MONITOR + READ + SAVE + WRITE + " transfer log_read log_verify change_members"
                         + " restore snapshot_send inject_faults member_moved"
-                        + " restart_notice diagnose");
+                        + " restart_notice diagnose auth_change");
     }
 
     @Test
@@ -68,10 +74,8 @@ class PermissionsTest {
         Request.Builder log = Request.newBuilder();
         log.getArchiveReadBuilder().getLogBuilder().setFrom(1);
         for (Request request : List.of(snapshot.build(), log.build())) {
-            assertThat(Permissions.neededFor(request)).isEqualTo(AccessRole.ADMIN);
-            Caller limited = new Caller(
-                    CERTIFICATE, AccessRole.ADMIN, ByteString.copyFromUtf8("web/"), "", null);
-            assertThat(Permissions.refusal(limited, request)).isNotNull();
+            assertThat(Permissions.neededFor(request, Accounts.NONE)).isEqualTo(AccessRole.ADMIN);
+            assertThat(Permissions.denial(certified(AccessRole.ADMIN, "web/"), request)).isNotNull();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.raftd.server;
 
+import io.raftd.security.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
@@ -13,7 +14,7 @@ import io.raftd.protocol.wire.Rejection.Cause;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.security.AuditTrail;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateAuthority;
 import io.raftd.watch.Watches;
@@ -331,11 +332,12 @@ class CoordinationRequestsTest {
         X509Certificate certificate = CertificateAuthority.create(
                         CertificateAuthority.Validity.days(1))
                 .certificate();
-        client = new EmbeddedChannel(server.service.connection(new Caller(
-                certificate,
-                role,
-                ServerFixture.bytes("web/"),
+        client = new EmbeddedChannel(server.service.connection(new Credentials(
                 "",
+                true,
+                new Credentials.Certified(certificate, Rights.of(role, "web/")),
+                null,
+                false,
                 new AuditTrail((type, fields) -> {}))));
     }
 }

@@ -1,5 +1,7 @@
 package io.raftd.server;
 
+import io.raftd.security.Passwords;
+import io.raftd.security.LoginQueue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -45,7 +47,7 @@ import io.raftd.raft.model.ReadLease;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import io.raftd.server.admin.ArchiveRequests;
 import io.raftd.server.admin.FaultInjection;
 import io.raftd.server.admin.Gauges;
@@ -122,6 +124,7 @@ final class ServerFixture {
     final StoreServices services = new StoreServices(
             store::query,
             input -> !inboxFull && inputs.add(input),
+            this::status,
             () -> new MemoryPlan(1 << 30),
             () -> {});
 
@@ -161,7 +164,8 @@ final class ServerFixture {
                         Runnable::run,
                         Runnable::run),
                 this::moved,
-                MAX_REQUEST,
+                new Passwords(new LoginQueue(Runnable::run, (action, ms) -> action.run())),
+                new RequestLimits(MAX_REQUEST),
                 () -> served++);
         service = new ClientService(
                 loop.eventLoop(), this::status, () -> WELCOME, requests, pools, failures::add);
@@ -180,7 +184,7 @@ final class ServerFixture {
     }
 
     EmbeddedChannel client() {
-        return new EmbeddedChannel(service.connection(Caller.ANYONE));
+        return new EmbeddedChannel(service.connection(Credentials.ANYONE));
     }
 
     /** Reads the event loop's clock. */

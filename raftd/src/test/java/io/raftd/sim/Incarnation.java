@@ -1,5 +1,6 @@
 package io.raftd.sim;
 
+import static java.util.Objects.requireNonNull;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.raftd.keys.KeyRange;
@@ -66,7 +67,7 @@ final class Incarnation {
     private final Node node;
     private final @Nullable SimServer server;
     private final StoreServices services = new StoreServices(
-            this::query, this::offer, () -> ServiceBounds.PLAN, this::scheduleTurn);
+            this::query, this::offer, () -> requireNonNull(status()), () -> ServiceBounds.PLAN, this::scheduleTurn);
     private final ServiceBounds bounds;
     private final List<Runnable> answers = new ArrayList<>();
 

@@ -6,7 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.raftd.budget.Pool;
 import io.raftd.kv.StoreHeap;
 import io.raftd.memory.MemoryPlan;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import io.raftd.server.store.StoreServices;
 import io.raftd.work.Quota;
 import io.raftd.work.Scheduler;
@@ -69,7 +69,7 @@ final class ServiceBounds {
     /** Charges a watch to the connection of a client, or returns false if the pool refuses it. */
     boolean takeWatch(int endpoint, long bytes) {
         Connection connection = connections.computeIfAbsent(
-                endpoint, unused -> new Connection(watches.account(Caller.ANYONE)));
+                endpoint, unused -> new Connection(watches.account(Credentials.ANYONE)));
         if (!connection.account.take(bytes)) {
             return false;
         }

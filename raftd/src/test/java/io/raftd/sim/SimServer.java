@@ -1,5 +1,9 @@
 package io.raftd.sim;
 
+import io.raftd.security.Passwords;
+import io.raftd.server.RequestLimits;
+import io.raftd.security.Credentials;
+import io.raftd.security.LoginQueue;
 import static java.util.Objects.requireNonNull;
 
 import io.netty.util.concurrent.Ticker;
@@ -92,7 +96,8 @@ public final class SimServer {
                 journal,
                 new ArchiveRequests(gauges.storage().archive(), journalThread, Runnable::run),
                 gauges.links()::moved,
-                MAX_REQUEST,
+                new Passwords(new LoginQueue(Runnable::run, (action, ms) -> action.run())),
+                new RequestLimits(MAX_REQUEST),
                 () -> {});
         journal.started(node.status(), VERSION, List.of());
         check(
@@ -152,6 +157,7 @@ public final class SimServer {
         requests.execute(
                 new ClientRequest.Arrival(
                         new Origin(client, timeout),
+                        new ClientRequest.Clearance(Caller.NODE, request, process.services().gate()),
                         id,
                         request.getSerializedSize(),
                         0,
@@ -165,7 +171,7 @@ public final class SimServer {
 
     /** The origin of a single request. */
     private final class Origin implements RequestOrigin {
-        private final Pool.Account account = pools.requests().account(Caller.ANYONE);
+        private final Pool.Account account = pools.requests().account(Credentials.ANYONE);
         private final Consumer<ClientResponse> client;
         private final long timeout;
         private boolean settled;
@@ -175,10 +181,7 @@ public final class SimServer {
             this.timeout = timeout;
         }
 
-        @Override
-        public Caller caller() {
-            return Caller.ANYONE;
-        }
+        
 
         @Override
         public ClientMeter meter() {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.raftd.protocol.FrameException;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class RelaySlotsTest {
 
     private RelaySlots.Slot connect() throws FrameException {
         Channel client = new EmbeddedChannel();
-        RelaySlots.Slot slot = slots.take(client, Caller.ANYONE);
+        RelaySlots.Slot slot = slots.take(client, Credentials.ANYONE);
         clients.add(client);
         return slot;
     }

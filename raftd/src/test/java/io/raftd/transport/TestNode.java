@@ -1,5 +1,9 @@
 package io.raftd.transport;
 
+import io.raftd.kv.KeyValueStore;
+import io.raftd.security.LoginQueue;
+import io.raftd.server.access.PasswordLogins;
+import io.raftd.security.Passwords;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +13,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
 import io.raftd.budget.Pool;
+import org.junit.jupiter.api.Assertions;
+import io.raftd.server.access.Gate;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.PeerCapabilities;
@@ -138,6 +144,11 @@ final class TestNode implements AutoCloseable {
                 this::take,
                 new Listener.Admission(
                         caller -> new Echo(),
+                        new PasswordLogins(
+                                new Gate(new KeyValueStore()::query, input -> false, Assertions::fail),
+                                new Passwords(new LoginQueue(Runnable::run, (action, ms) -> action.run())),
+                                Duration.ZERO),
+                        null,
                         Pool.ofCount("connections", MAX_CLIENTS),
                         Listener.MAX_UNIDENTIFIED,
                         FrameLimits.request(1 << 20),

@@ -19,6 +19,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,7 +30,7 @@ class WatchesTest {
 
     private final DrivenStore store = new DrivenStore(new KeyValueStore());
     private final StoreServices services = new StoreServices(
-            store.local(), input -> false, () -> new MemoryPlan(512 << 20), () -> {});
+            store.local(), input -> false, Assertions::fail, () -> new MemoryPlan(512 << 20), () -> {});
     private final Watches watches = services.watches();
     private long now = SECOND;
 

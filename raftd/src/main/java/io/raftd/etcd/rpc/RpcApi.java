@@ -1,7 +1,9 @@
 package io.raftd.etcd.rpc;
 
+import io.raftd.budget.Pool;
+import io.raftd.budget.ClientMeter;
 import io.raftd.monitoring.Page;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import io.raftd.work.Scheduler;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -13,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * client connects.
  */
 public interface RpcApi {
-    /** The version of etcd whose behaviour the API reproduces. */
-    String ETCD_VERSION = "3.5.30";
+    /** The version of etcd that the API reports. Newer clients refuse one that is older. */
+    String ETCD_VERSION = "3.6.0";
 
     /** Returns the size of the largest message that reaches a service. */
     int maxRequestBytes();
@@ -37,6 +39,9 @@ public interface RpcApi {
     /** Returns the scheduler that runs the long work of all calls. */
     Scheduler scheduler();
 
-    /** Creates the service for a new connection. */
-    RpcService connect(Caller caller);
+    /** Creates the service for a new connection, whose requests {@code account} pays for. */
+    RpcService connect(Credentials caller, Pool.Account account);
+
+    /** Returns where a connection counts until a call on it names a user. */
+    ClientMeter meter(Credentials caller);
 }

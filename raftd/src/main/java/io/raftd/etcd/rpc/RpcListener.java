@@ -32,6 +32,9 @@ public interface RpcListener {
      */
     default void onRoom() {}
 
+    /** Reports to a stream that the users or roles have changed. */
+    default void onRightsChanged() {}
+
     /**
      * Reports that the transport has ended the call: the client cancelled it, sent an invalid
      * message or disconnected, the deadline passed, or the node is stopping.

@@ -4,7 +4,7 @@ import io.raftd.budget.ClientMeter;
 import io.raftd.budget.ClientTable;
 import io.raftd.budget.Pool;
 import io.raftd.budget.Pools;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 
 import java.util.function.LongSupplier;
 
@@ -24,13 +24,13 @@ final class CallBudget {
 
     private final LongSupplier limit;
     private final Pool requests;
-    private final ClientTable clients;
+    
     private long responses;
 
     CallBudget(Pools pools) {
         requests = pools.requests();
         limit = pools.answerBytes();
-        clients = pools.clients();
+        
     }
 
     long used() {
@@ -59,9 +59,9 @@ final class CallBudget {
         final ClientMeter meter;
         private long ownResponses;
 
-        Account(Caller caller) {
+        Account(Credentials caller, ClientMeter meter) {
             requests = CallBudget.this.requests.account(caller);
-            meter = clients.of(caller);
+            this.meter = meter;
         }
 
         /**

@@ -7,7 +7,7 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.AsciiString;
 import io.raftd.etcd.grpc.GrpcFormat;
 import io.raftd.etcd.http2.Http2Link;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 
 /**
  * The server's side of an HTTP/2 connection. Each stream that the client opens carries one call, of
@@ -16,7 +16,7 @@ import io.raftd.security.Caller;
 final class Http2Connection extends RpcConnection implements Http2Link.Owner {
     private final Http2Link link;
 
-    Http2Connection(RpcServer server, Channel channel, Caller caller) {
+    Http2Connection(RpcServer server, Channel channel, Credentials caller) {
         super(server, channel, caller);
         link = new Http2Link(channel, true, this);
     }

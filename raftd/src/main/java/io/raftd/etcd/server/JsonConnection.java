@@ -13,7 +13,7 @@ import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ final class JsonConnection extends RpcConnection {
 
     private boolean closing;
 
-    JsonConnection(RpcServer server, Channel channel, Caller caller) {
+    JsonConnection(RpcServer server, Channel channel, Credentials caller) {
         super(server, channel, caller);
     }
 

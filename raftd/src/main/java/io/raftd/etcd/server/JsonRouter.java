@@ -20,10 +20,9 @@ import java.util.concurrent.CompletableFuture;
  * health check, or to an error page.
  */
 final class JsonRouter {
-    private static final String VERSION = "{\"etcdserver\":\"%s\",\"etcdcluster\":\"%s.0\"}"
-            .formatted(
-                    RpcApi.ETCD_VERSION,
-                    RpcApi.ETCD_VERSION.substring(0, RpcApi.ETCD_VERSION.lastIndexOf('.')));
+    private static final String VERSION =
+            "{\"etcdserver\":\"%1$s\",\"etcdcluster\":\"%1$s\",\"storage\":\"%1$s\"}"
+                    .formatted(RpcApi.ETCD_VERSION);
     private static final String PREFIX = "/v3/";
     private static final String OLD_PREFIX = "/v3beta/";
 

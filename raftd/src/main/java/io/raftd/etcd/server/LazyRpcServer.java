@@ -3,7 +3,7 @@ package io.raftd.etcd.server;
 import io.netty.channel.Channel;
 import io.raftd.budget.Pools;
 import io.raftd.etcd.rpc.RpcApi;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,7 @@ public final class LazyRpcServer {
     }
 
     /** Takes over a connection, unless the node is stopping. */
-    public void serve(Channel channel, Caller caller, boolean http2) {
+    public void serve(Channel channel, Credentials caller, boolean http2) {
         if (draining) {
             channel.close();
             return;

@@ -6,7 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.raftd.etcd.rpc.RpcService;
 import io.raftd.etcd.rpc.RpcStatus;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import io.raftd.work.Job;
 import io.raftd.work.Lane;
 import java.io.IOException;
@@ -60,13 +60,13 @@ abstract class RpcConnection extends ChannelInboundHandlerAdapter {
      */
     private boolean continuing;
 
-    RpcConnection(RpcServer server, Channel channel, Caller caller) {
+    RpcConnection(RpcServer server, Channel channel, Credentials caller) {
         this.server = server;
         this.channel = channel;
         openedAt = server.clock.advance(server.ticker.nanoTime());
         writableAt = openedAt;
-        service = server.api.connect(caller);
-        account = server.budget.new Account(caller);
+        account = server.budget.new Account(caller, server.api.meter(caller));
+        service = server.api.connect(caller, account.requests);
         account.meter.addConnections(1);
         lane = server.api.scheduler().lane(account::mayWork);
     }

@@ -10,7 +10,7 @@ import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcMethod;
 import io.raftd.etcd.rpc.RpcStatus;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import io.raftd.work.Job;
 import io.raftd.work.Lane;
 import io.raftd.work.Quota;
@@ -62,7 +62,7 @@ final class RpcServer {
     }
 
     /** Adds the handlers for gRPC or for JSON to the end of a channel's pipeline. */
-    void serve(Channel channel, Caller caller, boolean http2) {
+    void serve(Channel channel, Credentials caller, boolean http2) {
         RpcConnection connection = http2
                 ? new Http2Connection(this, channel, caller)
                 : new JsonConnection(this, channel, caller);

@@ -1,5 +1,6 @@
 package io.raftd.kv.apply;
 
+import io.raftd.kv.command.AccountChange;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.Command.CompareAndSet;
 import io.raftd.kv.command.Command.Delete;
@@ -96,7 +97,7 @@ public record CommandRunner(KeySpace keys, Restores restores)
 
     @Override
     public Task<CommandResult> confined(MvccCommand.Confined confined) {
-        LeaseAccess access = new LeaseAccess(keys.leaseView(), confined.prefix());
+        LeaseAccess access = LeaseAccess.of(keys.leaseView(), confined.prefix(), confined.user(), keys.accounts());
         return confined.leases().stream().allMatch(access::mayChange)
                 ? confined.command().accept(this)
                 : quota -> new Declined(Cause.FOREIGN_LEASE, keys.revision());
@@ -119,7 +120,26 @@ public record CommandRunner(KeySpace keys, Restores restores)
 
     @Override
     public Task<CommandResult> expire() {
-        return new LeaseCommands(keys).expire();
+        return restores.notByClient(new LeaseCommands(keys).expire());
+    }
+
+    @Override
+    public Task<CommandResult> advance(MvccCommand.Advance advance) {
+        return quota -> {
+            boolean reached = keys.revision() >= advance.revision();
+            if (!reached) {
+                keys.skipTo(advance.revision());
+            }
+            return new Written(keys.revision(), reached, 0);
+        };
+    }
+
+    @Override
+    public Task<CommandResult> changeAccounts(AccountChange change) {
+        return quota -> {
+            quota.spend(4L * keys.accounts().heapBytes());
+            return AccountEdit.apply(change, keys);
+        };
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.raftd.kv.apply;
 
+import io.raftd.kv.mvcc.LeaseTable;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.tree.Cell;
 
@@ -16,9 +17,51 @@ public final class RestoreTotals {
     private long digest;
 
     public void add(byte[] key, byte[] value) {
+        add(new RestoreStep.Pair(key, value));
+    }
+
+    public void add(RestoreStep.Pair pair) {
+        add(pair.key(), cell(pair));
+    }
+
+    public void add(byte[] key, Cell cell) {
         items++;
-        bytes += RestoreStep.Pair.bytes(key, value);
-        digest += Cell.restored(key, value).hash();
+        bytes += bytes(key, cell.value(), cell.lease());
+        digest += cell.hash();
+    }
+
+    public void add(RestoreStep.Lease lease) {
+        bytes += LeaseTable.LEASE_BYTES;
+        digest += granted(lease).hash();
+    }
+
+    /** Returns the estimated heap size of a key, with its link to a lease. */
+    public static long bytes(byte[] key, byte[] value, long lease) {
+        return RestoreStep.Pair.bytes(key, value)
+                + (lease == 0 ? 0 : LeaseTable.LINK_BYTES + key.length);
+    }
+
+    static Cell cell(RestoreStep.Pair pair) {
+        RestoreStep.Origin from = pair.origin();
+        return from == null
+                ? Cell.restored(pair.key(), pair.value())
+                : Cell.of(
+                        pair.key(),
+                        pair.value(),
+                        from.createRevision(),
+                        from.modRevision(),
+                        from.version(),
+                        from.lease());
+    }
+
+    /** Returns an imported lease as it is staged, on a clock that stands at 0. */
+    public static LeaseTable.Granted granted(RestoreStep.Lease lease) {
+        return new LeaseTable.Granted(
+                lease.id(), lease.ttlMs(), lease.ttlMs(), false, LeaseTable.NO_OWNER);
+    }
+
+    public long digest() {
+        return digest;
     }
 
     public long items() {
@@ -36,5 +79,10 @@ public final class RestoreTotals {
     /** Returns the command that starts a restore of the added items. */
     public RestoreStep.Begin begin(UUID id) {
         return new RestoreStep.Begin(id, items, bytes, digest);
+    }
+
+    /** Returns the command that starts an import from a store at this revision. */
+    public RestoreStep.Begin beginImport(UUID id, long revision) {
+        return new RestoreStep.Begin(id, items, bytes, digest, revision);
     }
 }

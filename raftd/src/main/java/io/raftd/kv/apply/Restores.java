@@ -1,5 +1,7 @@
 package io.raftd.kv.apply;
 
+import io.raftd.kv.command.Declined;
+import io.raftd.accounts.Accounts;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.kv.command.CommandResult;
@@ -25,10 +27,13 @@ public final class Restores {
     private @Nullable Restored last;
     private @Nullable StagedRestore staging;
 
+    /** The revision to which only the last import and expiring leases have led, or 0. */
+    private long importedAt;
+
     /**
      * A committed restore.
      *
-     * @param before the store's revision just before the commit
+     * @param before the store's revision just before the commit, or 0 for an import
      */
     public record Restored(UUID id, long before) {
         /** The hash seed: "restored" in ASCII. */
@@ -43,7 +48,12 @@ public final class Restores {
         }
     }
 
-    public Restores(KeySpace keys, @Nullable Restored last, @Nullable StagedRestore staging) {
+    public Restores(
+            KeySpace keys,
+            @Nullable Restored last,
+            @Nullable StagedRestore staging,
+            long importedAt) {
+        this.importedAt = importedAt;
         this.keys = keys;
         this.last = last;
         this.staging = staging;
@@ -57,8 +67,31 @@ public final class Restores {
         return staging;
     }
 
+    public long importedAt() {
+        return importedAt;
+    }
+
     public long digest() {
-        return (last == null ? 0 : last.hash()) + (staging == null ? 0 : staging.hash());
+        return (last == null ? 0 : last.hash())
+                + (staging == null ? 0 : staging.hash())
+                + importedAt;
+    }
+
+    /** Returns whether a client has changed a key. The start of the history takes revision 1. */
+    private boolean isWrittenTo() {
+        return keys.revision() > 1 && keys.revision() != importedAt;
+    }
+
+    /** Returns a task whose changes do not keep another import from replacing the last one. */
+    Task<CommandResult> notByClient(Task<CommandResult> task) {
+        if (importedAt != keys.revision()) {
+            return task;
+        }
+        return quota -> {
+            CommandResult result = task.run(quota);
+            importedAt = keys.revision();
+            return result;
+        };
     }
 
     /** Drops the restore in progress if it has expired by the given cluster time. */
@@ -79,6 +112,9 @@ public final class Restores {
         return quota -> {
             if (begin.bytes() > RestoreStep.MAX_BYTES) {
                 return NotRestored.TOO_LARGE;
+            }
+            if (begin.isImport() && isWrittenTo()) {
+                return new Declined(Declined.Cause.WRITTEN_TO, keys.revision());
             }
             boolean begun = staging != null && staging.begin().equals(begin);
             if (!begun) {
@@ -103,7 +139,7 @@ public final class Restores {
                 return rejection;
             }
             staged.add(batch, keys.nowMs());
-            batch.pairs().forEach(pair -> quota.spend(Quota.KEY));
+            quota.spend((long) Quota.KEY * (batch.pairs().size() + batch.leases().size()));
             return done(false);
         };
     }
@@ -117,7 +153,31 @@ public final class Restores {
         if (staged == null) {
             return quota -> NotRestored.NO_STAGING;
         }
-        return staged.isComplete() ? new Committing(staged) : quota -> NotRestored.INCOMPLETE;
+        if (!staged.isComplete() || commit.accounts() != null && !staged.begin().isImport()) {
+            return quota -> NotRestored.INCOMPLETE;
+        }
+        return staged.begin().isImport()
+                ? quota -> adopt(staged, commit.accounts())
+                : new Committing(staged);
+    }
+
+    private CommandResult adopt(StagedRestore staged, @Nullable Accounts accounts) {
+        Declined.Cause refusal = accounts != null && accounts.isEnabled()
+                ? AccountEdit.lackOfRoot(accounts.users())
+                : null;
+        if (refusal != null || isWrittenTo()) {
+            abandon();
+            return new Declined(
+                    refusal == null ? Declined.Cause.WRITTEN_TO : refusal, keys.revision());
+        }
+        last = new Restored(staged.begin().id(), 0);
+        keys.adopt(staged.table(), staged.leases(), staged.begin().revision());
+        if (accounts != null) {
+            keys.setAccounts(accounts.replacing(keys.accounts()));
+        }
+        importedAt = keys.revision();
+        staging = null;
+        return done(false);
     }
 
     /** Adds the keys that have a lease to the staged keys, and then swaps the two tables. */

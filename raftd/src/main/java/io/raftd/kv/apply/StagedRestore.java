@@ -1,5 +1,10 @@
 package io.raftd.kv.apply;
 
+import java.util.Set;
+import java.util.HashSet;
+import io.raftd.kv.command.RestoreStep;
+import static java.util.Objects.requireNonNull;
+import io.raftd.kv.mvcc.LeaseTable;
 import io.raftd.kv.command.CommandResult.NotRestored;
 import io.raftd.kv.command.RestoreStep.Batch;
 import io.raftd.kv.command.RestoreStep.Begin;
@@ -27,6 +32,7 @@ public final class StagedRestore {
 
     private final Begin begin;
     private final KeyTable table;
+    private final LeaseTable leases;
     private Mark mark;
 
     /**
@@ -42,10 +48,11 @@ public final class StagedRestore {
 
     /** Starts a restore with no items staged. */
     public StagedRestore(Begin begin, long nowMs) {
-        this(begin, new KeyTable(), new Mark(0, 0, 0, new byte[0], nowMs + LIFETIME_MS));
+        this(begin, new KeyTable(), new LeaseTable(0, 0), new Mark(0, 0, 0, new byte[0], nowMs + LIFETIME_MS));
     }
 
-    public StagedRestore(Begin begin, KeyTable table, Mark mark) {
+    public StagedRestore(Begin begin, KeyTable table, LeaseTable leases, Mark mark) {
+        this.leases = leases;
         this.begin = begin;
         this.table = table;
         this.mark = mark;
@@ -53,7 +60,7 @@ public final class StagedRestore {
 
     /** Returns a read-only copy in O(1), whose tree must be unpinned. */
     public StagedRestore pin() {
-        return new StagedRestore(begin, table.pin(), mark);
+        return new StagedRestore(begin, table.pin(), leases.fork(), mark);
     }
 
     public Begin begin() {
@@ -62,6 +69,11 @@ public final class StagedRestore {
 
     public KeyTable table() {
         return table;
+    }
+
+    /** Returns the leases of an import. */
+    public LeaseTable leases() {
+        return leases;
     }
 
     public Mark mark() {
@@ -80,17 +92,37 @@ public final class StagedRestore {
             return NotRestored.OUT_OF_SEQUENCE;
         }
         byte[] last = mark.lastKey;
-        long bytes = mark.bytes;
+        long bytes = mark.bytes + (long) batch.leases().size() * LeaseTable.LEASE_BYTES;
         for (Pair pair : batch.pairs()) {
             if (Arrays.compareUnsigned(last, pair.key()) >= 0) {
                 return NotRestored.OUT_OF_ORDER;
             }
             last = pair.key();
-            bytes += pair.bytes();
+            long lease = pair.origin() == null ? 0 : pair.origin().lease();
+            bytes += RestoreTotals.bytes(pair.key(), pair.value(), lease);
+        }
+        if (batch.isImport() != begin.isImport() || begin.isImport() && !fitsImport(batch)) {
+            return NotRestored.INCOMPLETE;
         }
         return bytes > begin.bytes() || table.size() + batch.pairs().size() > begin.items()
                 ? NotRestored.TOO_LARGE
                 : null;
+    }
+
+    /** Returns whether no lease comes twice, and no key is too new or lacks its lease. */
+    private boolean fitsImport(Batch batch) {
+        Set<Long> added = new HashSet<>();
+        for (RestoreStep.Lease lease : batch.leases()) {
+            if (leases.get(lease.id()) != null || !added.add(lease.id())) {
+                return false;
+            }
+        }
+        return batch.pairs().stream()
+                .map(pair -> requireNonNull(pair.origin()))
+                .allMatch(key -> key.modRevision() <= begin.revision()
+                        && (key.lease() == 0
+                                || added.contains(key.lease())
+                                || leases.get(key.lease()) != null));
     }
 
     /**
@@ -99,16 +131,24 @@ public final class StagedRestore {
      */
     void add(Batch batch, long nowMs) {
         byte[] last = mark.lastKey;
-        long bytes = mark.bytes;
-        long digest = mark.digest;
-        for (Pair pair : batch.pairs()) {
-            Cell cell = Cell.restored(pair.key(), pair.value());
-            table.put(pair.key(), cell);
-            last = pair.key();
-            bytes += pair.bytes();
-            digest += cell.hash();
+        RestoreTotals added = new RestoreTotals();
+        for (RestoreStep.Lease lease : batch.leases()) {
+            leases.add(RestoreTotals.granted(lease));
+            added.add(lease);
         }
-        mark = new Mark(mark.next + 1, bytes, digest, last, nowMs + LIFETIME_MS);
+        for (Pair pair : batch.pairs()) {
+            Cell cell = RestoreTotals.cell(pair);
+            table.put(pair.key(), cell);
+            leases.move(pair.key(), 0, cell.lease());
+            added.add(pair.key(), cell);
+            last = pair.key();
+        }
+        mark = new Mark(
+                mark.next + 1,
+                mark.bytes + added.bytes(),
+                mark.digest + added.digest(),
+                last,
+                nowMs + LIFETIME_MS);
     }
 
     /**
@@ -126,7 +166,7 @@ public final class StagedRestore {
 
     /** Returns a hash of all state that can affect the outcome of the restore. */
     public static long hash(Begin begin, Mark mark) {
-        return new StateHash(STAGING_TAG)
+        return new StateHash(STAGING_TAG + begin.revision())
                 .add(begin.id().getMostSignificantBits())
                 .add(begin.id().getLeastSignificantBits())
                 .add(begin.items())

@@ -1,5 +1,6 @@
 package io.raftd.kv.apply;
 
+import io.raftd.kv.command.AccountChange;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.Command.CompareAndSet;
 import io.raftd.kv.command.Command.Delete;
@@ -118,6 +119,17 @@ public record StateGrowth(KeySpace keys) implements Command.Handler<Long> {
 
     @Override
     public Long trimHistory(MvccCommand.TrimHistory c) {
+        return FREES;
+    }
+
+    @Override
+    public Long advance(MvccCommand.Advance c) {
+        return FREES;
+    }
+
+    /** The accounts have a limit of their own, and a full store must not keep a right in force. */
+    @Override
+    public Long changeAccounts(AccountChange c) {
         return FREES;
     }
 

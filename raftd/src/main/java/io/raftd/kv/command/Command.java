@@ -41,6 +41,10 @@ public sealed interface Command
 
         R abort(RestoreStep.Abort step);
 
+        R advance(MvccCommand.Advance command);
+
+        R changeAccounts(AccountChange command);
+
         R transaction(Transaction transaction);
 
         R fenced(MvccCommand.Fenced command);

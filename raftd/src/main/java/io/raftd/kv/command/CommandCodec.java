@@ -1,5 +1,6 @@
 package io.raftd.kv.command;
 
+import io.raftd.accounts.AccountsFormat;
 import io.raftd.kv.command.Command.CompareAndSet;
 import io.raftd.kv.command.Command.Delete;
 import io.raftd.kv.command.Command.Expect;
@@ -25,8 +26,9 @@ import java.util.UUID;
  * parentheses are in bytes.
  *
  * <pre>
- *   proposal         = version(1) kind(1) stamp [caller] [key | restore id(16)] body
- *   caller           = length(1) byte*                              in version 2, and not in 1
+ *   proposal         = version(1) kind(1) stamp [caller] [checked at(8)] [key | restore id(16)] body
+ *   caller           = length(1) byte*                              from version 2 on
+ *   checked at       = the revision of the users and roles          from version 3 on
  *   stamp            = session id(16) sequence(8) first incomplete(8) cluster time in ms(8)
  *   key              = length(2) byte*
  *   bytes            = length(4) byte*
@@ -39,6 +41,10 @@ import java.util.UUID;
  *           commit restore (kind 7) =
  *           abort restore  (kind 8) =
  *           coordination   (kind 9)                                 see MvccFormat
+ *           begin import  (kind 10) = items(8) bytes(8) digest(8) revision(8)
+ *           import batch  (kind 11) = number(8) count(4) (pair origin)* count(4) (id(8) ttl(8))*
+ *           commit import (kind 12) = bytes                         see AccountsFormat
+ *   origin           = create revision(8) mod revision(8) version(8) lease id(8)
  *   expect           = 0 | 1 revision(8) | 2 bytes                  absent, revision, value
  *   pair             = key bytes
  * </pre>
@@ -46,6 +52,7 @@ import java.util.UUID;
 public final class CommandCodec {
     static final byte VERSION = 1;
     static final byte VERSION_WITH_CALLER = 2;
+    static final byte VERSION_CHECKED = 3;
     static final byte PUT = 1;
     static final byte DELETE = 2;
     static final byte COMPARE_AND_SET = 3;
@@ -55,6 +62,9 @@ public final class CommandCodec {
     static final byte COMMIT = 7;
     static final byte ABORT = 8;
     static final byte MVCC = 9;
+    static final byte BEGIN_IMPORT = 10;
+    static final byte IMPORT_BATCH = 11;
+    static final byte COMMIT_ACCOUNTS = 12;
     static final byte ABSENT = 0;
     static final byte REVISION = 1;
     static final byte VALUE = 2;
@@ -83,7 +93,7 @@ public final class CommandCodec {
 
     public static byte[] encode(Proposal proposal) {
         return proposal.command()
-                .accept(new CommandEncoder(proposal.stamp(), proposal.caller()))
+                .accept(new CommandEncoder(proposal))
                 .toArray();
     }
 
@@ -113,7 +123,7 @@ public final class CommandCodec {
 
     private static Proposal decode(ByteBuffer in) {
         byte version = in.get();
-        if (version != VERSION && version != VERSION_WITH_CALLER) {
+        if (version < VERSION || version > VERSION_CHECKED) {
             throw new IllegalArgumentException(
                     "this raftd does not know command version " + version);
         }
@@ -121,13 +131,24 @@ public final class CommandCodec {
         SessionStamp stamp = new SessionStamp(id(in), in.getLong(), in.getLong(), in.getLong());
         byte[] caller =
                 version == VERSION ? Proposal.NO_CALLER : bytes(in, Byte.toUnsignedInt(in.get()));
+        long checkedAt = version == VERSION_CHECKED ? in.getLong() : 0;
         Command command = switch (kind) {
             case PUT -> new Put(key(in), bytes(in, in.getInt()));
             case DELETE -> new Delete(key(in));
             case COMPARE_AND_SET -> new CompareAndSet(key(in), expect(in), bytes(in, in.getInt()));
             case INCREMENT -> new Increment(key(in), in.getLong());
             case BEGIN -> new Begin(id(in), in.getLong(), in.getLong(), in.getLong());
-            case BATCH -> new Batch(id(in), in.getLong(), pairs(in));
+            case BEGIN_IMPORT ->
+                new Begin(id(in), in.getLong(), in.getLong(), in.getLong(), in.getLong());
+            case BATCH -> new Batch(id(in), in.getLong(), pairs(in, false));
+            case IMPORT_BATCH ->
+                new Batch(
+                        id(in),
+                        in.getLong(),
+                        pairs(in, true),
+                        MvccFormat.list(in, at -> new RestoreStep.Lease(at.getLong(), at.getLong())));
+            case COMMIT_ACCOUNTS ->
+                new Commit(id(in), AccountsFormat.decode(bytes(in, in.getInt())));
             case COMMIT -> new Commit(id(in));
             case ABORT -> new Abort(id(in));
             case MVCC -> MvccFormat.decode(in);
@@ -135,7 +156,7 @@ public final class CommandCodec {
                 throw new IllegalArgumentException(
                         "command kind " + kind + " is not known to this version");
         };
-        return new Proposal(stamp, command, caller);
+        return new Proposal(stamp, command, caller, checkedAt);
     }
 
     private static byte[] key(ByteBuffer in) {
@@ -146,7 +167,7 @@ public final class CommandCodec {
         return new UUID(in.getLong(), in.getLong());
     }
 
-    private static List<Pair> pairs(ByteBuffer in) {
+    private static List<Pair> pairs(ByteBuffer in, boolean imported) {
         int count = in.getInt();
         if (count < 0) {
             throw new IllegalArgumentException("the command has a negative count: " + count);
@@ -156,9 +177,13 @@ public final class CommandCodec {
         }
         List<Pair> pairs = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            pairs.add(new Pair(key(in), bytes(in, in.getInt())));
+            pairs.add(new Pair(key(in), bytes(in, in.getInt()), imported ? origin(in) : null));
         }
         return pairs;
+    }
+
+    private static RestoreStep.Origin origin(ByteBuffer in) {
+        return new RestoreStep.Origin(in.getLong(), in.getLong(), in.getLong(), in.getLong());
     }
 
     private static Expect expect(ByteBuffer in) {

@@ -1,5 +1,6 @@
 package io.raftd.kv.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Command.CompareAndSet;
 import io.raftd.kv.command.Command.Expect;
@@ -32,11 +33,13 @@ final class CommandEncoder implements Command.Handler<CommandEncoder> {
 
     private final SessionStamp stamp;
     private final byte[] caller;
+    private final long checkedAt;
     private ByteBuffer out = NOT_BEGUN;
 
-    CommandEncoder(SessionStamp stamp, byte[] caller) {
-        this.caller = caller;
-        this.stamp = stamp;
+    CommandEncoder(Proposal proposal) {
+        stamp = proposal.stamp();
+        caller = proposal.caller();
+        checkedAt = proposal.checkedAt();
     }
 
     byte[] toArray() {
@@ -74,24 +77,57 @@ final class CommandEncoder implements Command.Handler<CommandEncoder> {
 
     @Override
     public CommandEncoder begin(Begin b) {
-        return head(CommandCodec.BEGIN)
+        head(b.isImport() ? CommandCodec.BEGIN_IMPORT : CommandCodec.BEGIN)
                 .id(b.id())
                 .number(b.items())
                 .number(b.bytes())
                 .number(b.digest());
+        return b.isImport() ? number(b.revision()) : this;
     }
 
     @Override
     public CommandEncoder batch(Batch b) {
-        return head(CommandCodec.BATCH)
+        head(b.isImport() ? CommandCodec.IMPORT_BATCH : CommandCodec.BATCH)
                 .id(b.id())
                 .number(b.number())
-                .list(b.pairs(), pair -> key(pair.key()).bytes(pair.value()));
+                .list(b.pairs(), this::pair);
+        return b.isImport()
+                ? list(b.leases(), lease -> number(lease.id()).number(lease.ttlMs()))
+                : this;
+    }
+
+    private void pair(RestoreStep.Pair pair) {
+        key(pair.key()).bytes(pair.value());
+        RestoreStep.Origin origin = pair.origin();
+        if (origin != null) {
+            number(origin.createRevision())
+                    .number(origin.modRevision())
+                    .number(origin.version())
+                    .number(origin.lease());
+        }
     }
 
     @Override
     public CommandEncoder commit(Commit c) {
-        return head(CommandCodec.COMMIT).id(c.id());
+        return c.accounts() == null
+                ? head(CommandCodec.COMMIT).id(c.id())
+                : head(CommandCodec.COMMIT_ACCOUNTS).id(c.id()).bytes(c.accounts().encoded());
+    }
+
+    @Override
+    public CommandEncoder advance(MvccCommand.Advance a) {
+        return mvcc(MvccFormat.ADVANCE).number(a.revision());
+    }
+
+    @Override
+    public CommandEncoder changeAccounts(AccountChange c) {
+        return mvcc(MvccFormat.ACCOUNT_CHANGE)
+                .constant(c.action())
+                .bytes(c.user().getBytes(UTF_8))
+                .bytes(c.role().getBytes(UTF_8))
+                .constant(c.permission().type())
+                .range(c.permission().keys())
+                .bytes(c.secret());
     }
 
     @Override
@@ -117,8 +153,9 @@ final class CommandEncoder implements Command.Handler<CommandEncoder> {
 
     @Override
     public CommandEncoder confined(Confined c) {
-        return mvcc(MvccFormat.CONFINED)
-                .bytes(c.prefix())
+        boolean byUser = !c.user().isEmpty();
+        return mvcc(byUser ? MvccFormat.CONFINED_USER : MvccFormat.CONFINED)
+                .bytes(byUser ? c.user().getBytes(UTF_8) : c.prefix())
                 .list(c.leases(), this::number)
                 .inner(c.command());
     }
@@ -170,9 +207,12 @@ final class CommandEncoder implements Command.Handler<CommandEncoder> {
 
     /** Begins the proposal. If {@code size} is exact, the result needs no copy. */
     private CommandEncoder head(byte kind, int size) {
-        boolean named = caller.length > 0;
-        out = ByteBuffer.allocate(size + (named ? 1 + caller.length : 0));
-        code(named ? CommandCodec.VERSION_WITH_CALLER : CommandCodec.VERSION)
+        boolean checked = checkedAt > 0;
+        boolean named = checked || caller.length > 0;
+        byte unchecked = named ? CommandCodec.VERSION_WITH_CALLER : CommandCodec.VERSION;
+        out = ByteBuffer.allocate(
+                size + (named ? 1 + caller.length : 0) + (checked ? Long.BYTES : 0));
+        code(checked ? CommandCodec.VERSION_CHECKED : unchecked)
                 .code(kind)
                 .id(stamp.session())
                 .number(stamp.sequence())
@@ -181,7 +221,7 @@ final class CommandEncoder implements Command.Handler<CommandEncoder> {
         if (named) {
             code(caller.length).room(caller.length).put(caller);
         }
-        return this;
+        return checked ? number(checkedAt) : this;
     }
 
     private CommandEncoder inner(Command command) {

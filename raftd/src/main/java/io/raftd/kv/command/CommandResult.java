@@ -50,7 +50,9 @@ public sealed interface CommandResult extends StateMachine.Result
         /** The session has expired. An earlier attempt at the same write may have taken effect. */
         SESSION_EXPIRED,
         /** The client has already confirmed that it received the result of this write. */
-        STALE
+        STALE,
+        /** A right was taken away after the write was allowed. The client may try again. */
+        RIGHTS_CHANGED
     }
 
     /** The reason why one step of a snapshot restore was rejected without effect. */

@@ -31,7 +31,23 @@ public record Declined(Cause cause, long revision) implements CommandResult {
         /** The lease cannot be revoked, because one of its keys is outside the permitted prefix. */
         OUTSIDE_PREFIX,
 
-        /** A lease of a {@link MvccCommand.Confined} belongs to another prefix. */
-        FOREIGN_LEASE
+        /** A lease of a {@link MvccCommand.Confined} has keys that the client may not write. */
+        FOREIGN_LEASE,
+        USER_EXISTS,
+        USER_NOT_FOUND,
+        ROLE_EXISTS,
+        ROLE_NOT_FOUND,
+        ROLE_NOT_GRANTED,
+        PERMISSION_NOT_GRANTED,
+        /** Authentication cannot be turned on without the user root. */
+        NO_ROOT_USER,
+        /** Nor if that user lacks the role root. */
+        NO_ROOT_ROLE,
+        /** While authentication is on, root must stay, and keep its role. */
+        ROOT_IS_NEEDED,
+        /** The users and roles would exceed their size limit. */
+        TOO_MANY_ACCOUNTS,
+        /** An import would replace keys that a client has written. */
+        WRITTEN_TO
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
  * IllegalArgumentException for arguments that are out of bounds.
  */
 public sealed interface MvccCommand extends Command
-        permits Transaction,
+        permits Transaction, AccountChange, MvccCommand.Advance,
                 MvccCommand.Fenced,
                 MvccCommand.Confined,
                 MvccCommand.Grant,
@@ -64,8 +64,15 @@ public sealed interface MvccCommand extends Command
         }
     }
 
-    /** Runs a command only if a client that is limited to a key prefix may change these leases. */
-    record Confined(byte[] prefix, List<Long> leases, Command command) implements MvccCommand {
+    /**
+     * Runs a command only if a client may change these leases. It is limited either to a key
+     * prefix, or to the keys that a stored user may write.
+     */
+    record Confined(byte[] prefix, String user, List<Long> leases, Command command)
+            implements MvccCommand {
+        public Confined(byte[] prefix, List<Long> leases, Command command) {
+            this(prefix, "", leases, command);
+        }
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.confined(this);
@@ -146,6 +153,23 @@ public sealed interface MvccCommand extends Command
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.expire();
+        }
+    }
+
+    /** Raises the store's revision to at least this one. If it rises, the history is emptied. */
+    record Advance(long revision) implements MvccCommand {
+        public Advance {
+            RestoreStep.checkRevision(revision);
+        }
+
+        @Override
+        public <R> R accept(Handler<R> handler) {
+            return handler.advance(this);
+        }
+
+        @Override
+        public int featureLevel() {
+            return RestoreStep.IMPORT_LEVEL;
         }
     }
 

@@ -1,5 +1,7 @@
 package io.raftd.kv.command;
 
+import io.raftd.accounts.Permission;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.MvccCommand.Compact;
 import io.raftd.kv.command.MvccCommand.Confined;
@@ -42,6 +44,10 @@ import java.util.function.Function;
  *               | 9 id(8) ttl in ms(8) bytes        grant with an owner, from feature level 3 on
  *               | 10 bytes count(4) id(8)* bytes    confined, from feature level 4 on: the key
  *                                                   prefix, the leases, and a whole proposal
+ *               | 12 bytes count(4) id(8)* bytes    the same with a user's name
+ *               | 13 revision(8)                    advance, from feature level 4 on
+ *               | 14 action(1) bytes bytes          change accounts, from feature level 4 on: the
+ *                    type(1) range bytes            user, role, permission and secret
  *   transaction = count(4) comparison* count(4) operation* count(4) operation*
  *   comparison  = range target(1) relation(1) number(8) bytes
  *   operation   = 1 transaction
@@ -63,6 +69,9 @@ final class MvccFormat {
     static final byte OWNED_GRANT = 9;
     static final byte CONFINED = 10;
     static final byte TRIM_HISTORY = 11;
+    static final byte CONFINED_USER = 12;
+    static final byte ADVANCE = 13;
+    static final byte ACCOUNT_CHANGE = 14;
 
     static final byte RANGE = 2;
     static final byte PUT = 3;
@@ -77,6 +86,17 @@ final class MvccFormat {
             case FENCED -> new Fenced(bytes(in), in.getLong(), command(bytes(in)));
             case CONFINED ->
                 new Confined(bytes(in), list(in, ByteBuffer::getLong), command(bytes(in)));
+            case CONFINED_USER ->
+                new Confined(
+                        new byte[0], text(in), list(in, ByteBuffer::getLong), command(bytes(in)));
+            case ADVANCE -> new MvccCommand.Advance(in.getLong());
+            case ACCOUNT_CHANGE ->
+                new AccountChange(
+                        constant(in, AccountChange.Action.values()),
+                        text(in),
+                        text(in),
+                        new Permission(constant(in, Permission.Type.values()), range(in)),
+                        bytes(in));
             case GRANT -> new Grant(in.getLong(), in.getLong());
             case OWNED_GRANT -> new Grant(in.getLong(), in.getLong(), bytes(in));
             case RENEW -> new Renew(list(in, ByteBuffer::getLong));
@@ -132,7 +152,11 @@ final class MvccFormat {
         };
     }
 
-    private static <T> List<T> list(ByteBuffer in, Function<ByteBuffer, T> element) {
+    private static String text(ByteBuffer in) {
+        return new String(bytes(in), UTF_8);
+    }
+
+    static <T> List<T> list(ByteBuffer in, Function<ByteBuffer, T> element) {
         List<T> list = new ArrayList<>();
         for (long left = Integer.toUnsignedLong(in.getInt()); left > 0; left--) {
             list.add(element.apply(in));

@@ -1,5 +1,6 @@
 package io.raftd.kv.command;
 
+import io.raftd.accounts.Accounts;
 import java.util.Arrays;
 
 /**
@@ -7,8 +8,9 @@ import java.util.Arrays;
  * recognize a retry of the command. {@link CommandCodec} defines the encoding.
  *
  * @param caller who has sent the command, as UTF-8, or nothing. It is only for people to read.
+ * @param checkedAt the revision of the users and roles that allowed the command
  */
-public record Proposal(SessionStamp stamp, Command command, byte[] caller) {
+public record Proposal(SessionStamp stamp, Command command, byte[] caller, long checkedAt) {
     static final byte[] NO_CALLER = {};
     /** The feature level that a proposal with a caller needs. */
     public static final int CALLER_LEVEL = 4;
@@ -21,13 +23,33 @@ public record Proposal(SessionStamp stamp, Command command, byte[] caller) {
                 caller.length > MAX_CALLER_BYTES ? Arrays.copyOf(caller, MAX_CALLER_BYTES) : caller;
     }
 
+    public Proposal(SessionStamp stamp, Command command, byte[] caller) {
+        this(stamp, command, caller, 0);
+    }
+
+    /** Returns a proposal that the leader makes itself, on the strength of these accounts. */
+    public static Proposal checked(Command command, long checkedAt) {
+        return new Proposal(SessionStamp.NONE, command, NO_CALLER, checkedAt);
+    }
+
+    /**
+     * Returns whether a right was taken away after the command was allowed. The leader's own
+     * upkeep needs no rights.
+     */
+    public boolean isOutdated(Accounts accounts) {
+        return checkedAt < accounts.restrictedAt()
+                && !(command instanceof MvccCommand.Expire
+                        || command instanceof MvccCommand.LimitHistory
+                        || command instanceof MvccCommand.TrimHistory);
+    }
+
     public Proposal(SessionStamp stamp, Command command) {
         this(stamp, command, NO_CALLER);
     }
 
     /** Returns the feature level that a cluster needs before this proposal may enter its log. */
     public int featureLevel() {
-        return Math.max(command.featureLevel(), caller.length == 0 ? 0 : CALLER_LEVEL);
+        return Math.max(command.featureLevel(), caller.length == 0 && checkedAt == 0 ? 0 : CALLER_LEVEL);
     }
     /**
      * Returns whether the command belongs to a client session. If so, the store executes the

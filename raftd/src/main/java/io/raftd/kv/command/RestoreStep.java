@@ -1,5 +1,8 @@
 package io.raftd.kv.command;
 
+import io.raftd.raft.model.Configuration;
+import io.raftd.accounts.Accounts;
+import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.UUID;
 
@@ -12,6 +15,9 @@ import java.util.UUID;
  * effect if it is aborted, or if it is idle for
  * {@link io.raftd.kv.apply.StagedRestore#LIFETIME_MS}. Idle time is measured by the timestamps of
  * log entries.
+ *
+ * <p>An <i>import</i> is a restore whose keys keep the revisions of another store. It replaces the
+ * leases too, and only ever replaces keys that no client has written.
  *
  * <p>The constructors throw IllegalArgumentException for arguments that are out of bounds.
  */
@@ -29,6 +35,21 @@ public sealed interface RestoreStep extends Command {
      */
     int BATCH_BYTES = 256 << 10;
 
+    int IMPORT_LEVEL = 4;
+
+    /** The highest revision that a client may set. It leaves room for all later writes. */
+    long MAX_REVISION = 1L << 62;
+
+    /** The most leases in one batch. */
+    int BATCH_LEASES = 4096;
+
+    static void checkRevision(long revision) {
+        if (revision < 0 || revision > MAX_REVISION) {
+            throw new IllegalArgumentException(
+                    "the revision " + revision + " is not within 0 to " + MAX_REVISION);
+        }
+    }
+
     /** Returns the id of the restore, which the client chooses at random. */
     UUID id();
 
@@ -38,9 +59,25 @@ public sealed interface RestoreStep extends Command {
      * @param items the number of items
      * @param bytes the sum of their {@link Pair#bytes}
      * @param digest the sum of their hashes, as computed by {@link io.raftd.kv.apply.RestoreTotals}
+     * @param revision that of the other store, or 0 unless this is an import
      */
-    record Begin(UUID id, long items, long bytes, long digest) implements RestoreStep {
+    record Begin(UUID id, long items, long bytes, long digest, long revision)
+            implements RestoreStep {
+        public Begin(UUID id, long items, long bytes, long digest) {
+            this(id, items, bytes, digest, 0);
+        }
+
+        public boolean isImport() {
+            return revision > 0;
+        }
+
+        @Override
+        public int featureLevel() {
+            return isImport() ? IMPORT_LEVEL : Configuration.FIRST_LEVEL;
+        }
+
         public Begin {
+            checkRevision(revision);
             if (items < 0 || bytes < 0) {
                 throw new IllegalArgumentException(
                         "the totals of a restore must not be negative, but are " + items
@@ -58,12 +95,34 @@ public sealed interface RestoreStep extends Command {
      * Stages some items. Keys must ascend, both within a batch and across batches.
      *
      * @param number the batch's sequence number, from 0. The latest batch may be repeated.
+     * @param leases those of an import, each no later than its first key
      */
-    record Batch(UUID id, long number, List<Pair> pairs) implements RestoreStep {
+    record Batch(UUID id, long number, List<Pair> pairs, List<Lease> leases)
+            implements RestoreStep {
+        public Batch(UUID id, long number, List<Pair> pairs) {
+            this(id, number, pairs, List.of());
+        }
+
+        public boolean isImport() {
+            return !leases.isEmpty() || pairs.get(0).origin() != null;
+        }
+
+        @Override
+        public int featureLevel() {
+            return isImport() ? IMPORT_LEVEL : Configuration.FIRST_LEVEL;
+        }
+
         public Batch {
             pairs = List.copyOf(pairs);
             long bytes = pairs.stream().mapToLong(Pair::bytes).sum();
-            if (number < 0 || pairs.isEmpty() || pairs.size() > 1 && bytes > BATCH_BYTES) {
+            long origins = pairs.stream().filter(pair -> pair.origin() != null).count();
+            if (origins < pairs.size() && (origins > 0 || !leases.isEmpty())) {
+                throw new IllegalArgumentException("a key of an import lacks its revisions");
+            }
+            if (number < 0
+                    || pairs.isEmpty() && leases.isEmpty()
+                    || pairs.size() > 1 && bytes > BATCH_BYTES
+                    || leases.size() > BATCH_LEASES) {
                 throw new IllegalArgumentException("restore batch " + number + " (" + pairs.size()
                         + " items, " + bytes
                         + " bytes) is empty, is too large, or has a negative number");
@@ -80,8 +139,18 @@ public sealed interface RestoreStep extends Command {
      * Replaces the current items with the staged items, except for keys that have a lease. The
      * staged items must match the totals in {@link Begin}. The commit counts as a single write that
      * creates every restored key.
+     *
+     * @param accounts the users and roles that an import brings, or null to keep the present ones
      */
-    record Commit(UUID id) implements RestoreStep {
+    record Commit(UUID id, @Nullable Accounts accounts) implements RestoreStep {
+        public Commit(UUID id) {
+            this(id, null);
+        }
+
+        @Override
+        public int featureLevel() {
+            return accounts == null ? Configuration.FIRST_LEVEL : IMPORT_LEVEL;
+        }
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.commit(this);
@@ -96,8 +165,31 @@ public sealed interface RestoreStep extends Command {
         }
     }
 
+    /** A lease of an import. It starts with its full time at the commit. */
+    record Lease(long id, long ttlMs) {
+        public Lease {
+            MvccCommand.checkTtl(ttlMs);
+            if (id == 0) {
+                throw new IllegalArgumentException("a lease has the id 0");
+            }
+        }
+    }
+
+    /** What an imported key was in the other store. {@code lease} is 0 if it has none. */
+    record Origin(long createRevision, long modRevision, long version, long lease) {
+        public Origin {
+            if (createRevision < 1 || modRevision < createRevision || version < 1) {
+                throw new IllegalArgumentException("no key is created at revision "
+                        + createRevision + " and has version " + version + " at " + modRevision);
+            }
+        }
+    }
+
     /** A key and its value. The arrays must not be modified. */
-    record Pair(byte[] key, byte[] value) {
+    record Pair(byte[] key, byte[] value, @Nullable Origin origin) {
+        public Pair(byte[] key, byte[] value) {
+            this(key, value, null);
+        }
         /** The approximate heap size of an item without its key and value, in bytes. */
         public static final int OVERHEAD = 128;
 

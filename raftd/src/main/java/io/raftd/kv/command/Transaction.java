@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * hold, the operations in {@code then} run. If any comparison fails, the operations in
  * {@code otherwise} run. These two lists are the transaction's branches.
  *
- * <p>A server must check {@link #isTooLong} and {@link #duplicateKey} before it proposes a
+ * <p>A server must check {@link #exceeds} and {@link #duplicateKey} before it proposes a
  * transaction for the log.
  */
 public record Transaction(
         List<Comparison> comparisons, List<TransactionOp> then, List<TransactionOp> otherwise)
         implements MvccCommand, TransactionOp {
     /**
-     * The maximum length of each of the three lists. For a nested transaction, the limit is its
+     * The default limit for each of the three lists. For a nested transaction, the limit is its
      * parent's limit minus the length of the parent's longest list.
      */
     public static final int MAX_OPERATIONS = 128;
@@ -49,16 +49,13 @@ public record Transaction(
         return true;
     }
 
-    public boolean isTooLong() {
-        return exceeds(MAX_OPERATIONS);
-    }
-
-    private boolean exceeds(int limit) {
+    /** Returns whether a list is too long for this limit. See {@link #MAX_OPERATIONS}. */
+    public boolean exceeds(int limit) {
         int left = limit - Math.max(comparisons.size(), Math.max(then.size(), otherwise.size()));
-        return left < 0 || exceeds(then, left) || exceeds(otherwise, left);
+        return left < 0 || anyExceeds(then, left) || anyExceeds(otherwise, left);
     }
 
-    private static boolean exceeds(List<TransactionOp> branch, int limit) {
+    private static boolean anyExceeds(List<TransactionOp> branch, int limit) {
         for (TransactionOp op : branch) {
             if (op instanceof Transaction nested && nested.exceeds(limit)) {
                 return true;

@@ -1,5 +1,6 @@
 package io.raftd.kv.mvcc;
 
+import io.raftd.accounts.Accounts;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.kv.command.Declined;
@@ -28,10 +29,15 @@ public final class KeySpace {
     /** A revision that visits more keys than this is written in slices. */
     public static final int SMALL_REVISION = 256;
 
+    /** The hash seed: "accounts" in ASCII. */
+    private static final long ACCOUNTS_TAG = 0x6163636f756e7473L;
+
     private KeyTable table;
     private LeaseTable leases;
     private final History history;
     private Tombstones tombstones;
+    private Accounts accounts = Accounts.NONE;
+    private long accountsHash;
     private BooleanSupplier lacksMemory = () -> false;
 
     /** The revision just before the last restore, or 0. Cells count their revisions from here. */
@@ -77,6 +83,7 @@ public final class KeySpace {
     public KeySpace pin() {
         KeySpace copy = new KeySpace(table.pin(), leases.fork(), history, base, revision);
         copy.tombstones = tombstones.pin();
+        copy.accounts = accounts;
         copy.advance(index, nowMs);
         return copy;
     }
@@ -119,6 +126,23 @@ public final class KeySpace {
 
     public History history() {
         return history;
+    }
+
+    /** Returns the users and roles. They are no keys, and their changes take no revision. */
+    public Accounts accounts() {
+        return accounts;
+    }
+
+    public void setAccounts(Accounts changed) {
+        accounts = changed;
+        accountsHash = hash(changed);
+    }
+
+    /** Returns the accounts' share of the digest. */
+    public static long hash(Accounts accounts) {
+        return accounts.revision() == 0
+                ? 0
+                : new StateHash(ACCOUNTS_TAG).add(accounts.encoded()).end();
     }
 
     public long base() {
@@ -169,9 +193,11 @@ public final class KeySpace {
                 : null;
     }
 
-    /** Returns the sum of the hashes of the keys, the leases and the history. */
+    /** Returns the sum of the hashes of the keys, the leases, the history and the accounts. */
     public long digest() {
-        return table.digest() + (keepsHistory() ? leases.digest() + history.digest() : 0);
+        return table.digest()
+                + (keepsHistory() ? leases.digest() + history.digest() : 0)
+                + accountsHash;
     }
 
     /** Returns the leases, until the next write. */
@@ -233,7 +259,10 @@ public final class KeySpace {
         history.start(MvccCommand.SMALL_HISTORY_BYTES, revision == 1 ? 0 : revision, revision);
     }
 
-    /** Skips revisions, empties the history and renews all leases, for use in a new cluster. */
+    /**
+     * Skips revisions, empties the history, renews all leases and forgets the key that signs
+     * tokens, for use in a new cluster.
+     */
     public void restart(long skipped) {
         revision += skipped;
         if (keepsHistory()) {
@@ -243,6 +272,7 @@ public final class KeySpace {
                     revision);
         }
         leases.renewAll();
+        setAccounts(accounts.withoutKey());
     }
 
     /** Replaces all keys in one revision, and empties the history. */
@@ -250,6 +280,23 @@ public final class KeySpace {
         table.tree().discard(table.bytes());
         table = restored;
         base = revision++;
+        history.clear(revision + 1, revision);
+    }
+
+    /** Replaces all keys and leases with those of another store, whose revisions they keep. */
+    public void adopt(KeyTable imported, LeaseTable theirLeases, long theirRevision) {
+        table.tree().discard(table.bytes());
+        table = imported;
+        leases.handOverTo(theirLeases);
+        leases = theirLeases;
+        base = 0;
+        skipTo(Math.max(revision, theirRevision));
+    }
+
+    /** Moves to a revision that is not lower. The history begins after it. */
+    public void skipTo(long later) {
+        forgetDeletion();
+        revision = later;
         history.clear(revision + 1, revision);
     }
 

@@ -72,7 +72,7 @@ public final class LeaseTable {
     }
 
     /** Returns an independent copy in O(1). */
-    LeaseTable fork() {
+    public LeaseTable fork() {
         LeaseTable fork = new LeaseTable(term, clockMs);
         fork.byId = byId.fork();
         fork.byDeadline = byDeadline.fork();
@@ -95,6 +95,13 @@ public final class LeaseTable {
         LeaseTable empty = new LeaseTable(term, clockMs);
         empty.releasedBytes = releasedBytes + bytes();
         return empty;
+    }
+
+    /** Lets the leases of an import, whose clock has not run yet, take the place of these. */
+    void handOverTo(LeaseTable imported) {
+        imported.term = term;
+        imported.expired = expired;
+        imported.releasedBytes = releasedBytes + bytes();
     }
 
     public long term() {
@@ -257,7 +264,11 @@ public final class LeaseTable {
 
     /** Returns a lease's next key in ascending order, or null. Start with an empty key. */
     public byte @Nullable [] keyAfter(long id, byte[] key) {
-        Link next = linkAfter(id, key);
+        return keyFrom(id, Arrays.copyOf(key, key.length + 1));
+    }
+
+    byte @Nullable [] keyFrom(long id, byte[] key) {
+        Link next = linkFrom(id, key);
         return next == null || next.lease != id ? null : next.key;
     }
 
@@ -266,7 +277,11 @@ public final class LeaseTable {
 
     /** Returns the next link, in the order of lease ids and then of keys, or null. */
     public @Nullable Link linkAfter(long id, byte[] key) {
-        byte[] next = keys.ceilingKey(join(id, Arrays.copyOf(key, key.length + 1)));
+        return linkFrom(id, Arrays.copyOf(key, key.length + 1));
+    }
+
+    private @Nullable Link linkFrom(long id, byte[] key) {
+        byte[] next = keys.ceilingKey(join(id, key));
         return next == null
                 ? null
                 : new Link(

@@ -1,5 +1,6 @@
 package io.raftd.kv.mvcc;
 
+import io.raftd.keys.KeyRanges;
 import io.raftd.kv.command.QueryResult.LeaseInfo;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,11 @@ public final class LeaseView {
     /** Returns a lease's next key in ascending order, or null. Start with an empty key. */
     public byte @Nullable [] keyAfter(long id, byte[] key) {
         return leases.keyAfter(id, key);
+    }
+
+    /** Returns whether all keys of a lease are among these. */
+    public boolean hasOnly(long id, KeyRanges keys) {
+        return keys.containsAll(from -> leases.keyFrom(id, from));
     }
 
     /** Returns the key prefix of the client that was granted a lease. It is empty if unknown. */

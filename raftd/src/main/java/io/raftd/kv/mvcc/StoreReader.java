@@ -1,5 +1,6 @@
 package io.raftd.kv.mvcc;
 
+import io.raftd.accounts.Accounts;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.history.ChangeCursor;
 import io.raftd.node.port.StateMachine;
@@ -59,6 +60,20 @@ public final class StoreReader implements StateMachine.Answer {
     /** Returns about how many bytes the changes from a revision on have. */
     public long bytesFrom(long revision) {
         return keys.history().bytesFrom(revision);
+    }
+
+    public Accounts accounts() {
+        return keys.accounts();
+    }
+
+    /** Returns the index of the last applied entry. */
+    public long appliedIndex() {
+        return keys.index();
+    }
+
+    /** Returns the term of that entry, if the store {@link #keepsHistory}. */
+    public long appliedTerm() {
+        return keys.leases().term();
     }
 
     public boolean keepsHistory() {

@@ -1,5 +1,8 @@
 package io.raftd.server.call;
 
+import io.raftd.server.access.Gate;
+import io.raftd.protocol.wire.Request;
+import io.raftd.security.Caller;
 import io.netty.util.concurrent.Ticker;
 import io.raftd.budget.ClientMeter;
 import io.raftd.metrics.RequestMeter;
@@ -47,6 +50,9 @@ public final class ClientRequest<T> implements Reply<T> {
     private boolean ended;
     private boolean counted;
 
+    /** A request, its caller as it was checked, and the gate that can check it again. */
+    public record Clearance(Caller caller, Request request, Gate gate) {}
+
     /** Creates a request. {@code answer} converts the node's result into the response. */
     public ClientRequest(Arrival arrival, Kind kind, Function<T, ClientResponse> answer) {
         this.connection = arrival.connection();
@@ -62,6 +68,7 @@ public final class ClientRequest<T> implements Reply<T> {
      */
     public record Arrival(
             RequestOrigin connection,
+            Clearance clearance,
             long id,
             int bytes,
             long time,
@@ -69,6 +76,16 @@ public final class ClientRequest<T> implements Reply<T> {
             RequestMeter meter,
             ClientMeter.Answers answers,
             Ticker clock) {
+        /** Returns this arrival after another check of its caller. */
+        public Arrival as(Caller checked) {
+            Clearance again = new Clearance(checked, clearance.request, clearance.gate);
+            return new Arrival(connection, again, id, bytes, time, deadline, meter, answers, clock);
+        }
+
+        public Caller caller() {
+            return clearance.caller();
+        }
+
         /** Responds immediately, without involving the node. */
         public void answer(ClientResponse answer) {
             count(answer);
@@ -144,7 +161,17 @@ public final class ClientRequest<T> implements Reply<T> {
 
     @Override
     public void done(T value) {
-        end(answer.apply(value));
+        ClientResponse response = answer.apply(value);
+        Clearance clearance = arrival.clearance;
+        if (isWrite()) {
+            end(response);
+        } else {
+            clearance.gate.confirm(
+                    clearance.caller,
+                    clearance.request,
+                    (caller, denial) -> end(denial == null ? response : ClientResponse.denied(denial)),
+                    () -> end(ClientResponse.BEHIND));
+        }
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.raftd.server.call;
 
+import io.raftd.protocol.wire.Rejection;
+import io.raftd.security.Denial;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 
 import com.google.protobuf.ByteString;
@@ -43,6 +45,9 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
 
     public static final ClientResponse TOO_LATE =
             failed(ErrorCode.BUSY, "the read has waited too long for its turn, or for memory");
+
+    public static final ClientResponse BEHIND =
+            failed(ErrorCode.BUSY, "this node has yet to apply its log");
 
     public ClientResponse(Response.Builder header, byte[] body) {
         this(header, ByteString.EMPTY, body);
@@ -111,6 +116,12 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("a response was encoded wrongly", e);
         }
+    }
+
+    public static ClientResponse denied(Denial denial) {
+        return denial.cause() == Rejection.Cause.UNSPECIFIED
+                ? failed(ErrorCode.DENIED, denial.message())
+                : of(ResultEncoder.rejected(ErrorCode.DENIED, denial.cause(), denial.message()));
     }
 
     static ClientResponse refused(Refusal refusal) {
@@ -225,6 +236,8 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
             case OVERFLOW ->
                 failed(ErrorCode.FAILED, "the result does not fit in a 64-bit integer");
             case SESSION_EXPIRED -> failed(ErrorCode.SESSION_EXPIRED, "the session has expired");
+            case RIGHTS_CHANGED ->
+                failed(ErrorCode.BUSY, "the users or roles have changed meanwhile");
             case STALE ->
                 failed(ErrorCode.INVALID, "stale request: this session has already completed it");
         };

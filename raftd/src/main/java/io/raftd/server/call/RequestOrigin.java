@@ -17,7 +17,7 @@ public interface RequestOrigin {
         ClientResponse cancel(long id);
     }
 
-    Caller caller();
+    
 
     ClientMeter meter();
 

@@ -1,5 +1,7 @@
 package io.raftd.server.call;
 
+import io.raftd.accounts.Accounts;
+import io.raftd.text.Phrases;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 
 import io.raftd.kv.command.Change;
@@ -136,7 +138,40 @@ public final class ResultEncoder {
                 rejected(
                         ErrorCode.DENIED,
                         Rejection.Cause.OUTSIDE_PREFIX,
-                        "the lease belongs to keys outside the certificate's prefix");
+                        "the lease belongs to keys that this client may not write");
+            case USER_EXISTS -> like(declined, ErrorCode.COMPARE_FAILED, "the user exists already");
+            case USER_NOT_FOUND ->
+                like(declined, ErrorCode.NOT_FOUND, "no such user; next: raftctl user list");
+            case ROLE_EXISTS -> like(declined, ErrorCode.COMPARE_FAILED, "the role exists already");
+            case ROLE_NOT_FOUND ->
+                like(declined, ErrorCode.NOT_FOUND, "no such role; next: raftctl role list");
+            case ROLE_NOT_GRANTED ->
+                like(declined, ErrorCode.NOT_FOUND, "the user does not have that role");
+            case PERMISSION_NOT_GRANTED ->
+                like(declined, ErrorCode.NOT_FOUND, "the role has no permission for just that range");
+            case NO_ROOT_USER ->
+                like(
+                        declined,
+                        ErrorCode.REFUSED,
+                        "authentication needs the user root; next: raftctl user add root");
+            case NO_ROOT_ROLE ->
+                like(
+                        declined,
+                        ErrorCode.REFUSED,
+                        "the user root needs the role root; next: raftctl user grant-role root root");
+            case ROOT_IS_NEEDED ->
+                like(
+                        declined,
+                        ErrorCode.REFUSED,
+                        "the user root and its role must stay while authentication is on");
+            case TOO_MANY_ACCOUNTS ->
+                like(
+                        declined,
+                        ErrorCode.REFUSED,
+                        "the users and roles would exceed " + Phrases.size(Accounts.MAX_BYTES)
+                                + "; next: delete some");
+            case WRITTEN_TO ->
+                like(declined, ErrorCode.COMPARE_FAILED, "a client has written to the cluster");
             case OUTSIDE_PREFIX ->
                 rejected(
                         ErrorCode.DENIED,
@@ -145,6 +180,11 @@ public final class ResultEncoder {
         };
         response.getRejectionBuilder().setRevision(revision);
         return response;
+    }
+
+    /** For a cause that has the same name on the wire. */
+    private static Response.Builder like(Declined declined, ErrorCode code, String message) {
+        return rejected(code, Rejection.Cause.valueOf(declined.cause().name()), message);
     }
 
     public static Response.Builder rejected(ErrorCode code, Rejection.Cause cause, String message) {

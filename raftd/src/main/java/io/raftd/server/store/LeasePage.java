@@ -20,7 +20,7 @@ final class LeasePage extends PageAnswer {
     private static final int LEASE_BYTES = 32;
 
     private final LeaseOp.Read read;
-    private final KeyRange visible;
+    private final LeaseSight sight;
     private final LeaseView leases;
     private final long clusterTimeMs;
     private final long revision;
@@ -34,12 +34,12 @@ final class LeasePage extends PageAnswer {
 
     private byte[] key;
 
-    /** Lists only the keys in {@code visible}. */
-    LeasePage(Context context, LeaseOp.Read read, KeyRange visible, long clusterTimeMs) {
+    
+    LeasePage(Context context, LeaseOp.Read read, LeaseSight sight, long clusterTimeMs) {
 
         super(context, TransactionResult.MAX_BYTES, 0);
         this.read = read;
-        this.visible = visible;
+        this.sight = sight;
         leases = reader.leases();
         this.clusterTimeMs = clusterTimeMs;
         revision = reader.revision();
@@ -55,9 +55,9 @@ final class LeasePage extends PageAnswer {
         reader.touch();
         ByteString slice = ByteString.EMPTY;
         boolean more = false;
-        while (lease != null
-                && !more
-                && !quota.isUsedUp()
+        while (!more
+                && skipHidden(quota)
+                && lease != null
                 && addKeys(lease, quota)
                 && admit((long) LEASE_BYTES + visibleOwner(lease).size(), quota)) {
             ByteString start = LeaseList.Entry.newBuilder()
@@ -87,13 +87,25 @@ final class LeasePage extends PageAnswer {
         return ClientResponse.encoded(Response.LEASES_FIELD_NUMBER, encoded.concat(rest));
     }
 
+    /** Moves on to a lease that the caller may list. Returns false if the quota is used up. */
+    private boolean skipHidden(Quota quota) {
+        while (!quota.isUsedUp()
+                && read.getId() == 0
+                && lease != null
+                && !sight.lists(leases, lease.id())) {
+            quota.spend(Quota.KEY);
+            lease = leases.after(lease.id(), clusterTimeMs);
+        }
+        return !quota.isUsedUp();
+    }
+
     /** Adds keys of a lease. Returns whether it has no more, or the page is full. */
     private boolean addKeys(LeaseInfo of, Quota quota) {
         LeaseList.Entry.Builder slice = LeaseList.Entry.newBuilder();
         byte[] next = nextKey(of);
         for (; next != null && !isFull() && !quota.isUsedUp(); next = nextKey(of)) {
             quota.spend(Quota.KEY);
-            if (visible.contains(next)) {
+            if (sight.shows(next)) {
                 if (!admit((long) next.length + Integer.BYTES, quota)) {
                     break;
                 }
@@ -111,7 +123,7 @@ final class LeasePage extends PageAnswer {
 
     private ByteString visibleOwner(LeaseInfo of) {
         byte[] owner = leases.owner(of.id());
-        return owner.length > 0 && visible.contains(owner) ? unsafeWrap(owner) : ByteString.EMPTY;
+        return owner.length > 0 && sight.shows(owner) ? unsafeWrap(owner) : ByteString.EMPTY;
     }
 
     private boolean isFull() {

@@ -1,5 +1,7 @@
 package io.raftd.server.store;
 
+import io.raftd.kv.mvcc.StoreReader;
+import io.raftd.protocol.wire.CallerName;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
@@ -37,15 +39,15 @@ import java.util.stream.Stream;
  * Handles client requests for transactions, for leases, and for the history of changes to keys
  * (which includes watches). The methods throw IllegalArgumentException for an invalid request.
  */
-public record MvccRequests(StoreCalls calls, StoreServices services, Supplier<NodeStatus> node) {
+public record MvccRequests(
+        StoreCalls calls, StoreServices services, Supplier<NodeStatus> node, int maxOperations) {
     public void transaction(Arrival arrival, Request request) {
         Transaction transaction = TxnDecoder.transaction(request.getTxn());
-        if (transaction.isTooLong()) {
+        if (transaction.exceeds(maxOperations)) {
             reject(
                     arrival,
                     Rejection.Cause.TOO_MANY_OPERATIONS,
-                    "a transaction may have at most " + Transaction.MAX_OPERATIONS
-                            + " conditions and as many operations");
+                    "a transaction may have at most " + maxOperations + " conditions and as many operations");
             return;
         }
         byte[] duplicate = transaction.duplicateKey();
@@ -73,13 +75,14 @@ public record MvccRequests(StoreCalls calls, StoreServices services, Supplier<No
                             + " next: use fewer or narrower ranges, or split the transaction");
         } else {
             byte[] prefix = prefix(arrival, request.getTxn().getPrefix());
-            List<Long> leases = prefix.length == 0
+            String user = limitedUser(arrival, request);
+            List<Long> leases = prefix.length == 0 && user.isEmpty()
                     ? List.of()
                     : attachedLeases(transaction).distinct().toList();
             propose(
                     arrival,
                     request,
-                    new Confined(prefix, leases, transaction),
+                    new Confined(prefix, user, leases, transaction),
                     cost.visits(),
                     ClientResponse::written);
         }
@@ -105,30 +108,40 @@ public record MvccRequests(StoreCalls calls, StoreServices services, Supplier<No
             Confined write,
             long visits,
             Function<StateMachine.Result, ClientResponse> answer) {
-        if (write.prefix().length == 0 || write.leases().isEmpty()) {
+        if (write.prefix().length == 0 && write.user().isEmpty() || write.leases().isEmpty()) {
             calls.propose(arrival, request, write.command(), visits, answer);
         } else if (node.get().membership().usableLevel() >= write.featureLevel()) {
             calls.propose(arrival, request, write, visits, answer);
         } else if (permits(
-                arrival, write.prefix(), may -> write.leases().stream().allMatch(may::mayChange))) {
+                arrival, write.prefix(), write.user(), may -> write.leases().stream().allMatch(may::mayChange))) {
             calls.propose(arrival, request, write.command(), visits, answer);
         }
     }
 
     /** Returns the caller's key prefix, or else the one that a forwarding node has passed on. */
     private static byte[] prefix(Arrival arrival, ByteString forwarded) {
-        ByteString own = arrival.connection().caller().prefix();
+        ByteString own = arrival.caller().prefix();
         return (own.isEmpty() ? forwarded : own).toByteArray();
     }
 
+    /** Returns the name of the user behind a write, or "" unless it may write only some keys. */
+    private static String limitedUser(Arrival arrival, Request request) {
+        CallerName caller = arrival.caller().nameFor(request);
+        return caller.getLimited() ? caller.getName() : "";
+    }
+
     /** Returns true if the caller may use the leases of its request, and else denies it. */
-    private boolean permits(Arrival arrival, byte[] prefix, Predicate<LeaseAccess> check) {
-        if (prefix.length > 0 && services.store().reader().isDiscarded()) {
+    private boolean permits(
+            Arrival arrival, byte[] prefix, String user, Predicate<LeaseAccess> check) {
+        if (prefix.length == 0 && user.isEmpty()) {
+            return true;
+        }
+        StoreReader store = services.store().reader();
+        if (store.isDiscarded()) {
             arrival.answer(ClientResponse.failed(ErrorCode.BUSY, "the node is loading a snapshot"));
             return false;
         }
-        if (prefix.length == 0
-                || check.test(new LeaseAccess(services.store().reader().currentLeases(), prefix))) {
+        if (check.test(LeaseAccess.of(store.currentLeases(), prefix, user, store.accounts()))) {
             return true;
         }
         arrival.answer(ClientResponse.written(new Declined(
@@ -147,12 +160,7 @@ public record MvccRequests(StoreCalls calls, StoreServices services, Supplier<No
         switch (op.getKindCase()) {
             case GRANT -> grant(arrival, request, prefix);
             case REVOKE -> revoke(arrival, request, prefix);
-            case RENEW -> {
-                List<Long> ids = op.getRenew().getIdsList();
-                if (permits(arrival, prefix, may -> ids.stream().allMatch(may::mayRenew))) {
-                    renew(arrival, ids);
-                }
-            }
+            case RENEW -> renew(arrival, request, prefix);
             case READ -> readLeases(arrival, op.getRead(), prefix);
             case KIND_NOT_SET -> throw TxnDecoder.unsupported("request");
         }
@@ -176,7 +184,7 @@ public record MvccRequests(StoreCalls calls, StoreServices services, Supplier<No
         propose(
                 arrival,
                 request,
-                new Confined(prefix, List.of(id), revoke),
+                new Confined(prefix, limitedUser(arrival, request), List.of(id), revoke),
                 0,
                 result -> ifEmpty && isDeclined(result, Declined.Cause.OUTSIDE_PREFIX)
                         ? ClientResponse.failed(ErrorCode.COMPARE_FAILED, "the lease has keys")
@@ -187,15 +195,29 @@ public record MvccRequests(StoreCalls calls, StoreServices services, Supplier<No
         return result instanceof Declined declined && declined.cause() == cause;
     }
 
-    private void renew(Arrival arrival, List<Long> ids) {
+    private void renew(Arrival arrival, Request request, byte[] prefix) {
+        List<Long> ids = request.getLease().getRenew().getIdsList();
+        long checkedAt = arrival.caller().nameFor(request).getCheckedAt();
         if (ids.size() > RenewalBatcher.MAX_IDS) {
             throw new IllegalArgumentException("the request renews " + ids.size()
                     + " leases; the limit is " + RenewalBatcher.MAX_IDS);
         }
+        if (checkedAt < services.store().reader().accounts().restrictedAt()) {
+            // In a batch, it would take the renewals of other clients with it.
+            arrival.answer(ClientResponse.written(CommandResult.Rejected.RIGHTS_CHANGED));
+            return;
+        }
+        if (!permits(
+                arrival,
+                prefix,
+                limitedUser(arrival, request),
+                may -> ids.stream().allMatch(may::mayRenew))) {
+            return;
+        }
         ClientRequest<StateMachine.Result> pending =
                 new ClientRequest<>(arrival, Kind.WRITE, ClientResponse::written);
         if (pending.await()) {
-            services.renewals().renew(ids, pending);
+            services.renewals().renew(ids, checkedAt, pending);
         }
     }
 
@@ -206,7 +228,7 @@ public record MvccRequests(StoreCalls calls, StoreServices services, Supplier<No
                 context -> new LeasePage(
                         context,
                         read,
-                        KeyRange.prefix(prefix),
+                        new LeaseSight(arrival.caller(), prefix),
                         node.get().machine().clusterTimeMs()));
     }
 

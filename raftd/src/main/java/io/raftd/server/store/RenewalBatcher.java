@@ -43,11 +43,16 @@ public final class RenewalBatcher {
         this.inbox = inbox;
     }
 
-    /** Renews the leases. The reply is a {@link Renewed} that lists only these leases. */
-    public void renew(List<Long> ids, Reply<Result> reply) {
+    /**
+     * Renews the leases. The reply is a {@link Renewed} that lists only these leases.
+     *
+     * @param checkedAt as in {@link Proposal}. The oldest in a batch counts for all.
+     */
+    public void renew(List<Long> ids, long checkedAt, Reply<Result> reply) {
         Batch batch = open == null ? new Batch() : open;
         open = batch;
         batch.ids.addAll(ids);
+        batch.checkedAt = Math.min(batch.checkedAt, checkedAt);
         batch.requests.add(new Waiting(ids, reply));
         proposeIfDue();
     }
@@ -72,7 +77,7 @@ public final class RenewalBatcher {
         open = null;
         inFlight++;
         byte[] command = CommandCodec.encode(
-                new Proposal(SessionStamp.NONE, new MvccCommand.Renew(List.copyOf(batch.ids))));
+                Proposal.checked(new MvccCommand.Renew(List.copyOf(batch.ids)), batch.checkedAt));
         if (!inbox.offer(new Input.Propose(command, MvccCommand.LEVEL, batch))) {
             batch.refused(ClientRequest.INBOX_FULL);
         }
@@ -88,10 +93,15 @@ public final class RenewalBatcher {
     private final class Batch implements Reply<Result> {
         final Set<Long> ids = new LinkedHashSet<>();
         final List<Waiting> requests = new ArrayList<>();
+        long checkedAt = Long.MAX_VALUE;
 
         @Override
         public void done(Result result) {
-            Renewed all = (Renewed) result;
+            if (!(result instanceof Renewed all)) {
+                requests.forEach(request -> request.reply.done(result));
+                landed();
+                return;
+            }
             Map<Long, LeaseInfo> byId = new HashMap<>();
             all.leases().forEach(lease -> byId.put(lease.id(), lease));
             for (Waiting request : requests) {

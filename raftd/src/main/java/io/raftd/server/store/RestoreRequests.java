@@ -1,5 +1,7 @@
 package io.raftd.server.store;
 
+import io.raftd.kv.command.MvccCommand;
+import io.raftd.kv.command.Command;
 import com.google.protobuf.ByteString;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.memory.MemoryPlan;
@@ -31,8 +33,8 @@ public final class RestoreRequests {
     private RestoreRequests() {}
 
     /** Decodes one step. Throws IllegalArgumentException if the step is malformed. */
-    public static RestoreStep step(io.raftd.protocol.wire.Restore wire, byte[] body) {
-        UUID id = Uuids.uuid(wire.getId());
+    public static Command step(io.raftd.protocol.wire.Restore wire, byte[] body) {
+        UUID id = wire.hasAdvance() ? new UUID(0, 0) : Uuids.uuid(wire.getId());
         return switch (wire.getStepCase()) {
             case BEGIN ->
                 new RestoreStep.Begin(
@@ -40,10 +42,28 @@ public final class RestoreRequests {
                         wire.getBegin().getItems(),
                         wire.getBegin().getBytes(),
                         wire.getBegin().getDigest());
+            case BEGIN_IMPORT ->
+                new RestoreStep.Begin(
+                        id,
+                        wire.getBeginImport().getItems(),
+                        wire.getBeginImport().getBytes(),
+                        wire.getBeginImport().getDigest(),
+                        Math.max(1, wire.getBeginImport().getRevision()));
             case BATCH ->
                 new RestoreStep.Batch(
-                        id, wire.getBatch().getNumber(), pairs(wire.getBatch(), body));
-            case COMMIT -> new RestoreStep.Commit(id);
+                        id,
+                        wire.getBatch().getNumber(),
+                        pairs(wire.getBatch(), body),
+                        wire.getBatch().getLeasesList().stream()
+                                .map(lease -> new RestoreStep.Lease(lease.getId(), lease.getTtlMs()))
+                                .toList());
+            case COMMIT ->
+                new RestoreStep.Commit(
+                        id,
+                        wire.getCommit().hasAccounts()
+                                ? AccountRequests.imported(wire.getCommit().getAccounts())
+                                : null);
+            case ADVANCE -> new MvccCommand.Advance(wire.getAdvance().getRevision());
             case ABORT -> new RestoreStep.Abort(id);
             case STEP_NOT_SET ->
                 throw new IllegalArgumentException(
@@ -58,7 +78,7 @@ public final class RestoreRequests {
      * once it is committed.
      */
     public static @Nullable String excess(io.raftd.protocol.wire.Restore wire, StateSize now) {
-        long bytes = wire.getBegin().getBytes();
+        long bytes = (wire.hasBeginImport() ? wire.getBeginImport() : wire.getBegin()).getBytes();
         long room = Math.max(0, Math.min(now.maxBytes(), 2 * now.twiceBytes() - now.bytes()));
         if (bytes <= room) {
             return null;
@@ -91,12 +111,16 @@ public final class RestoreRequests {
             if (answer.header().getCode() == ErrorCode.OK.number()) {
                 journal.record(EventType.RESTORED, node.get().term(), fields);
                 if (!whole) {
-                    arrival.connection()
-                            .caller()
+                    arrival.caller()
                             .record("snapshot restore prefix", ErrorCode.OK, null);
                 }
             }
         };
+    }
+
+    private static RestoreStep.Origin origin(io.raftd.protocol.wire.Restore.Origin wire) {
+        return new RestoreStep.Origin(
+                wire.getCreateRevision(), wire.getModRevision(), wire.getVersion(), wire.getLease());
     }
 
     private static List<RestoreStep.Pair> pairs(
@@ -114,7 +138,8 @@ public final class RestoreRequests {
                 throw new IllegalArgumentException("the values are cut off");
             }
             pairs.add(new RestoreStep.Pair(
-                    key.toByteArray(), Arrays.copyOfRange(body, at, at + length)));
+                    key.toByteArray(), Arrays.copyOfRange(body, at, at + length),
+                    i < batch.getOriginsCount() ? origin(batch.getOrigins(i)) : null));
             at += length;
         }
         if (at < body.length) {

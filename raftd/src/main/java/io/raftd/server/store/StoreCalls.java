@@ -88,10 +88,19 @@ public record StoreCalls(
                         request.getFence().getToken(),
                         write)
                 : write;
+        CallerName caller = arrival.caller().nameFor(request);
         Proposal proposal = new Proposal(
                 stamp(request, write),
                 command,
-                logged(arrival.connection().caller().nameFor(request), command).toByteArray());
+                logged(caller, command).toByteArray(),
+                caller.getCheckedAt());
+        if (isBeyondLevel(command)) {
+            arrival.answer(ClientResponse.failed(
+                    ErrorCode.REFUSED,
+                    "this needs feature level " + command.featureLevel()
+                            + "; next: raftctl feature-level raise"));
+            return;
+        }
         byte[] encoded = CommandCodec.encode(proposal);
         if (write instanceof MvccCommand && encoded.length > maxBytes + TRANSACTION_OVERHEAD) {
             arrival.answer(ClientResponse.failed(
@@ -111,6 +120,13 @@ public record StoreCalls(
                     return traced ? locate(written, node.get()) : written;
                 });
         pending.submit(inbox, new Input.Propose(encoded, proposal.featureLevel(), visits, pending));
+    }
+
+    /** Only an operator raises an older cluster beyond level 2, because that has no way back. */
+    private boolean isBeyondLevel(Command command) {
+        return command.featureLevel() > MvccCommand.LEVEL
+                && command.featureLevel() > levels.get().usable()
+                && node.get().self().equals(node.get().leader());
     }
 
     /**

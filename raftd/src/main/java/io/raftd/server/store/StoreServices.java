@@ -1,5 +1,7 @@
 package io.raftd.server.store;
 
+import io.raftd.server.access.Gate;
+import io.raftd.node.NodeStatus;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.mvcc.LocalStore;
 import io.raftd.kv.mvcc.StoreReader;
@@ -16,7 +18,7 @@ import java.util.function.Supplier;
 
 /**
  * What all clients of a node share when they use the store: the scheduler, the open reads, the
- * watches, and the batching of lease renewals.
+ * watches, the gate, and the batching of lease renewals.
  */
 public final class StoreServices {
     /** The time between two reviews of what reads and watches keep alive, in ns. */
@@ -35,11 +37,13 @@ public final class StoreServices {
     private final Scheduler scheduler;
     private final Watches watches;
     private final RenewalBatcher renewals;
+    private final Gate gate;
     private long reviewedAt;
     private int turnsSinceReview;
 
     public StoreServices(
-            LocalStore store, Inbox inbox, Supplier<MemoryPlan> plan, Runnable requestTurn) {
+            LocalStore store, Inbox inbox, Supplier<NodeStatus> node, Supplier<MemoryPlan> plan, Runnable requestTurn) {
+        gate = new Gate(store, inbox, node);
         this.store = store;
 
         sorting = new MemoryPool(() -> plan.get().sorts());
@@ -55,6 +59,7 @@ public final class StoreServices {
      * Returns whether work is left.
      */
     public boolean runTurn(long now) {
+        gate.turn(now);
         StoreReader reader = store.reader();
         boolean due = Math.abs(now - reviewedAt) >= REVIEW_NS;
         if (readers.size() > 0
@@ -89,6 +94,10 @@ public final class StoreServices {
         retained.merge(from, 1, Integer::sum);
         return () ->
                 retained.computeIfPresent(from, (same, calls) -> calls == 1 ? null : calls - 1);
+    }
+
+    public Gate gate() {
+        return gate;
     }
 
     public Readers readers() {
@@ -131,6 +140,7 @@ public final class StoreServices {
                 .setHistoryShort(nowMs < totals.historyShortUntilMs())
                 .setLocks(totals.locks())
                 .setLockWaiters(totals.lockWaiters())
+                .setAuthentication(gate.accounts().isEnabled())
                 .setWatches(watches.size())
                 .setCancelledWatches(watches.cancelled())
                 .build();

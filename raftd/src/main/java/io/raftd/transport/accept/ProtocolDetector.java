@@ -1,5 +1,8 @@
 package io.raftd.transport.accept;
 
+import io.raftd.security.Rights;
+import io.raftd.tls.AccessRole;
+import io.raftd.security.AuditTrail;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.netty.buffer.ByteBuf;
@@ -8,7 +11,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import io.raftd.security.NodeTls;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsException;
@@ -22,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * bytes of input (after decryption, if TLS is used) then show whether the other side speaks HTTP/1,
  * HTTP/2 or raftd's own protocol.
  *
- * <p>For raftd's protocol, this handler passes the other side's identity, a {@link Caller}, to the
+ * <p>For raftd's protocol, this handler passes the other side's identity, a {@link Credentials}, to the
  * later handlers as an event. For HTTP, this handler replaces the later handlers with HTTP
  * handlers. In both cases it then removes itself from the pipeline.
  */
@@ -48,16 +51,17 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
          * connection counts towards the limit on clients.
          */
         @Nullable
-        String admit(Channel channel, Caller caller);
+        String admit(Channel channel, Credentials caller);
     }
 
     private final @Nullable NodeTls tls;
+    private final @Nullable AuditTrail audit;
     private final boolean urgent;
     private final @Nullable HttpClients http;
     private final Gate gate;
 
     /** The result of the authentication, or null before the first byte. */
-    private @Nullable Future<Caller> caller;
+    private @Nullable Future<Credentials> caller;
 
     private boolean secured;
     private boolean discarding;
@@ -73,7 +77,8 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
      * @param http the receiver of HTTP connections, or null if the node serves none
      */
     public ProtocolDetector(
-            @Nullable NodeTls tls, boolean urgent, @Nullable HttpClients http, Gate gate) {
+            @Nullable NodeTls tls, @Nullable AuditTrail audit, boolean urgent, @Nullable HttpClients http, Gate gate) {
+        this.audit = audit;
         this.tls = tls;
         this.urgent = urgent;
         this.http = http;
@@ -102,12 +107,12 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
         return ALPN.stream().filter(offered::contains).findFirst().orElse("");
     }
 
-    private Future<Caller> acceptPlain(ChannelHandlerContext ctx) {
+    private Future<Credentials> acceptPlain(ChannelHandlerContext ctx) {
         try {
             return ctx.executor()
                     .newSucceededFuture(
                             tls == null
-                                    ? Caller.plain(ctx.channel())
+                                    ? Credentials.plain(ctx.channel(), audit)
                                     : tls.acceptPlain(ctx.channel()));
         } catch (TlsException e) {
             return ctx.executor().newFailedFuture(e);
@@ -126,7 +131,7 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
     }
 
     private void detect(ChannelHandlerContext ctx) {
-        Future<Caller> result = caller;
+        Future<Credentials> result = caller;
         if (result == null
                 || !result.isDone()
                 || discarding
@@ -169,7 +174,14 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
         ctx.pipeline().replace(this, null, new HttpRefusal(kind, http2, offersHttp1, reason));
     }
 
-    private void startHttp(ChannelHandlerContext ctx, Future<Caller> result, boolean http2) {
+    private static String describe(Credentials client) {
+        Rights rights = client.fixedRights();
+        return client.certificate() == null
+                ? "this client"
+                : "this certificate as " + (rights == null ? AccessRole.MONITOR : rights.role());
+    }
+
+    private void startHttp(ChannelHandlerContext ctx, Future<Credentials> result, boolean http2) {
         if (!result.isSuccess()) {
             refuse(
                     ctx,
@@ -183,8 +195,7 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
                     ctx,
                     HttpRefusal.Kind.DISABLED,
                     http2,
-                    "raftd accepts this certificate as " + result.getNow().role()
-                            + ", but has no HTTP pages");
+                    "raftd accepts " + describe(result.getNow()) + ", but has no HTTP pages");
             return;
         }
         String refusal = gate.admit(ctx.channel(), result.getNow());

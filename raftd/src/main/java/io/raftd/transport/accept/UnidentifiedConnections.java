@@ -2,7 +2,7 @@ package io.raftd.transport.accept;
 
 import io.netty.channel.Channel;
 import io.netty.util.concurrent.Ticker;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -41,7 +41,7 @@ public final class UnidentifiedConnections {
 
     /** Adds a connection. Returns false if its host is flooding the node. */
     public boolean add(Channel channel) {
-        String host = Caller.hostOf(channel);
+        String host = Credentials.hostOf(channel);
         Set<Channel> ofHost = byHost.computeIfAbsent(host, unused -> new LinkedHashSet<>());
         ofHost.add(channel);
         hosts.put(channel, host);

@@ -1,5 +1,7 @@
 package io.raftd.etcd.server;
 
+import io.raftd.budget.ClientTable;
+import io.raftd.budget.ClientMeter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -31,7 +33,7 @@ import io.raftd.etcd.wire.KeyValuePair;
 import io.raftd.etcd.wire.PutRequest;
 import io.raftd.etcd.wire.RangeResponse;
 import io.raftd.protocol.Endpoint;
-import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
 import io.raftd.transport.accept.ProtocolDetector;
 import io.raftd.work.Quota;
 import io.raftd.work.Scheduler;
@@ -95,7 +97,7 @@ final class EchoServer implements RpcApi, AutoCloseable {
                         channel.pipeline()
                                 .addLast(
                                         new Cutter(),
-                                        new ProtocolDetector(
+                                        new ProtocolDetector(null,
                                                 null, true, rpc::serve, (any, who) -> null));
                     }
                 })
@@ -194,7 +196,12 @@ final class EchoServer implements RpcApi, AutoCloseable {
     }
 
     @Override
-    public RpcService connect(Caller caller) {
+    public ClientMeter meter(Credentials caller) {
+        return ClientTable.unlisted();
+    }
+
+    @Override
+    public RpcService connect(Credentials caller, Pool.Account account) {
         return Responder::new;
     }
 

@@ -23,7 +23,7 @@ class RenewalBatcherTest {
             new RenewalBatcher(input -> proposed.add((Input.Propose) input));
 
     private void renew(List<Long> ids) {
-        batcher.renew(ids, new Reply<>() {
+        batcher.renew(ids, 0, new Reply<>() {
             @Override
             public void done(Result result) {
                 answers.add(

@@ -1,0 +1,48 @@
+package io.raftd;
+
+import io.raftd.security.NodeTls;
+import io.raftd.disk.DiskThread;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import io.netty.channel.EventLoop;
+import io.raftd.names.EventType;
+import io.raftd.security.Passwords;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import io.raftd.security.AuditTrail;
+import org.jspecify.annotations.Nullable;
+import io.raftd.config.DaemonConfig;
+import io.raftd.security.LoginQueue;
+
+/** Assembles what checks and records a node's callers: its TLS layer, logins and audit trail. */
+record AccessControl(AuditTrail audit, @Nullable NodeTls tls, Passwords passwords) {
+    private static final long AUDIT_PERIOD_SECONDS = 10;
+
+    /** {@code answerOnLoop} runs an action on the event loop, and then flushes the answers. */
+    static AccessControl start(
+            DaemonConfig config,
+            BiConsumer<EventType, Map<String, ?>> journal,
+            EventLoop loop,
+            Executor answerOnLoop,
+            Consumer<Throwable> fatal) {
+        AuditTrail audit = new AuditTrail(journal, config.tls() != null);
+        loop.scheduleAtFixedRate(
+                        audit::endPeriod, AUDIT_PERIOD_SECONDS, AUDIT_PERIOD_SECONDS, TimeUnit.SECONDS)
+                .addListener(ended -> {
+                    if (!ended.isCancelled()) {
+                        fatal.accept(ended.cause());
+                    }
+                });
+        LoginQueue logins = new LoginQueue(
+                new DiskThread("raftd-passwords", fatal),
+                (action, ms) ->
+                        loop.schedule(() -> answerOnLoop.execute(action), ms, TimeUnit.MILLISECONDS));
+        return new AccessControl(
+                audit,
+                config.tls() == null
+                        ? null
+                        : TlsThreads.start(config.tls(), config.seeds(), audit, fatal),
+                new Passwords(logins));
+    }
+}

@@ -1,0 +1,44 @@
+package io.raftd.accounts;
+
+import java.util.stream.Stream;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A stored user.
+ *
+ * @param roles in ascending order
+ * @param hash the bcrypt hash of its password, or empty if it cannot log in
+ * @param passwordSetAt the revision of the accounts that set the password. Tokens name it.
+ */
+public record User(List<String> roles, String hash, long passwordSetAt) {
+    private static final Pattern BCRYPT =
+            Pattern.compile("\\$2[aby]\\$(0[4-9]|[12][0-9]|3[01])\\$[./A-Za-z0-9]{53}");
+
+    public User {
+        roles = roles.stream().distinct().sorted().toList();
+        checkHash(hash);
+    }
+
+    /** Throws IllegalArgumentException unless the text is empty or a hash. */
+    public static void checkHash(String hash) {
+        if (!hash.isEmpty() && !BCRYPT.matcher(hash).matches()) {
+            throw new IllegalArgumentException("the hash of the password is not one of bcrypt");
+        }
+    }
+
+    public User with(String role) {
+        return new User(
+                Stream.concat(roles.stream(), Stream.of(role)).toList(), hash, passwordSetAt);
+    }
+
+    public User without(String role) {
+        return new User(
+                roles.stream().filter(held -> !held.equals(role)).toList(), hash, passwordSetAt);
+    }
+
+    @Override
+    public String toString() {
+        return "a user with the roles " + roles;
+    }
+}

@@ -1,0 +1,23 @@
+package io.raftd.security;
+
+import org.slf4j.LoggerFactory;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Rejection;
+import org.slf4j.Logger;
+/**
+ * Why a caller may not do something.
+ *
+ * @param action what it tried, for the audit trail
+ * @param message for the caller
+ * @param reason for the audit trail. Monitors read that, so it names no key.
+ */
+public record Denial(Rejection.Cause cause, String action, String message, String reason) {
+    private static final Logger log = LoggerFactory.getLogger(Denial.class);
+
+    /** Records the denial. etcd's clients are told little, so the node's log says why. */
+    public void record(Caller caller) {
+        if (caller.record(action, ErrorCode.DENIED, reason)) {
+            log.warn("refused a request from {}: {}", caller.host(), reason);
+        }
+    }
+}

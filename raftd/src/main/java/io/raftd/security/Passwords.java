@@ -1,0 +1,136 @@
+package io.raftd.security;
+
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Arrays;
+import static java.util.Objects.requireNonNull;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.function.Consumer;
+import java.util.function.BooleanSupplier;
+import io.raftd.accounts.Accounts;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import at.favre.lib.crypto.bcrypt.BCrypt;
+import java.security.MessageDigest;
+
+/**
+ * Hashes and checks passwords with bcrypt, as etcd does. Use this class only on the event loop.
+ *
+ * <p>Some clients log in for every stream, so a success is remembered for its host and user. One
+ * wrong guess forgets it, and so the memory is no faster way to guess.
+ */
+public final class Passwords {
+    /** bcrypt ignores the rest. */
+    public static final int MAX_BYTES = 72;
+
+    private static final int COST = 10;
+    private static final int MAX_REMEMBERED = 4096;
+
+    /** What a check found. */
+    public enum Verdict {
+        RIGHT,
+        WRONG,
+        BUSY
+    }
+
+    private final LoginQueue queue;
+
+    /** A keyed digest of the hash and the right password, least recently used first. */
+    private final Map<LoginQueue.Lane, byte[]> remembered = new LinkedHashMap<>(16, 0.75f, true);
+
+    private byte @Nullable [] key;
+
+    public Passwords(LoginQueue queue) {
+        this.queue = queue;
+    }
+
+    /** Passes on the hash of a new password, or null if too many are waiting. */
+    public void hash(String host, String password, Consumer<@Nullable String> then) {
+        byte[] bytes = password.getBytes(UTF_8);
+        if (bytes.length > MAX_BYTES) {
+            throw new IllegalArgumentException(
+                    "the password has " + bytes.length + " bytes; the limit is " + MAX_BYTES);
+        }
+        queue.add(
+                new LoginQueue.Lane(host, ""),
+                () -> () -> {
+                    String hash = new String(BCrypt.withDefaults().hash(COST, bytes), UTF_8);
+                    return () -> then.accept(hash);
+                },
+                () -> then.accept(null));
+    }
+
+    /**
+     * Checks a user's password. An unknown name takes as long as a wrong password.
+     *
+     * @param accounts in which authentication is on
+     * @param wanted whether the client is still there
+     */
+    public void check(
+            LoginQueue.Lane lane,
+            String password,
+            Accounts accounts,
+            BooleanSupplier wanted,
+            Consumer<Verdict> then) {
+        byte[] typed = password.getBytes(UTF_8);
+        byte[] bytes = Arrays.copyOf(typed, Math.min(typed.length, MAX_BYTES));
+        String own = hashOf(lane.user(), accounts);
+        byte[] digest = digest(own, bytes);
+        if (recalls(lane, digest)) {
+            then.accept(Verdict.RIGHT);
+            return;
+        }
+        String hash = own.isEmpty() ? hashOf(Accounts.ROOT, accounts) : own;
+        boolean possible = !own.isEmpty() && bytes.length > 0;
+        queue.add(
+                lane,
+                () -> {
+                    if (!wanted.getAsBoolean() || recalls(lane, digest)) {
+                        then.accept(wanted.getAsBoolean() ? Verdict.RIGHT : Verdict.BUSY);
+                        return null;
+                    }
+                    return () -> {
+                        boolean right = matches(bytes, hash) && possible;
+                        return () -> then.accept(checked(lane, right ? digest : null));
+                    };
+                },
+                () -> then.accept(Verdict.BUSY));
+    }
+
+    private static String hashOf(String name, Accounts accounts) {
+        return accounts.users().containsKey(name) ? requireNonNull(accounts.users().get(name)).hash() : "";
+    }
+
+    private static boolean matches(byte[] password, String hash) {
+        if (hash.isEmpty()) {
+            BCrypt.withDefaults().hash(COST, password);
+            return false;
+        }
+        return BCrypt.verifyer().verify(password, hash.getBytes(UTF_8)).verified;
+    }
+
+    private byte[] digest(String hash, byte[] password) {
+        key = key == null ? Tokens.newKey() : key;
+        return Tokens.sign(key, hash + " " + HexFormat.of().formatHex(password));
+    }
+
+    private boolean recalls(LoginQueue.Lane lane, byte[] digest) {
+        boolean same = MessageDigest.isEqual(remembered.get(lane), digest);
+        if (!same) {
+            remembered.remove(lane);
+        }
+        return same;
+    }
+
+    private Verdict checked(LoginQueue.Lane lane, byte @Nullable [] rightDigest) {
+        queue.report(lane, rightDigest != null);
+        if (rightDigest == null) {
+            return Verdict.WRONG;
+        }
+        remembered.put(lane, rightDigest);
+        if (remembered.size() > MAX_REMEMBERED) {
+            remembered.remove(remembered.keySet().iterator().next());
+        }
+        return Verdict.RIGHT;
+    }
+}

@@ -1,0 +1,257 @@
+package io.raftd.server.access;
+
+import io.raftd.security.Rights;
+import io.raftd.security.Permissions;
+import io.raftd.raft.model.Configuration;
+import io.raftd.security.Tokens;
+import io.raftd.kv.command.Proposal;
+import io.raftd.kv.command.CommandCodec;
+import io.raftd.kv.command.AccountChange;
+import java.util.concurrent.TimeUnit;
+import io.raftd.node.port.StateMachine;
+import io.raftd.kv.mvcc.StoreReader;
+import java.util.ArrayList;
+import io.raftd.tls.AccessRole;
+import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.function.Function;
+import io.raftd.node.NodeStatus;
+import io.raftd.protocol.wire.Request;
+import io.raftd.kv.mvcc.LocalStore;
+import java.util.function.Supplier;
+import io.raftd.security.Denial;
+import java.util.function.BooleanSupplier;
+import io.raftd.security.Credentials;
+import io.raftd.security.Caller;
+import io.raftd.security.Callers;
+import io.raftd.accounts.Accounts;
+import io.raftd.node.port.Inbox;
+import io.raftd.node.port.Reply;
+import io.raftd.node.port.Refusal;
+import io.raftd.raft.model.Event.RoleName;
+import io.raftd.node.port.Input;
+
+/**
+ * Checks callers against this node's copy of the users and roles, which may lag behind. Three rules
+ * make the outcome that of the newest copy:
+ *
+ * <ul>
+ *   <li>Before it denies anything, the node catches up with the leader.
+ *   <li>A read is checked again when its answer is ready ({@link #confirm}).
+ *   <li>A write names the copy that allowed it, and the store drops it if a right has gone since.
+ * </ul>
+ *
+ * Use this class only on the event loop.
+ */
+public final class Gate {
+    /** How long a request waits for the node to catch up. */
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private final LocalStore store;
+    private final Inbox inbox;
+    private final Supplier<NodeStatus> node;
+    private final Callers callers = new Callers();
+    private final List<Runnable> listeners = new ArrayList<>();
+    private List<Wait> waits = new ArrayList<>();
+    private Accounts announced = Accounts.NONE;
+    private boolean choosingKey;
+
+    /** Receives a decision. {@code denial} is null if the caller may go on. */
+    public interface Decision {
+        void made(Caller caller, @Nullable Denial denial);
+    }
+
+    public Gate(LocalStore store, Inbox inbox, Supplier<NodeStatus> node) {
+        this.store = store;
+        this.inbox = inbox;
+        this.node = node;
+    }
+
+    public Accounts accounts() {
+        return store.reader().accounts();
+    }
+
+    public Caller identify(Credentials credentials) {
+        return callers.identify(credentials, accounts());
+    }
+
+    /** Returns the same caller with the rights that it has now. */
+    public Caller refresh(Caller caller) {
+        Accounts now = accounts();
+        return now == caller.accounts() ? caller : callers.identify(caller.credentials(), now);
+    }
+
+    /** Applies a rule, at once if it allows the caller. A denial is recorded in the audit trail. */
+    public void check(Caller known, Function<Caller, @Nullable Denial> rule, Decision then) {
+        Caller caller = refresh(known);
+        if (rule.apply(caller) == null) {
+            then.made(caller, null);
+        } else if (caller.credentials().fixedRights() != null) {
+            decide(caller, rule, then);
+        } else {
+            catchUp(() -> decide(refresh(caller), rule, then));
+        }
+    }
+
+    private static void decide(
+            Caller caller, Function<Caller, @Nullable Denial> rule, Decision then) {
+        Denial denial = rule.apply(caller);
+        if (denial != null) {
+            denial.record(caller);
+        }
+        then.made(caller, denial);
+    }
+
+    /**
+     * Returns whether a request must wait for {@link #catchUp}. The members and the leader change
+     * outside the store, so a new leader must first have applied what the old one has committed.
+     */
+    public boolean isTooEarly(Caller caller, Request request) {
+        if (!request.hasChangeMembers() && !request.hasTransfer()
+                || caller.credentials().fixedRights() != null) {
+            return false;
+        }
+        NodeStatus now = node.get();
+        return mayHaveUsers(now)
+                && (now.role() == RoleName.LEADER || now.role() == RoleName.CANDIDATE)
+                && store.reader().appliedTerm() < now.term();
+    }
+
+    private static boolean mayHaveUsers(NodeStatus now) {
+        Configuration members = now.membership().configuration();
+        return members != null && members.featureLevel() >= AccountChange.ACCOUNTS_LEVEL;
+    }
+
+    /**
+     * Checks a read again, now that its answer is ready. The log and the snapshots can be ahead of
+     * the store, so their bytes wait until it has applied what is committed.
+     *
+     * @param late runs instead if that takes too long
+     */
+    public void confirm(Caller caller, Request request, Decision then, Runnable late) {
+        if (caller == Caller.NODE) {
+            then.made(caller, null);
+        } else if (mayBeAhead(caller, request)) {
+            long committed = node.get().log().commitIndex();
+            BooleanSupplier applied = () ->
+                    store.reader().appliedIndex() >= committed && !store.reader().isDiscarded();
+            Runnable decide = () -> recheck(caller, request, then);
+            if (applied.getAsBoolean()) {
+                decide.run();
+            } else {
+                waits.add(new Wait(applied, decide, late));
+            }
+        } else {
+            recheck(caller, request, then);
+        }
+    }
+
+    private boolean mayBeAhead(Caller caller, Request request) {
+        if (!Permissions.readsFiles(request)) {
+            return false;
+        }
+        Rights fixed = caller.credentials().fixedRights();
+        return (fixed == null || !fixed.include(AccessRole.ADMIN)) && mayHaveUsers(node.get());
+    }
+
+    private void recheck(Caller before, Request request, Decision then) {
+        Caller now = refresh(before);
+        if (now == before) {
+            then.made(now, null);
+        } else {
+            decide(now, caller -> Permissions.denial(caller, request), then);
+        }
+    }
+
+    /** Runs an action once this node has all that is committed, or has tried for long enough. */
+    public void catchUp(Runnable then) {
+        boolean[] answered = {false};
+        Reply<StateMachine.Answer> reply = new Reply<>() {
+            @Override
+            public void done(StateMachine.Answer unused) {
+                answered[0] = true;
+            }
+
+            @Override
+            public void refused(Refusal refusal) {
+                answered[0] = true;
+            }
+        };
+        if (node.get().leader() != null
+                && inbox.offer(new Input.Read(StoreReader.QUERY, false, reply, Runnable::run))) {
+            waits.add(new Wait(() -> answered[0], then, then));
+        } else {
+            then.run();
+        }
+    }
+
+    /** Runs an action after each change of the users and roles, before any watch sends more. */
+    public void onChange(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    /** Call this after each turn of the node, before reads and watches are served. */
+    public void turn(long now) {
+        Accounts accounts = accounts();
+        if (accounts != announced) {
+            announced = accounts;
+            listeners.forEach(Runnable::run);
+        }
+        if (accounts.isEnabled() && accounts.signingKey().length == 0) {
+            chooseKey(accounts);
+        }
+        if (!waits.isEmpty()) {
+            List<Wait> due = waits;
+            waits = new ArrayList<>();
+            due.stream().filter(wait -> !wait.ends(now)).forEach(wait -> waits.add(wait));
+        }
+    }
+
+    /** The leader of a cluster that was made from a backup gives it a key of its own. */
+    private void chooseKey(Accounts accounts) {
+        if (choosingKey || node.get().role() != RoleName.LEADER) {
+            return;
+        }
+        Proposal proposal =
+                Proposal.checked(AccountChange.enable(Tokens.newKey()), accounts.revision());
+        Reply<StateMachine.Result> reply = new Reply<>() {
+            @Override
+            public void done(StateMachine.Result result) {
+                choosingKey = false;
+            }
+
+            @Override
+            public void refused(Refusal refusal) {
+                waits.add(new Wait(() -> false, () -> {}, () -> choosingKey = false));
+            }
+        };
+        choosingKey = inbox.offer(
+                new Input.Propose(CommandCodec.encode(proposal), proposal.featureLevel(), reply));
+    }
+
+    /** Waits for a condition. Its time starts with the next turn. */
+    private static final class Wait {
+        private final BooleanSupplier condition;
+        private final Runnable met;
+        private final Runnable late;
+        private @Nullable Long deadline;
+
+        Wait(BooleanSupplier condition, Runnable met, Runnable late) {
+            this.condition = condition;
+            this.met = met;
+            this.late = late;
+        }
+
+        boolean ends(long now) {
+            deadline = deadline == null ? now + PATIENCE_NS : deadline;
+            if (condition.getAsBoolean()) {
+                met.run();
+            } else if (now - deadline >= 0) {
+                late.run();
+            } else {
+                return false;
+            }
+            return true;
+        }
+    }
+}

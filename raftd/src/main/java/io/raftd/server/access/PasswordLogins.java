@@ -1,0 +1,150 @@
+package io.raftd.server.access;
+
+import io.raftd.security.Tokens;
+import io.raftd.protocol.ErrorCode;
+import org.slf4j.LoggerFactory;
+import io.raftd.security.AuditTrail;
+import java.util.function.Consumer;
+import io.raftd.security.LoginQueue;
+import io.raftd.security.Caller;
+import java.util.function.BiConsumer;
+import io.raftd.security.Passwords;
+import io.raftd.security.Credentials;
+import io.raftd.security.Logins;
+import io.raftd.accounts.Accounts;
+import java.time.Duration;
+import org.slf4j.Logger;
+import io.raftd.protocol.FrameException;
+import java.util.function.BooleanSupplier;
+import io.raftd.security.Passwords.Verdict;
+
+/** Logs users in with their passwords. A login writes nothing. */
+public record PasswordLogins(Gate gate, Passwords passwords, Duration tokenTtl) implements Logins {
+    private static final Logger log = LoggerFactory.getLogger(PasswordLogins.class);
+
+    /** How a login has ended. */
+    public enum Outcome {
+        DONE,
+        NOT_ENABLED,
+        WRONG,
+        BUSY
+    }
+
+    /** Passes on the outcome and a token for any node, by the newest passwords. */
+    public void issueToken(
+            Credentials presented,
+            String user,
+            String password,
+            BooleanSupplier wanted,
+            BiConsumer<Outcome, String> then) {
+        long expiresMs =
+                tokenTtl.isZero() ? Tokens.NEVER : System.currentTimeMillis() + tokenTtl.toMillis();
+        gate.catchUp(() -> new Attempt(presented, user, password, expiresMs, wanted, then).run());
+    }
+
+    /** A right password waits for no leader. If it was changed, the connection ends soon. */
+    @Override
+    public void logIn(
+            Credentials presented,
+            String user,
+            String password,
+            BooleanSupplier wanted,
+            Consumer<Credentials> admitted,
+            Consumer<FrameException> refused) {
+        BiConsumer<Outcome, String> answer = (outcome, token) -> {
+            switch (outcome) {
+                case DONE, NOT_ENABLED -> admitted.accept(presented.withToken(token));
+                case WRONG ->
+                    refused.accept(new FrameException(
+                            ErrorCode.DENIED,
+                            "the user name or the password is wrong; next: check both"));
+                case BUSY ->
+                    refused.accept(
+                            new FrameException(ErrorCode.BUSY, "too many logins are waiting"));
+            }
+        };
+        Attempt attempt = new Attempt(presented, user, password, Tokens.NEVER, wanted, answer);
+        attempt.mayBeStale = true;
+        attempt.run();
+    }
+
+    @Override
+    public Caller identify(Credentials credentials) {
+        return gate.identify(credentials);
+    }
+
+    private final class Attempt {
+        private final Credentials presented;
+        private final LoginQueue.Lane lane;
+        private final String password;
+        private final long expiresMs;
+        private final BooleanSupplier wanted;
+        private final BiConsumer<Outcome, String> then;
+        private boolean mayBeStale;
+
+        Attempt(
+                Credentials presented,
+                String user,
+                String password,
+                long expiresMs,
+                BooleanSupplier wanted,
+                BiConsumer<Outcome, String> then) {
+            this.presented = presented;
+            this.password = password;
+            this.expiresMs = expiresMs;
+            this.wanted = wanted;
+            this.then = then;
+            // No user has an empty name, or such a long one.
+            lane = new LoginQueue.Lane(
+                    presented.host(),
+                    user.isEmpty() || user.length() > Accounts.MAX_NAME_BYTES
+                            ? "?".repeat(Accounts.MAX_NAME_BYTES + 1)
+                            : user);
+        }
+
+        void run() {
+            Accounts accounts = gate.accounts();
+            if (!accounts.isEnabled()) {
+                then.accept(Outcome.NOT_ENABLED, "");
+            } else if (accounts.signingKey().length == 0) {
+                then.accept(Outcome.BUSY, "");
+            } else {
+                passwords.check(
+                        lane, password, accounts, wanted, verdict -> checked(verdict, accounts));
+            }
+        }
+
+        private void checked(Verdict verdict, Accounts accounts) {
+            if (verdict == Verdict.RIGHT) {
+                then.accept(Outcome.DONE, Tokens.issue(lane.user(), expiresMs, accounts));
+            } else if (verdict == Verdict.BUSY) {
+                then.accept(Outcome.BUSY, "");
+            } else if (mayBeStale) {
+                mayBeStale = false;
+                gate.catchUp(() -> again(accounts));
+            } else {
+                refuse(accounts);
+            }
+        }
+
+        private void again(Accounts tried) {
+            if (gate.accounts() == tried) {
+                refuse(tried);
+            } else {
+                run();
+            }
+        }
+
+        /** An unknown name is not recorded, because it may be a password in the wrong place. */
+        private void refuse(Accounts accounts) {
+            String who = accounts.users().containsKey(lane.user()) ? lane.user() : null;
+            String reason = who == null ? "unknown user" : "wrong password";
+            AuditTrail audit = presented.audit();
+            if (audit != null
+                    && audit.record(who, lane.host(), AuditTrail.LOG_IN, ErrorCode.DENIED, reason)) {
+                log.warn("refused a login from {}: {}", lane.host(), reason);
+            }
+            then.accept(Outcome.WRONG, "");
+        }
+    }
+}
