@@ -1,19 +1,19 @@
 package io.raftd;
 
-import io.raftd.security.NodeTls;
-import io.raftd.disk.DiskThread;
-import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import io.netty.channel.EventLoop;
+import io.raftd.config.DaemonConfig;
+import io.raftd.disk.DiskThread;
 import io.raftd.names.EventType;
+import io.raftd.security.AuditTrail;
+import io.raftd.security.LoginQueue;
+import io.raftd.security.NodeTls;
 import io.raftd.security.Passwords;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import io.raftd.security.AuditTrail;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import io.raftd.config.DaemonConfig;
-import io.raftd.security.LoginQueue;
 
 /** Assembles what checks and records a node's callers: its TLS layer, logins and audit trail. */
 record AccessControl(AuditTrail audit, @Nullable NodeTls tls, Passwords passwords) {
@@ -28,7 +28,10 @@ record AccessControl(AuditTrail audit, @Nullable NodeTls tls, Passwords password
             Consumer<Throwable> fatal) {
         AuditTrail audit = new AuditTrail(journal, config.tls() != null);
         loop.scheduleAtFixedRate(
-                        audit::endPeriod, AUDIT_PERIOD_SECONDS, AUDIT_PERIOD_SECONDS, TimeUnit.SECONDS)
+                        audit::endPeriod,
+                        AUDIT_PERIOD_SECONDS,
+                        AUDIT_PERIOD_SECONDS,
+                        TimeUnit.SECONDS)
                 .addListener(ended -> {
                     if (!ended.isCancelled()) {
                         fatal.accept(ended.cause());
@@ -36,8 +39,8 @@ record AccessControl(AuditTrail audit, @Nullable NodeTls tls, Passwords password
                 });
         LoginQueue logins = new LoginQueue(
                 new DiskThread("raftd-passwords", fatal),
-                (action, ms) ->
-                        loop.schedule(() -> answerOnLoop.execute(action), ms, TimeUnit.MILLISECONDS));
+                (action, ms) -> loop.schedule(
+                        () -> answerOnLoop.execute(action), ms, TimeUnit.MILLISECONDS));
         return new AccessControl(
                 audit,
                 config.tls() == null

@@ -1,8 +1,5 @@
 package io.raftd;
 
-import io.raftd.security.Caller;
-import io.raftd.server.access.PasswordLogins;
-import io.raftd.server.RequestLimits;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.raftd.budget.Pools;
@@ -39,12 +36,13 @@ import io.raftd.protocol.wire.Barrier;
 import io.raftd.protocol.wire.Request;
 import io.raftd.raft.Settings;
 import io.raftd.raft.model.ReplicaId;
-import io.raftd.security.AuditTrail;
-import io.raftd.security.Credentials;
+import io.raftd.security.Caller;
 import io.raftd.security.NodeTls;
 import io.raftd.server.ClientService;
 import io.raftd.server.LocalRequests;
 import io.raftd.server.RequestDispatcher;
+import io.raftd.server.RequestLimits;
+import io.raftd.server.access.PasswordLogins;
 import io.raftd.server.admin.ArchiveRequests;
 import io.raftd.server.admin.StatusReport;
 import io.raftd.server.events.ClockRecorder;
@@ -233,7 +231,8 @@ final class Daemon {
         tracer.onCommit(((LongConsumer) commits::record).andThen(metrics::markCommitted));
         DiskThread snapshots = new DiskThread("raftd-snapshots", this.fatal);
         services = storeServices();
-        logins = new PasswordLogins(services.gate(), access.passwords(), config.limits().tokenTtl());
+        logins = new PasswordLogins(
+                services.gate(), access.passwords(), config.limits().tokenTtl());
         Ports ports = new Ports(
                 tracer.timed(storage),
                 new PacedSnapshots(opened.storage().snapshots(), snapshots::pause, disk::busy),

@@ -1,9 +1,9 @@
 package io.raftd.keys;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.List;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,7 @@
 package io.raftctl.offline;
 
-import java.util.Locale;
-import io.raftd.kv.command.AccountChange;
 import io.raftd.keys.KeyRange;
+import io.raftd.kv.command.AccountChange;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.Command.CompareAndSet;
 import io.raftd.kv.command.Command.Delete;
@@ -17,6 +16,7 @@ import io.raftd.text.Phrases;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 
 /** Summarizes a key-value command in one line, with its key and the sizes of its values. */
 final class CommandSummary implements Command.Handler<String> {
@@ -166,8 +166,8 @@ final class CommandSummary implements Command.Handler<String> {
 
     @Override
     public String begin(RestoreStep.Begin b) {
-        return (b.isImport() ? "import of revision " + b.revision() : "restore") + " begins: " + Phrases.count(b.items(), "key") + ", " + b.bytes() + " B, id "
-                + b.id();
+        return (b.isImport() ? "import of revision " + b.revision() : "restore") + " begins: "
+                + Phrases.count(b.items(), "key") + ", " + b.bytes() + " B, id " + b.id();
     }
 
     @Override

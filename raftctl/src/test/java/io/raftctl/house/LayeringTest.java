@@ -138,9 +138,10 @@ class LayeringTest {
             Map.entry(ACCOUNTS, Set.of()),
             Map.entry(KV, Set.of(ACCOUNTS, RAFT, NODE, WORK, FILES)),
             Map.entry(
-                    SERVER, Set.of(ACCOUNTS,
-                            BUDGET, WATCH, WORK, READ, SECURITY, TLS, RAFT, NODE, KV, METRICS,
-                            FILES, PROTOCOL)),
+                    SERVER,
+                    Set.of(
+                            ACCOUNTS, BUDGET, WATCH, WORK, READ, SECURITY, TLS, RAFT, NODE, KV,
+                            METRICS, FILES, PROTOCOL)),
             Map.entry(
                     DAEMON,
                     Set.of(
@@ -209,7 +210,8 @@ class LayeringTest {
             Map.entry(CLIENT, Set.of(TLS, PROTOCOL)),
             Map.entry(OUTPUT, Set.of()),
             Map.entry(CLI, Set.of(TLS, PROTOCOL, CLIENT, OUTPUT, FILES, UNITS, SIGNALS)),
-            Map.entry(OFFLINE, Set.of(ACCOUNTS, RAFT, NODE, STORAGE, KV, WORK, FILES, PROTOCOL, CLI)),
+            Map.entry(
+                    OFFLINE, Set.of(ACCOUNTS, RAFT, NODE, STORAGE, KV, WORK, FILES, PROTOCOL, CLI)),
             Map.entry(TIMELINE, Set.of()),
             Map.entry(PROCESS, Set.of(CLI, FILES, PROTOCOL, SIGNALS)),
             Map.entry(
@@ -254,7 +256,8 @@ class LayeringTest {
     /** Maps each library to the classes that may use it. */
     private static final Map<String, DescribedPredicate<JavaClass>> LIBRARIES = Map.ofEntries(
             Map.entry("io.netty", in(ETCD, SECURITY, TRANSPORT, SERVER, MONITORING, DAEMON)),
-            Map.entry("com.google.protobuf",
+            Map.entry(
+                    "com.google.protobuf",
                     in(
                                     BUDGET,
                                     DASHBOARD_UI,
@@ -269,7 +272,8 @@ class LayeringTest {
                                     SERVER,
                                     MONITORING)
                             .or(VERBS)),
-            Map.entry("picocli",
+            Map.entry(
+                    "picocli",
                     in(
                             PLAYGROUND,
                             DAEMON,
@@ -288,7 +292,8 @@ class LayeringTest {
             Map.entry("at.favre.lib", in(SECURITY)),
             Map.entry("org.openjdk.jmh", in()),
             // raftctl runs without the logging libraries, so code shared with raftctl must not log.
-            "org.slf4j",
+            Map.entry(
+                    "org.slf4j",
                     in(
                             ETCD,
                             SECURITY,
@@ -308,7 +313,8 @@ class LayeringTest {
                     .toList());
 
     /** The code that runs on a single thread, both in the daemon and in the simulator. */
-    private static final DescribedPredicate<JavaClass> SIMULATED = in(RAFT, NODE, KV, ACCOUNTS, WATCH, WORK);
+    private static final DescribedPredicate<JavaClass> SIMULATED =
+            in(RAFT, NODE, KV, ACCOUNTS, WATCH, WORK);
 
     @Test
     void everyPackageBelongsToALayer() {

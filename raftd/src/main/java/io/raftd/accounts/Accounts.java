@@ -1,13 +1,14 @@
 package io.raftd.accounts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.TreeMap;
+
 import io.raftd.keys.KeyRanges;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.HashMap;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The users and roles at one moment, and whether callers have to prove who they are. */
 public final class Accounts {

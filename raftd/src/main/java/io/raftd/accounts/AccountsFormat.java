@@ -1,19 +1,20 @@
 package io.raftd.accounts;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.raftd.keys.KeyRange;
 import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.io.IOException;
-import java.util.List;
-import java.util.Arrays;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.TreeMap;
-import java.nio.BufferUnderflowException;
-import java.io.UncheckedIOException;
-import io.raftd.keys.KeyRange;
-import java.io.DataOutputStream;
 
 /**
  * Encodes {@link Accounts} for snapshots and the log. Equal accounts have equal bytes. Numbers are

@@ -1,8 +1,10 @@
 package io.raftd.accounts;
 
-import java.util.Comparator;
-import java.util.Arrays;
 import io.raftd.keys.KeyRange;
+
+import java.util.Arrays;
+import java.util.Comparator;
+
 /** A role's right to a range of keys. */
 public record Permission(Type type, KeyRange keys) {
     /** By range alone, because a role has one permission for each. */

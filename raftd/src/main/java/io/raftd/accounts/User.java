@@ -1,8 +1,8 @@
 package io.raftd.accounts;
 
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A stored user.

@@ -5,7 +5,6 @@ import io.raftd.protocol.wire.Activity;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.ResponseOrBuilder;
 import io.raftd.security.Permissions;
-import io.raftd.tls.AccessRole;
 
 /** Counts what one client does at this node, over all protocols. Use it only on the event loop. */
 public final class ClientMeter {
@@ -48,8 +47,7 @@ public final class ClientMeter {
         return switch (request.getOpCase()) {
             case GET, SCAN -> reads;
             case PUT, DELETE, COMPARE_AND_SET, INCREMENT, RESTORE -> writes;
-            case TXN, LEASE, HISTORY ->
-                Permissions.writes(request) ? writes : reads;
+            case TXN, LEASE, HISTORY -> Permissions.writes(request) ? writes : reads;
             default -> others;
         };
     }

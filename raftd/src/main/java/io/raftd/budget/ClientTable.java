@@ -43,8 +43,7 @@ public final class ClientTable {
         if (caller.credentials().forwards()) {
             return unlisted();
         }
-        Who who =
-                new Who(caller.name().getProven() ? caller.name().getName() : "", caller.host());
+        Who who = new Who(caller.name().getProven() ? caller.name().getName() : "", caller.host());
         ClientMeter meter = meters.get(who);
         if (meter == null && (meters.size() < CAPACITY || dropIdle())) {
             meter = new ClientMeter(++lastId, who.name, who.host);

@@ -1,14 +1,12 @@
 package io.raftd.budget;
 
-import io.raftd.security.Caller;
-import io.raftd.security.Rights;
 import io.raftd.protocol.wire.PoolUsage;
+import io.raftd.security.Caller;
 import io.raftd.security.Credentials;
+import io.raftd.security.Rights;
 import io.raftd.text.Phrases;
 import io.raftd.tls.AccessRole;
-import io.raftd.tls.Certificates;
 
-import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -18,9 +16,9 @@ import java.util.function.LongSupplier;
  *
  * <p>There are no fixed quotas, because one busy client should be able to use most of an idle node.
  * Instead, whoever has much must leave some: a connection takes more only while it has at most 3
- * times what would stay free, and a certificate or user 7 times. The last sixteenth of the pool is kept for
- * other nodes and for admins who have proved it. Connections that use very little memory may take
- * half of it, so that a client without a certificate can still make a small call.
+ * times what would stay free, and a certificate or user 7 times. The last sixteenth of the pool is
+ * kept for other nodes and for admins who have proved it. Connections that use very little memory
+ * may take half of it, so that a client without a certificate can still make a small call.
  */
 public final class Pool {
     private static final int CONNECTION_TO_FREE = 3;

@@ -1,35 +1,36 @@
 package io.raftd.etcd;
 
-import io.raftd.protocol.wire.KeySpan;
-import java.util.function.Function;
-import io.raftd.etcd.wire.AuthStatusResponse;
-import io.raftd.etcd.wire.UserAddRequest;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import io.raftd.etcd.wire.UserGrantRequest;
-import io.raftd.etcd.wire.RolePermission;
-import io.raftd.etcd.wire.AuthenticateRequest;
-import io.raftd.protocol.wire.Request;
-import io.raftd.protocol.Txns;
-import io.raftd.server.access.PasswordLogins;
+
 import com.google.protobuf.Message;
-import io.raftd.etcd.wire.RoleGrantRequest;
 import io.raftd.etcd.rpc.RpcStatus;
-import io.raftd.etcd.wire.RoleRevokeRequest;
-import java.util.Base64;
-import io.raftd.etcd.wire.UserListResponse;
-import io.raftd.etcd.wire.RolesResponse;
-import io.raftd.etcd.wire.RoleRequest;
-import io.raftd.etcd.wire.NameRequest;
-import io.raftd.etcd.wire.UserRevokeRequest;
+import io.raftd.etcd.wire.AuthStatusResponse;
+import io.raftd.etcd.wire.AuthenticateRequest;
 import io.raftd.etcd.wire.AuthenticateResponse;
-import org.jspecify.annotations.Nullable;
+import io.raftd.etcd.wire.NameRequest;
 import io.raftd.etcd.wire.RoleGetResponse;
+import io.raftd.etcd.wire.RoleGrantRequest;
+import io.raftd.etcd.wire.RolePermission;
+import io.raftd.etcd.wire.RoleRequest;
+import io.raftd.etcd.wire.RoleRevokeRequest;
+import io.raftd.etcd.wire.RolesResponse;
+import io.raftd.etcd.wire.UserAddRequest;
+import io.raftd.etcd.wire.UserGrantRequest;
+import io.raftd.etcd.wire.UserListResponse;
 import io.raftd.etcd.wire.UserPasswordRequest;
-import io.raftd.protocol.wire.AuthChange.Action;
-import io.raftd.protocol.wire.AuthChange;
-import io.raftd.protocol.wire.AuthRead;
+import io.raftd.etcd.wire.UserRevokeRequest;
+import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.AccountList;
+import io.raftd.protocol.wire.AuthChange;
+import io.raftd.protocol.wire.AuthChange.Action;
+import io.raftd.protocol.wire.AuthRead;
 import io.raftd.protocol.wire.KeyPermission;
+import io.raftd.protocol.wire.KeySpan;
+import io.raftd.protocol.wire.Request;
+import io.raftd.server.access.PasswordLogins;
+import java.util.Base64;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Serves etcd's Auth service: logins, users and roles. */
 final class AuthService {
@@ -64,28 +65,44 @@ final class AuthService {
     }
 
     static void status(EtcdCall call) {
-        read(call, AuthRead.newBuilder(), all -> AuthStatusResponse.newBuilder()
-                .setHeader(call.backend().header())
-                .setEnabled(all.getEnabled())
-                .setAuthRevision(all.getRevision() + 1));
+        read(
+                call,
+                AuthRead.newBuilder(),
+                all -> AuthStatusResponse.newBuilder()
+                        .setHeader(call.backend().header())
+                        .setEnabled(all.getEnabled())
+                        .setAuthRevision(all.getRevision() + 1));
     }
 
     static void listUsers(EtcdCall call) {
-        read(call, AuthRead.newBuilder(), all -> UserListResponse.newBuilder()
-                .setHeader(call.backend().header())
-                .addAllUsers(all.getUsersList().stream().map(AccountList.User::getName).toList()));
+        read(
+                call,
+                AuthRead.newBuilder(),
+                all -> UserListResponse.newBuilder()
+                        .setHeader(call.backend().header())
+                        .addAllUsers(all.getUsersList().stream()
+                                .map(AccountList.User::getName)
+                                .toList()));
     }
 
     static void listRoles(EtcdCall call) {
-        read(call, AuthRead.newBuilder(), all -> RolesResponse.newBuilder()
-                .setHeader(call.backend().header())
-                .addAllRoles(all.getRolesList().stream().map(AccountList.Role::getName).toList()));
+        read(
+                call,
+                AuthRead.newBuilder(),
+                all -> RolesResponse.newBuilder()
+                        .setHeader(call.backend().header())
+                        .addAllRoles(all.getRolesList().stream()
+                                .map(AccountList.Role::getName)
+                                .toList()));
     }
 
     static void getUser(EtcdCall call, NameRequest request) {
-        read(call, AuthRead.newBuilder().setUser(request.getName()), one -> RolesResponse.newBuilder()
-                .setHeader(call.backend().header())
-                .addAllRoles(one.getUsers(0).getRolesList()));
+        read(
+                call,
+                AuthRead.newBuilder().setUser(request.getName()),
+                one -> RolesResponse.newBuilder()
+                        .setHeader(call.backend().header())
+                        .addAllRoles(one.getUsers(0).getRolesList()));
     }
 
     static void getRole(EtcdCall call, RoleRequest request) {
@@ -106,7 +123,8 @@ final class AuthService {
             EtcdCall call, AuthRead.Builder read, Function<AccountList, Message.Builder> answer) {
         call.inspect(
                 Request.newBuilder().setAuthRead(read).build(),
-                (response, body) -> call.reply(answer.apply(response.getAccounts()).build()));
+                (response, body) ->
+                        call.reply(answer.apply(response.getAccounts()).build()));
     }
 
     static void enable(EtcdCall call) {
@@ -146,11 +164,17 @@ final class AuthService {
     }
 
     static void grantRole(EtcdCall call, UserGrantRequest request) {
-        change(call, of(Action.GRANT_ROLE).setUser(request.getUser()).setRole(request.getRole()), null);
+        change(
+                call,
+                of(Action.GRANT_ROLE).setUser(request.getUser()).setRole(request.getRole()),
+                null);
     }
 
     static void revokeRole(EtcdCall call, UserRevokeRequest request) {
-        change(call, of(Action.REVOKE_ROLE).setUser(request.getName()).setRole(request.getRole()), null);
+        change(
+                call,
+                of(Action.REVOKE_ROLE).setUser(request.getName()).setRole(request.getRole()),
+                null);
     }
 
     static void addRole(EtcdCall call, NameRequest request) {
@@ -196,7 +220,8 @@ final class AuthService {
         if (flaw != null) {
             call.authorize(request, () -> call.fail(flaw));
         } else {
-            call.inspect(request, (response, body) -> call.backend().gate().catchUp(call::replyEmpty));
+            call.inspect(
+                    request, (response, body) -> call.backend().gate().catchUp(call::replyEmpty));
         }
     }
 }

@@ -1,12 +1,12 @@
 package io.raftd.etcd;
 
-import io.raftd.server.RequestLimits;
-import io.raftd.server.access.Gate;
-import io.raftd.server.access.PasswordLogins;
 import io.netty.channel.EventLoop;
 import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.node.Node;
 import io.raftd.node.NodeStatus;
+import io.raftd.server.RequestLimits;
+import io.raftd.server.access.Gate;
+import io.raftd.server.access.PasswordLogins;
 import io.raftd.server.store.StoreServices;
 import io.raftd.watch.Watches;
 

@@ -1,6 +1,5 @@
 package io.raftd.etcd;
 
-import io.raftd.security.Permissions;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.wire.AlarmRequest;
 import io.raftd.etcd.wire.AlarmResponse;
@@ -12,13 +11,14 @@ import io.raftd.node.NodeStatus;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.security.Permissions;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Serves the methods of etcd's API that report the cluster's members, this node's status and this
- * node's alarms. 
+ * node's alarms.
  */
 final class ClusterService {
     private ClusterService() {}
@@ -96,7 +96,9 @@ final class ClusterService {
     private static void disarm(EtcdCall call, AlarmRequest request) {
         if (request.getAction() == AlarmRequest.AlarmAction.DEACTIVATE
                 && alarms(call.backend().status()).isEmpty()) {
-            call.reply(AlarmResponse.newBuilder().setHeader(call.backend().header()).build());
+            call.reply(AlarmResponse.newBuilder()
+                    .setHeader(call.backend().header())
+                    .build());
         } else {
             call.fail(EtcdErrors.unimplemented(call.rpc().method().path()));
         }

@@ -1,16 +1,16 @@
 package io.raftd.etcd;
 
-import io.raftd.protocol.Txns;
-import io.raftd.etcd.rpc.RpcStatus;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.raftd.etcd.rpc.RpcListener;
+import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.etcd.wire.KeyValuePair;
 import io.raftd.etcd.wire.LeaderRequest;
 import io.raftd.etcd.wire.LeaderResponse;
 import io.raftd.kv.command.Change;
+import io.raftd.protocol.Txns;
 import io.raftd.watch.Watch;
 import io.raftd.watch.WatchFeed;
 import io.raftd.watch.WatchPage;

@@ -1,26 +1,12 @@
 package io.raftd.etcd;
 
-import io.raftd.etcd.wire.NameRequest;
-import io.raftd.etcd.wire.UserPasswordRequest;
-import io.raftd.security.Tokens;
-import io.raftd.etcd.wire.RoleRevokeRequest;
-import io.raftd.security.Caller;
-import io.raftd.etcd.wire.RoleRequest;
-import io.raftd.etcd.wire.RoleGrantRequest;
-import io.raftd.etcd.wire.UserAddRequest;
-import io.raftd.etcd.wire.HashRequest;
-import io.raftd.etcd.wire.UserGrantRequest;
-import io.raftd.etcd.wire.UserRevokeRequest;
-import io.raftd.server.access.PasswordLogins;
-import io.raftd.budget.ClientMeter;
-import io.raftd.server.RequestLimits;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.Message;
 import io.netty.channel.EventLoop;
+import io.raftd.budget.ClientMeter;
 import io.raftd.budget.Pool;
 import io.raftd.etcd.rpc.RpcApi;
-import io.raftd.security.Permissions.Need;
 import io.raftd.etcd.rpc.RpcCall;
 import io.raftd.etcd.rpc.RpcListener;
 import io.raftd.etcd.rpc.RpcMethod;
@@ -33,7 +19,7 @@ import io.raftd.etcd.wire.CampaignRequest;
 import io.raftd.etcd.wire.CompactionRequest;
 import io.raftd.etcd.wire.DeleteRangeRequest;
 import io.raftd.etcd.wire.EmptyRequest;
-import io.raftd.etcd.wire.EmptyResponse;
+import io.raftd.etcd.wire.HashRequest;
 import io.raftd.etcd.wire.HealthCheckRequest;
 import io.raftd.etcd.wire.LeaderRequest;
 import io.raftd.etcd.wire.LeaseGrantRequest;
@@ -43,21 +29,34 @@ import io.raftd.etcd.wire.LeaseRevokeRequest;
 import io.raftd.etcd.wire.LeaseTimeToLiveRequest;
 import io.raftd.etcd.wire.LockRequest;
 import io.raftd.etcd.wire.MemberListRequest;
+import io.raftd.etcd.wire.NameRequest;
 import io.raftd.etcd.wire.ProclaimRequest;
 import io.raftd.etcd.wire.PutRequest;
 import io.raftd.etcd.wire.RangeRequest;
 import io.raftd.etcd.wire.ResignRequest;
+import io.raftd.etcd.wire.RoleGrantRequest;
+import io.raftd.etcd.wire.RoleRequest;
+import io.raftd.etcd.wire.RoleRevokeRequest;
 import io.raftd.etcd.wire.SnapshotRequest;
 import io.raftd.etcd.wire.StatusRequest;
 import io.raftd.etcd.wire.TxnRequest;
 import io.raftd.etcd.wire.UnlockRequest;
+import io.raftd.etcd.wire.UserAddRequest;
+import io.raftd.etcd.wire.UserGrantRequest;
+import io.raftd.etcd.wire.UserPasswordRequest;
+import io.raftd.etcd.wire.UserRevokeRequest;
 import io.raftd.etcd.wire.WatchRequest;
 import io.raftd.metrics.RequestType;
 import io.raftd.monitoring.MonitoringPages;
 import io.raftd.monitoring.Page;
 import io.raftd.node.Node;
+import io.raftd.security.Caller;
 import io.raftd.security.Credentials;
+import io.raftd.security.Permissions.Need;
+import io.raftd.security.Tokens;
 import io.raftd.server.LocalRequests;
+import io.raftd.server.RequestLimits;
+import io.raftd.server.access.PasswordLogins;
 import io.raftd.server.store.StoreServices;
 import io.raftd.transport.PeerLinks;
 import io.raftd.work.Scheduler;
@@ -238,7 +237,11 @@ public final class EtcdApi implements RpcApi {
     private void addAuth() {
         NameRequest name = NameRequest.getDefaultInstance();
         RoleRequest role = RoleRequest.getDefaultInstance();
-        auth("Authenticate", "authenticate", AuthenticateRequest.getDefaultInstance(), AuthService::authenticate);
+        auth(
+                "Authenticate",
+                "authenticate",
+                AuthenticateRequest.getDefaultInstance(),
+                AuthService::authenticate);
         auth("AuthEnable", "enable", AuthService::enable);
         auth("AuthDisable", "disable", AuthService::disable);
         auth("AuthStatus", "status", AuthService::status);
@@ -246,15 +249,35 @@ public final class EtcdApi implements RpcApi {
         auth("UserGet", "user/get", name, AuthService::getUser);
         auth("UserAdd", "user/add", UserAddRequest.getDefaultInstance(), AuthService::addUser);
         auth("UserDelete", "user/delete", name, AuthService::deleteUser);
-        auth("UserChangePassword", "user/changepw", UserPasswordRequest.getDefaultInstance(), AuthService::changePassword);
-        auth("UserGrantRole", "user/grant", UserGrantRequest.getDefaultInstance(), AuthService::grantRole);
-        auth("UserRevokeRole", "user/revoke", UserRevokeRequest.getDefaultInstance(), AuthService::revokeRole);
+        auth(
+                "UserChangePassword",
+                "user/changepw",
+                UserPasswordRequest.getDefaultInstance(),
+                AuthService::changePassword);
+        auth(
+                "UserGrantRole",
+                "user/grant",
+                UserGrantRequest.getDefaultInstance(),
+                AuthService::grantRole);
+        auth(
+                "UserRevokeRole",
+                "user/revoke",
+                UserRevokeRequest.getDefaultInstance(),
+                AuthService::revokeRole);
         auth("RoleList", "role/list", AuthService::listRoles);
         auth("RoleGet", "role/get", role, AuthService::getRole);
         auth("RoleAdd", "role/add", name, AuthService::addRole);
         auth("RoleDelete", "role/delete", role, AuthService::deleteRole);
-        auth("RoleGrantPermission", "role/grant", RoleGrantRequest.getDefaultInstance(), AuthService::grantPermission);
-        auth("RoleRevokePermission", "role/revoke", RoleRevokeRequest.getDefaultInstance(), AuthService::revokePermission);
+        auth(
+                "RoleGrantPermission",
+                "role/grant",
+                RoleGrantRequest.getDefaultInstance(),
+                AuthService::grantPermission);
+        auth(
+                "RoleRevokePermission",
+                "role/revoke",
+                RoleRevokeRequest.getDefaultInstance(),
+                AuthService::revokePermission);
     }
 
     private void auth(String method, String json, Consumer<EtcdCall> service) {
@@ -385,7 +408,8 @@ public final class EtcdApi implements RpcApi {
         String token = value.regionMatches(true, 0, BEARER, 0, BEARER.length())
                 ? value.substring(BEARER.length())
                 : value;
-        return presented.withToken(Tokens.hasExpired(token, System.currentTimeMillis()) ? "" : token);
+        return presented.withToken(
+                Tokens.hasExpired(token, System.currentTimeMillis()) ? "" : token);
     }
 
     private void rightsChanged() {

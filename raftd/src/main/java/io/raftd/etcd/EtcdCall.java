@@ -1,14 +1,11 @@
 package io.raftd.etcd;
 
-import io.raftd.etcd.wire.EmptyResponse;
-import io.raftd.security.Denial;
-import org.jspecify.annotations.Nullable;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-
 import io.raftd.budget.Pool;
 import io.raftd.etcd.rpc.RpcCall;
 import io.raftd.etcd.rpc.RpcStatus;
+import io.raftd.etcd.wire.EmptyResponse;
 import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Barrier;
@@ -18,12 +15,13 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.security.Caller;
+import io.raftd.security.Denial;
 import io.raftd.security.Permissions;
 import io.raftd.server.LocalRequests;
 import io.raftd.watch.WatchFeed;
 import io.raftd.work.Scheduler;
-
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A call of etcd's API that this node is serving. To serve the call, a service uses this record to
@@ -92,7 +90,8 @@ record EtcdCall(
     /** Sends a request in place of another one, if the caller may send that. */
     void ask(Request equivalent, Request sent, Consumer<Response> then) {
         withHistory(
-                equivalent, () -> send(equivalent, sent, (response, body) -> then.accept(response)));
+                equivalent,
+                () -> send(equivalent, sent, (response, body) -> then.accept(response)));
     }
 
     /** Runs an action once this node has applied all that is committed now. */
@@ -106,7 +105,7 @@ record EtcdCall(
      */
     void whenCurrent(Request equivalent, boolean stale, Runnable action) {
         Runnable read = () -> barrier(equivalent, stale, action);
-        
+
         if (isHealthCheck(equivalent.getTxn())) {
             read.run();
         } else {
@@ -130,9 +129,9 @@ record EtcdCall(
     }
 
     /**
-     * Runs an action once this node keeps a history of changes. It enables the
-     * history by raising the cluster's feature level. Even a read needs the history, because the
-     * client may later start a watch from the revision that the read returned.
+     * Runs an action once this node keeps a history of changes. It enables the history by raising
+     * the cluster's feature level. Even a read needs the history, because the client may later
+     * start a watch from the revision that the read returned.
      */
     void withHistory(Runnable action) {
         inspect(ENABLE_HISTORY, (enabled, unused) -> whenCurrent(action));

@@ -1,18 +1,19 @@
 package io.raftd.etcd;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import io.raftd.server.call.ClientResponse;
-import java.util.Locale;
-import io.raftd.security.Denial;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.kv.command.Declined;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Response;
 import io.raftd.read.Readers;
+import io.raftd.security.Denial;
+import io.raftd.server.call.ClientResponse;
 import io.raftd.server.call.ResultEncoder;
 import io.raftd.text.TerminalText;
+
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The errors that raftd returns from its etcd-compatible API. The messages that begin with
@@ -133,7 +134,7 @@ final class EtcdErrors {
      */
     static RpcStatus unimplemented(String path) {
         String method = path.startsWith("/v3/") ? path : path.substring(path.lastIndexOf('/') + 1);
-        
+
         String command = switch (method) {
             case "MemberAdd", "/v3/cluster/member/add" -> "member add";
             case "MemberRemove", "/v3/cluster/member/remove" -> "member remove";

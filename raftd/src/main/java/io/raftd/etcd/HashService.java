@@ -1,16 +1,16 @@
 package io.raftd.etcd;
 
-import io.raftd.security.Permissions;
-import io.raftd.read.KeySource;
+import io.raftd.etcd.rpc.RpcResponse.Small;
+import io.raftd.etcd.wire.HashResponse;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Declined;
-import java.util.zip.CRC32C;
-import io.raftd.read.Walk;
-import io.raftd.work.Quota;
 import io.raftd.kv.mvcc.KeyCursor;
-import io.raftd.etcd.wire.HashRequest;
-import io.raftd.etcd.wire.HashResponse;
-import io.raftd.etcd.rpc.RpcResponse.Small;
+import io.raftd.read.KeySource;
+import io.raftd.read.Walk;
+import io.raftd.security.Permissions;
+import io.raftd.work.Quota;
+
+import java.util.zip.CRC32C;
 
 /**
  * Serves Hash and HashKV. The hash covers the keys at one revision, so it is the same on all nodes

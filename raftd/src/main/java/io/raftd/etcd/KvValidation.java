@@ -6,7 +6,6 @@ import io.raftd.etcd.wire.PutRequest;
 import io.raftd.etcd.wire.RangeRequest;
 import io.raftd.etcd.wire.RequestOp;
 import io.raftd.etcd.wire.TxnRequest;
-import io.raftd.kv.command.Transaction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

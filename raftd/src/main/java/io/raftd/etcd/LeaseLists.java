@@ -1,7 +1,5 @@
 package io.raftd.etcd;
 
-import io.raftd.security.Caller;
-import io.raftd.server.store.LeaseSight;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 
 import com.google.protobuf.ByteString;
@@ -9,7 +7,6 @@ import io.raftd.etcd.wire.LeaseLeasesResponse;
 import io.raftd.etcd.wire.LeaseStatus;
 import io.raftd.etcd.wire.LeaseTimeToLiveRequest;
 import io.raftd.etcd.wire.LeaseTimeToLiveResponse;
-import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.QueryResult.LeaseInfo;
 import io.raftd.kv.mvcc.LeaseView;
 import io.raftd.protocol.Frame;
@@ -17,6 +14,8 @@ import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Request;
 import io.raftd.read.SortedWalk;
 import io.raftd.read.Walk;
+import io.raftd.security.Caller;
+import io.raftd.server.store.LeaseSight;
 import java.nio.ByteBuffer;
 import java.util.function.Function;
 import java.util.function.Supplier;

@@ -126,7 +126,8 @@ final class QueueWaiter implements RpcListener, Watcher, Contender.Call {
             then.run();
             return;
         }
-        Request request = Request.newBuilder().setTxn(KvTranslation.txn(removal)).build();
+        Request request =
+                Request.newBuilder().setTxn(KvTranslation.txn(removal)).build();
         call.backend()
                 .router()
                 .send(

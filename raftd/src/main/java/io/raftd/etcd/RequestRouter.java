@@ -1,9 +1,5 @@
 package io.raftd.etcd;
 
-import io.raftd.security.Actions;
-import io.raftd.server.access.Gate;
-import io.raftd.security.Denial;
-import java.util.function.BiConsumer;
 import io.netty.channel.EventLoop;
 import io.raftd.budget.ClientMeter;
 import io.raftd.metrics.RequestType;
@@ -15,14 +11,16 @@ import io.raftd.protocol.wire.Response;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.security.Actions;
 import io.raftd.security.Caller;
+import io.raftd.security.Denial;
 import io.raftd.security.Permissions;
 import io.raftd.server.LocalRequests;
-import io.raftd.tls.AccessRole;
+import io.raftd.server.access.Gate;
 import io.raftd.transport.PeerLinks;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +45,8 @@ public final class RequestRouter {
     private final EventLoop loop;
     private @Nullable LeaderConnection connection;
 
-    public RequestRouter(Node node, LocalRequests local, Gate gate, PeerLinks links, EventLoop loop) {
+    public RequestRouter(
+            Node node, LocalRequests local, Gate gate, PeerLinks links, EventLoop loop) {
         this.gate = gate;
         this.node = node;
         this.self = node.status().self();
@@ -162,7 +161,8 @@ public final class RequestRouter {
 
     private static boolean needsLeader(Request request) {
         return request.getHistory().hasEnable()
-                || request.hasAuthChange() || Permissions.writes(request);
+                || request.hasAuthChange()
+                || Permissions.writes(request);
     }
 
     /** Sends one request, and retries it until there is a final answer. */
@@ -244,7 +244,9 @@ public final class RequestRouter {
             if (!counted && (code == ErrorCode.NO_LEADER || code == ErrorCode.UNKNOWN_OUTCOME)) {
                 local.countFailure(RequestType.of(request), code, loop.ticker().nanoTime() - start);
             }
-            if (code != null && code != ErrorCode.DENIED && Permissions.isAudited(caller, request)) {
+            if (code != null
+                    && code != ErrorCode.DENIED
+                    && Permissions.isAudited(caller, request)) {
                 caller.record(Actions.of(request), code, null);
             }
             meter(caller).answersTo(request).count(response);

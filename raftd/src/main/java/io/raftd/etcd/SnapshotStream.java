@@ -1,9 +1,9 @@
 package io.raftd.etcd;
 
-import io.raftd.etcd.rpc.RpcApi;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 
 import com.google.protobuf.Message;
+import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.rpc.RpcListener;
 import io.raftd.etcd.rpc.RpcStatus;

@@ -1,23 +1,22 @@
 package io.raftd.etcd;
 
-import io.raftd.security.Denial;
-import io.raftd.security.Permissions;
 import static java.util.Objects.requireNonNull;
-import io.raftd.etcd.rpc.RpcStatus;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.netty.util.concurrent.Future;
 import io.raftd.budget.ClientMeter;
 import io.raftd.budget.Pools;
 import io.raftd.etcd.rpc.RpcListener;
+import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.etcd.wire.WatchCreateRequest;
 import io.raftd.etcd.wire.WatchRequest;
 import io.raftd.etcd.wire.WatchResponse;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.Txns;
-import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.KeySpan;
-import io.raftd.protocol.wire.Request;
+import io.raftd.security.Denial;
+import io.raftd.security.Permissions;
 import io.raftd.watch.WatchFeed;
 import io.raftd.work.Quota;
 import java.util.HashMap;

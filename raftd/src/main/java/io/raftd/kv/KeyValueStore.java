@@ -363,7 +363,10 @@ public final class KeyValueStore implements StateMachine {
 
     @Override
     public long heapBytes() {
-        return keys.table().bytes() + keys.leases().bytes() + sessions.bytes() + keys.accounts().heapBytes();
+        return keys.table().bytes()
+                + keys.leases().bytes()
+                + sessions.bytes()
+                + keys.accounts().heapBytes();
     }
 
     @Override

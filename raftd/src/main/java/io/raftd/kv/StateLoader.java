@@ -1,13 +1,12 @@
 package io.raftd.kv;
 
-import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.accounts.Accounts;
+import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.kv.apply.Restores;
 import io.raftd.kv.apply.Restores.Restored;
 import io.raftd.kv.apply.StagedRestore;
 import io.raftd.kv.apply.StagedRestore.Mark;
 import io.raftd.kv.command.RestoreStep.Begin;
-import io.raftd.kv.command.RestoreStep.Pair;
 import io.raftd.kv.history.History;
 import io.raftd.kv.history.HistoryLoader;
 import io.raftd.kv.history.HistorySpace;

@@ -1,9 +1,8 @@
 package io.raftd.kv;
 
-import io.raftd.kv.mvcc.KeySpace;
+import io.raftd.accounts.Accounts;
 import io.raftd.accounts.AccountsFormat;
 import io.raftd.kv.apply.RestoreTotals;
-import io.raftd.accounts.Accounts;
 import io.raftd.kv.apply.Restores.Restored;
 import io.raftd.kv.apply.StagedRestore;
 import io.raftd.kv.apply.StagedRestore.Mark;
@@ -19,10 +18,10 @@ import io.raftd.kv.command.Item;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Begin;
-import io.raftd.kv.command.RestoreStep.Pair;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.kv.history.History;
 import io.raftd.kv.history.Ledger;
+import io.raftd.kv.mvcc.KeySpace;
 import io.raftd.kv.mvcc.LeaseTable;
 import io.raftd.kv.tree.ByteWords;
 import io.raftd.kv.tree.Cell;

@@ -1,20 +1,19 @@
 package io.raftd.security;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import io.raftd.text.Advice;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateAuthority;
 import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.Certificates;
 import io.raftd.tls.TlsException;
-
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The access rules in a node's configuration.

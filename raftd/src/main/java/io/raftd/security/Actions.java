@@ -1,11 +1,13 @@
 package io.raftd.security;
 
+import io.raftd.protocol.wire.AuthChange;
+import io.raftd.protocol.wire.ChangeMembers;
+import io.raftd.protocol.wire.MemberInfo;
+import io.raftd.protocol.wire.Request;
+
 import java.util.Locale;
 import java.util.stream.Collectors;
-import io.raftd.protocol.wire.ChangeMembers;
-import io.raftd.protocol.wire.Request;
-import io.raftd.protocol.wire.AuthChange;
-import io.raftd.protocol.wire.MemberInfo;
+
 /** Describes requests for the audit trail. */
 public final class Actions {
     private Actions() {}

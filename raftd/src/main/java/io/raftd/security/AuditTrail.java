@@ -2,8 +2,6 @@ package io.raftd.security;
 
 import io.raftd.names.EventType;
 import io.raftd.protocol.ErrorCode;
-import io.raftd.tls.Certificates;
-import java.security.cert.X509Certificate;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -29,8 +27,8 @@ public final class AuditTrail {
     public static final String LOG_IN = "log in";
 
     /**
-     * After this many different events, the trail drops new refusals of unknown callers. The
-     * limit is lower than {@link #MAX_DISTINCT}, because anyone can cause such events.
+     * After this many different events, the trail drops new refusals of unknown callers. The limit
+     * is lower than {@link #MAX_DISTINCT}, because anyone can cause such events.
      */
     static final int MAX_CONNECTS = 16;
 

@@ -1,12 +1,15 @@
 package io.raftd.security;
 
-import io.raftd.accounts.Accounts;
-import org.jspecify.annotations.Nullable;
-import io.raftd.protocol.ErrorCode;
 import com.google.protobuf.ByteString;
-import io.raftd.tls.AccessRole;
-import io.raftd.protocol.wire.Request;
+
+import io.raftd.accounts.Accounts;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.CallerName;
+import io.raftd.protocol.wire.Request;
+import io.raftd.tls.AccessRole;
+
+import org.jspecify.annotations.Nullable;
+
 /**
  * A name with rights. A certificate or a password only proves the name.
  *
@@ -15,7 +18,10 @@ import io.raftd.protocol.wire.CallerName;
  * @param rights null if the caller must log in, or its login does not hold
  */
 public record Caller(
-        Credentials credentials, Accounts accounts, CallerName name, @Nullable Rights rights) {
+        Credentials credentials,
+        Accounts accounts,
+        CallerName name,
+        @Nullable Rights rights) {
     /** The node itself, which may do everything. */
     public static final Caller NODE = new Caller(
             Credentials.ANYONE,
@@ -36,8 +42,6 @@ public record Caller(
     public String user() {
         return rights == null ? "" : rights.user();
     }
-
-    
 
     /** Returns on whose behalf a request comes. Only a member may speak for another caller. */
     public CallerName nameFor(Request request) {

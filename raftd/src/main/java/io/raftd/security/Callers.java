@@ -1,12 +1,13 @@
 package io.raftd.security;
 
-import java.util.Objects;
-import java.util.HashMap;
-import io.raftd.tls.AccessRole;
-import java.util.Map;
-import io.raftd.protocol.wire.CallerName;
 import io.raftd.accounts.Accounts;
+import io.raftd.protocol.wire.CallerName;
+import io.raftd.tls.AccessRole;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Tells who has presented some credentials. The first of these decides: a token, the role that a
  * certificate states or {@code [roles]} gives it, a stored user with the certificate's common name,
@@ -78,6 +79,8 @@ public final class Callers {
     }
 
     private CallerName checked(CallerName name) {
-        return known.revision() == 0 ? name : name.toBuilder().setCheckedAt(known.revision()).build();
+        return known.revision() == 0
+                ? name
+                : name.toBuilder().setCheckedAt(known.revision()).build();
     }
 }

@@ -1,16 +1,17 @@
 package io.raftd.security;
 
+import io.netty.channel.Channel;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.CallerName;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.Certificates;
-import java.security.cert.X509Certificate;
 import java.net.InetSocketAddress;
-import io.raftd.protocol.wire.CallerName;
-import io.netty.channel.Channel;
+import java.security.cert.X509Certificate;
 import org.jspecify.annotations.Nullable;
+
 /**
- * What the other end of a connection has presented. With the cluster's users and roles, {@link
- * Callers} makes a {@link Caller} of it.
+ * What the other end of a connection has presented. With the cluster's users and roles,
+ * {@link Callers} makes a {@link Caller} of it.
  *
  * @param host the IP address
  * @param secured whether the connection uses TLS

@@ -1,9 +1,11 @@
 package io.raftd.security;
 
-import org.slf4j.LoggerFactory;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Rejection;
+
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Why a caller may not do something.
  *

@@ -1,16 +1,17 @@
 package io.raftd.security;
 
 import static java.util.Objects.requireNonNull;
-import java.util.HashSet;
+
+import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the slow work on passwords one piece at a time, off the event loop. Hosts take turns, and so

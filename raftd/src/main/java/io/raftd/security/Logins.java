@@ -1,8 +1,10 @@
 package io.raftd.security;
 
+import io.raftd.protocol.FrameException;
+
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import io.raftd.protocol.FrameException;
+
 /** Turns passwords into tokens, and credentials into callers. Use it only on the event loop. */
 public interface Logins {
     /**

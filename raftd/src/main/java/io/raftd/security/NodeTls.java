@@ -1,6 +1,5 @@
 package io.raftd.security;
 
-import com.google.protobuf.ByteString;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
@@ -76,7 +75,10 @@ public final class NodeTls {
      * @param isNode whether this node has dialled the other side, or that has proved to be a node
      */
     private record Admitted(
-            Presented presented, CertificatePath path, @Nullable AccessRole role, boolean isNode) {}
+            Presented presented,
+            CertificatePath path,
+            @Nullable AccessRole role,
+            boolean isNode) {}
 
     /**
      * Creates the TLS layer of a node.
@@ -146,7 +148,8 @@ public final class NodeTls {
     }
 
     /** Throws if a verified certificate is only a client's, whichever side has dialled. */
-    private void checkMayBeNode(CertificatePath path, @Nullable AccessRole role) throws TlsException {
+    private void checkMayBeNode(CertificatePath path, @Nullable AccessRole role)
+            throws TlsException {
         X509Certificate leaf = path.certificates().get(0);
         if (path.certificates().stream().anyMatch(certificate.inUse()::isOnlyForClients)) {
             throw new TlsException(
@@ -160,10 +163,10 @@ public final class NodeTls {
         }
     }
 
-    
-
     public TlsStatus status() {
-        TlsStatus.Builder status = certificate.status().toBuilder().setAcceptsPlain(accepted.plain).setOptionalCertificates(accepted.anonymous);
+        TlsStatus.Builder status = certificate.status().toBuilder()
+                .setAcceptsPlain(accepted.plain)
+                .setOptionalCertificates(accepted.anonymous);
         warnings.addTo(status);
         return status.build();
     }
@@ -210,7 +213,8 @@ public final class NodeTls {
         return secure(channel, engine, Side.SERVER, true);
     }
 
-    private Future<Credentials> secure(Channel channel, SSLEngine engine, Side other, boolean urgent) {
+    private Future<Credentials> secure(
+            Channel channel, SSLEngine engine, Side other, boolean urgent) {
         Executor executor = queue.executorFor(channel, urgent);
         SslHandler handler = new SslHandler(engine, executor);
         if (other == Side.CLIENT) {
@@ -280,7 +284,8 @@ public final class NodeTls {
         warnings.admitted(policy, leaf);
         admitted.put(channel, new Admitted(presented, path, role, presented.side == Side.SERVER));
         channel.closeFuture().addListener(closed -> admitted.remove(channel));
-        Rights rights = role == null ? null : Rights.of(role, CertificateClaims.of(leaf).prefix());
+        Rights rights =
+                role == null ? null : Rights.of(role, CertificateClaims.of(leaf).prefix());
         return new Credentials(
                 host, true, new Credentials.Certified(leaf, rights), null, false, audit);
     }
@@ -392,7 +397,10 @@ public final class NodeTls {
             admitted.computeIfPresent(
                     channel, (same, was) -> new Admitted(presented, path, was.role, was.isNode));
         } catch (TlsException e) {
-            log.info("closing the connection with {}: {}", Credentials.hostOf(channel), e.getMessage());
+            log.info(
+                    "closing the connection with {}: {}",
+                    Credentials.hostOf(channel),
+                    e.getMessage());
         } finally {
             if (!unchanged) {
                 channel.close();

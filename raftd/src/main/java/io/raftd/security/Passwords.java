@@ -1,17 +1,18 @@
 package io.raftd.security;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import at.favre.lib.crypto.bcrypt.BCrypt;
+import io.raftd.accounts.Accounts;
+import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
-import java.util.Arrays;
-import static java.util.Objects.requireNonNull;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.function.Consumer;
-import java.util.function.BooleanSupplier;
-import io.raftd.accounts.Accounts;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import at.favre.lib.crypto.bcrypt.BCrypt;
-import java.security.MessageDigest;
 
 /**
  * Hashes and checks passwords with bcrypt, as etcd does. Use this class only on the event loop.
@@ -98,7 +99,9 @@ public final class Passwords {
     }
 
     private static String hashOf(String name, Accounts accounts) {
-        return accounts.users().containsKey(name) ? requireNonNull(accounts.users().get(name)).hash() : "";
+        return accounts.users().containsKey(name)
+                ? requireNonNull(accounts.users().get(name)).hash()
+                : "";
     }
 
     private static boolean matches(byte[] password, String hash) {

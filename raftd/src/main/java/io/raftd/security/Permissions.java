@@ -1,27 +1,29 @@
 package io.raftd.security;
 
-import io.raftd.text.ShellWord;
-import io.raftd.tls.CertificateClaims;
-import io.raftd.protocol.Txns;
-import io.raftd.protocol.wire.HistoryOp;
-import io.raftd.keys.LockKeys;
-import io.raftd.text.Advice;
-import io.raftd.protocol.wire.ArchiveRead;
-import io.raftd.protocol.ErrorCode;
-import io.raftd.protocol.wire.Rejection;
-import io.raftd.tls.Certificates;
 import com.google.protobuf.ByteString;
-import io.raftd.protocol.wire.Txn;
-import io.raftd.protocol.wire.KeySpan;
-import io.raftd.tls.AccessRole;
-import io.raftd.protocol.wire.Request;
-import io.raftd.protocol.wire.ResponseOrBuilder;
+
 import io.raftd.accounts.Accounts;
-import org.jspecify.annotations.Nullable;
 import io.raftd.accounts.User;
 import io.raftd.keys.KeyRange;
+import io.raftd.keys.LockKeys;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Txns;
+import io.raftd.protocol.wire.ArchiveRead;
 import io.raftd.protocol.wire.AuthChange;
 import io.raftd.protocol.wire.AuthRead;
+import io.raftd.protocol.wire.HistoryOp;
+import io.raftd.protocol.wire.KeySpan;
+import io.raftd.protocol.wire.Rejection;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.ResponseOrBuilder;
+import io.raftd.protocol.wire.Txn;
+import io.raftd.text.Advice;
+import io.raftd.text.ShellWord;
+import io.raftd.tls.AccessRole;
+import io.raftd.tls.CertificateClaims;
+import io.raftd.tls.Certificates;
+
+import org.jspecify.annotations.Nullable;
 
 /** The rules for what a caller may do. They are the same in every protocol. */
 public final class Permissions {
@@ -175,8 +177,7 @@ public final class Permissions {
 
     private static Denial unknown(Caller caller, String action) {
         boolean tried = caller.credentials().token() != null;
-        String problem =
-                tried ? "the login is no longer valid" : "the cluster requires a login";
+        String problem = tried ? "the login is no longer valid" : "the cluster requires a login";
         return new Denial(
                 tried ? Rejection.Cause.INVALID_LOGIN : Rejection.Cause.NO_LOGIN,
                 action,
@@ -186,7 +187,8 @@ public final class Permissions {
 
     private static Denial lacksRole(
             Caller caller, Rights rights, AccessRole needed, String action) {
-        String has = rights.isUser() ? " lacks the role " + needed + ", which '" + action + "' needs"
+        String has = rights.isUser()
+                ? " lacks the role " + needed + ", which '" + action + "' needs"
                 : " has the role " + rights.role() + ", but '" + action + "' needs " + needed;
         String message = Advice.join(describe(caller) + has, howToGet(needed, caller));
         return new Denial(Rejection.Cause.UNSPECIFIED, action, message, message);

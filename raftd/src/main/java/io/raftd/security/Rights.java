@@ -1,18 +1,20 @@
 package io.raftd.security;
 
-import static java.util.Objects.requireNonNull;
-import java.util.EnumMap;
-import java.util.Map;
-import io.raftd.keys.KeyRange;
-import java.util.Comparator;
-import java.util.ArrayList;
-import io.raftd.accounts.Accounts;
-import com.google.protobuf.ByteString;
-import java.util.List;
-import io.raftd.tls.AccessRole;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import io.raftd.keys.LockKeys;
+import static java.util.Objects.requireNonNull;
+
+import com.google.protobuf.ByteString;
+import io.raftd.accounts.Accounts;
+import io.raftd.keys.KeyRange;
 import io.raftd.keys.KeyRanges;
+import io.raftd.keys.LockKeys;
+import io.raftd.tls.AccessRole;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
 /**
  * What a caller may do.
  *

@@ -1,18 +1,19 @@
 package io.raftd.security;
 
-import java.util.HexFormat;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.regex.Matcher;
 import static java.util.Objects.requireNonNull;
-import java.util.regex.Pattern;
+
 import io.raftd.accounts.Accounts;
-import org.jspecify.annotations.Nullable;
 import io.raftd.accounts.User;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Signs and verifies the tokens of logins. A token is {@code EXPIRY.USER.SIGNATURE}, and its

@@ -1,8 +1,5 @@
 package io.raftd.server;
 
-import io.raftd.security.Actions;
-import io.raftd.protocol.wire.Rejection;
-import io.raftd.server.access.Gate;
 import static java.util.Objects.requireNonNull;
 
 import io.netty.channel.ChannelHandlerContext;
@@ -18,15 +15,17 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
+import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
+import io.raftd.security.Actions;
 import io.raftd.security.Caller;
 import io.raftd.security.Permissions;
+import io.raftd.server.access.Gate;
 import io.raftd.server.call.ClientOutput;
 import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.ClientRequest.Arrival;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.call.RequestOrigin;
-import io.raftd.tls.AccessRole;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -205,7 +204,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
                 execute(arrival, request, body);
             }
         };
-        Runnable check = () -> gate.check(caller, now -> Permissions.denial(now, request), decision);
+        Runnable check =
+                () -> gate.check(caller, now -> Permissions.denial(now, request), decision);
         if (gate.isTooEarly(caller, request)) {
             gate.catchUp(check);
         } else {
@@ -218,8 +218,6 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
                 ErrorCode.TOO_LARGE,
                 "the request has " + fields + " fields; the limit is " + RequestFields.MAX_FIELDS);
     }
-
-    
 
     private void audit(long id, ClientResponse answer) {
         Permissions.auditAnswer(caller, answer.header());

@@ -1,7 +1,5 @@
 package io.raftd.server;
 
-import io.raftd.server.access.Gate;
-import io.raftd.security.Caller;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
@@ -12,7 +10,9 @@ import io.raftd.metrics.RequestType;
 import io.raftd.node.NodeStatus;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Welcome;
+import io.raftd.security.Caller;
 import io.raftd.security.Credentials;
+import io.raftd.server.access.Gate;
 import io.raftd.server.call.ClientOutput;
 import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.RequestOrigin;

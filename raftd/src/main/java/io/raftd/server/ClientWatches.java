@@ -1,9 +1,5 @@
 package io.raftd.server;
 
-import io.raftd.security.Permissions;
-import io.raftd.security.Denial;
-import io.raftd.security.Caller;
-import io.raftd.protocol.wire.KeySpan;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.ByteString;
@@ -18,8 +14,12 @@ import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.ChangePage;
 import io.raftd.protocol.wire.HistoryOp;
+import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Response;
+import io.raftd.security.Caller;
+import io.raftd.security.Denial;
+import io.raftd.security.Permissions;
 import io.raftd.server.call.ClientOutput;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.call.RequestOrigin;

@@ -1,6 +1,5 @@
 package io.raftd.server;
 
-import io.raftd.security.Denial;
 import io.raftd.budget.ClientMeter;
 import io.raftd.budget.ClientTable;
 import io.raftd.budget.Pool;
@@ -11,7 +10,7 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.security.Caller;
-import io.raftd.security.Permissions;
+import io.raftd.security.Denial;
 import io.raftd.server.call.ClientOutput;
 import io.raftd.server.call.ClientRequest;
 import io.raftd.server.call.ClientResponse;
@@ -94,14 +93,12 @@ public final class LocalRequests {
     }
 
     private final class Origin implements RequestOrigin {
-        
+
         private final Receiver receiver;
 
         Origin(Receiver receiver) {
             this.receiver = receiver;
         }
-
-        
 
         @Override
         public ClientMeter meter() {

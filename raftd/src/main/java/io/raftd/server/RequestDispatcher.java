@@ -1,8 +1,5 @@
 package io.raftd.server;
 
-import io.raftd.protocol.wire.KeySpan;
-import io.raftd.server.store.AccountRequests;
-import io.raftd.security.Passwords;
 import com.google.protobuf.ByteString;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.Query;
@@ -21,11 +18,13 @@ import io.raftd.protocol.wire.Diagnostics;
 import io.raftd.protocol.wire.EventsRead;
 import io.raftd.protocol.wire.Get;
 import io.raftd.protocol.wire.InjectFaults;
+import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Scan;
 import io.raftd.protocol.wire.Transferred;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.security.Passwords;
 import io.raftd.server.admin.ActivityReport;
 import io.raftd.server.admin.ArchiveRequests;
 import io.raftd.server.admin.EventRequests;
@@ -42,6 +41,7 @@ import io.raftd.server.call.ClientRequest.Arrival;
 import io.raftd.server.call.ClientRequest.Kind;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.events.EventJournal;
+import io.raftd.server.store.AccountRequests;
 import io.raftd.server.store.BranchPage;
 import io.raftd.server.store.MvccRequests;
 import io.raftd.server.store.RestoreRequests;
@@ -79,7 +79,6 @@ public final class RequestDispatcher {
      * Creates a dispatcher.
      *
      * @param faults null if fault injection is off
-     
      */
     public RequestDispatcher(
             Inbox inbox,
@@ -183,7 +182,8 @@ public final class RequestDispatcher {
                 KeySpan keys = request.getAuthChange().getPermission().getKeys();
                 yield Math.max(keys.getKey().size(), keys.getEnd().size());
             }
-            case BARRIER, AUTH_READ,
+            case BARRIER,
+                    AUTH_READ,
                     LEASE,
                     HISTORY,
                     STATUS,

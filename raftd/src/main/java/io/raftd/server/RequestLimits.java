@@ -1,6 +1,7 @@
 package io.raftd.server;
 
 import io.raftd.kv.command.Transaction;
+
 /**
  * The limits for one request.
  *

@@ -1,11 +1,5 @@
 package io.raftd.transport;
 
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import io.raftd.security.Denial;
-import io.raftd.security.Caller;
-import io.raftd.security.Permissions;
-import io.raftd.protocol.wire.Welcome;
 import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -27,15 +21,21 @@ import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.NodeId;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Hello;
+import io.raftd.protocol.wire.Welcome;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.security.Caller;
 import io.raftd.security.Credentials;
+import io.raftd.security.Denial;
 import io.raftd.security.NodeTls;
+import io.raftd.security.Permissions;
 import io.raftd.tls.TlsException;
 import io.raftd.transport.accept.ProtocolDetector;
 import java.io.IOException;
 import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -270,7 +270,11 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
                     listener.clientBudget,
                     admission.clients().apply(client));
             Welcome full = listener.local.welcome();
-            welcome(ctx, denial == null ? full : full.toBuilder().clearMembers().clearLeader().build());
+            welcome(
+                    ctx,
+                    denial == null
+                            ? full
+                            : full.toBuilder().clearMembers().clearLeader().build());
         } else if (denial == null) {
             ctx.pipeline()
                     .addAfter(

@@ -1,7 +1,5 @@
 package io.raftd.transport;
 
-import io.raftd.security.AuditTrail;
-import io.raftd.security.Logins;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
@@ -16,7 +14,9 @@ import io.raftd.node.port.Inbox;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.FrameLimits;
 import io.raftd.protocol.wire.Hello;
+import io.raftd.security.AuditTrail;
 import io.raftd.security.Credentials;
+import io.raftd.security.Logins;
 import io.raftd.transport.accept.HttpClients;
 import io.raftd.transport.accept.ProtocolDetector;
 import io.raftd.transport.accept.UnidentifiedConnections;
@@ -165,7 +165,8 @@ public final class Listener {
         boolean urgent = unidentified.add(accepted);
         sockets.own(accepted)
                 .pipeline()
-                .addLast(new ProtocolDetector(local.tls(), admission.audit(), urgent, http, this::admitHttpClient))
+                .addLast(new ProtocolDetector(
+                        local.tls(), admission.audit(), urgent, http, this::admitHttpClient))
                 .addLast(new FrameDecoder(FrameLimits.FIRST, clientBudget))
                 .addLast(new FrameEncoder())
                 .addLast(new Handshake(this))

@@ -1,6 +1,5 @@
 package io.raftd.transport;
 
-import io.raftd.security.Caller;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -18,7 +17,7 @@ import io.raftd.protocol.FrameException;
 import io.raftd.protocol.FrameKind;
 import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
-import io.raftd.security.Credentials;
+import io.raftd.security.Caller;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;

@@ -1,18 +1,16 @@
 package io.raftd.budget;
 
-import io.raftd.security.Credentials;
-import io.raftd.security.Callers;
-import io.raftd.accounts.Accounts;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
+import io.raftd.accounts.Accounts;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Activity;
 import io.raftd.protocol.wire.Put;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.security.Caller;
-import io.raftd.tls.AccessRole;
+import io.raftd.security.Callers;
+import io.raftd.security.Credentials;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +26,10 @@ class ClientTableTest {
     }
 
     private static Caller at(int host, boolean forwards) {
-        return new Callers().identify(new Credentials("host" + host, false, null, null, forwards, null), Accounts.NONE);
+        return new Callers()
+                .identify(
+                        new Credentials("host" + host, false, null, null, forwards, null),
+                        Accounts.NONE);
     }
 
     private static void answer(ClientMeter meter, ErrorCode code) {

@@ -1,11 +1,10 @@
 package io.raftd.budget;
 
-import io.raftd.security.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.raftd.protocol.wire.PoolUsage;
 import io.raftd.security.Credentials;
+import io.raftd.security.Rights;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateAuthority;
 import io.raftd.tls.CertificateClaims;
@@ -21,7 +20,13 @@ class PoolTest {
     private static Credentials caller(String name, AccessRole role) {
         X509Certificate certificate =
                 CA.issue(name, CertificateClaims.ofClient(role, ""), DAY).certificate();
-        return new Credentials("10.0.0.1", true, new Credentials.Certified(certificate, Rights.of(role)), null, false, null);
+        return new Credentials(
+                "10.0.0.1",
+                true,
+                new Credentials.Certified(certificate, Rights.of(role)),
+                null,
+                false,
+                null);
     }
 
     private static int takeAll(Pool.Account account) {

@@ -1,9 +1,9 @@
 package io.raftd.security;
 
-import io.raftd.accounts.Accounts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.raftd.accounts.Accounts;
 import io.raftd.protocol.wire.Request;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateAuthority;
@@ -29,7 +29,8 @@ class PermissionsTest {
 
     private static Caller certified(AccessRole role, String prefix) {
         var certificate = new Credentials.Certified(CERTIFICATE, Rights.of(role, prefix));
-        return new Callers().identify(new Credentials("", true, certificate, null, false, null), Accounts.NONE);
+        return new Callers()
+                .identify(new Credentials("", true, certificate, null, false, null), Accounts.NONE);
     }
 
     /** Tries every kind of request, with {@code key} in its key or prefix field. */
@@ -75,7 +76,8 @@ class PermissionsTest {
         log.getArchiveReadBuilder().getLogBuilder().setFrom(1);
         for (Request request : List.of(snapshot.build(), log.build())) {
             assertThat(Permissions.neededFor(request, Accounts.NONE)).isEqualTo(AccessRole.ADMIN);
-            assertThat(Permissions.denial(certified(AccessRole.ADMIN, "web/"), request)).isNotNull();
+            assertThat(Permissions.denial(certified(AccessRole.ADMIN, "web/"), request))
+                    .isNotNull();
         }
     }
 

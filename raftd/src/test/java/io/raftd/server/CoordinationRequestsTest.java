@@ -1,6 +1,5 @@
 package io.raftd.server;
 
-import io.raftd.security.Rights;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
@@ -15,6 +14,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.security.AuditTrail;
 import io.raftd.security.Credentials;
+import io.raftd.security.Rights;
 import io.raftd.tls.AccessRole;
 import io.raftd.tls.CertificateAuthority;
 import io.raftd.watch.Watches;

@@ -1,7 +1,5 @@
 package io.raftd.server;
 
-import io.raftd.security.Passwords;
-import io.raftd.security.LoginQueue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -48,6 +46,8 @@ import io.raftd.raft.model.ReplicaId;
 import io.raftd.raft.model.Snapshot;
 import io.raftd.raft.model.SnapshotPoint;
 import io.raftd.security.Credentials;
+import io.raftd.security.LoginQueue;
+import io.raftd.security.Passwords;
 import io.raftd.server.admin.ArchiveRequests;
 import io.raftd.server.admin.FaultInjection;
 import io.raftd.server.admin.Gauges;

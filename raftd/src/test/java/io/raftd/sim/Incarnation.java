@@ -1,7 +1,7 @@
 package io.raftd.sim;
 
-import static java.util.Objects.requireNonNull;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.KeyValueStore;
@@ -67,7 +67,11 @@ final class Incarnation {
     private final Node node;
     private final @Nullable SimServer server;
     private final StoreServices services = new StoreServices(
-            this::query, this::offer, () -> requireNonNull(status()), () -> ServiceBounds.PLAN, this::scheduleTurn);
+            this::query,
+            this::offer,
+            () -> requireNonNull(status()),
+            () -> ServiceBounds.PLAN,
+            this::scheduleTurn);
     private final ServiceBounds bounds;
     private final List<Runnable> answers = new ArrayList<>();
 

@@ -1,9 +1,5 @@
 package io.raftd.sim;
 
-import io.raftd.security.Passwords;
-import io.raftd.server.RequestLimits;
-import io.raftd.security.Credentials;
-import io.raftd.security.LoginQueue;
 import static java.util.Objects.requireNonNull;
 
 import io.netty.util.concurrent.Ticker;
@@ -20,7 +16,11 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Welcome;
 import io.raftd.raft.model.Event;
 import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
+import io.raftd.security.LoginQueue;
+import io.raftd.security.Passwords;
 import io.raftd.server.RequestDispatcher;
+import io.raftd.server.RequestLimits;
 import io.raftd.server.admin.ArchiveRequests;
 import io.raftd.server.admin.StatusReport;
 import io.raftd.server.call.ClientOutput;
@@ -157,7 +157,8 @@ public final class SimServer {
         requests.execute(
                 new ClientRequest.Arrival(
                         new Origin(client, timeout),
-                        new ClientRequest.Clearance(Caller.NODE, request, process.services().gate()),
+                        new ClientRequest.Clearance(
+                                Caller.NODE, request, process.services().gate()),
                         id,
                         request.getSerializedSize(),
                         0,
@@ -180,8 +181,6 @@ public final class SimServer {
             this.client = client;
             this.timeout = timeout;
         }
-
-        
 
         @Override
         public ClientMeter meter() {

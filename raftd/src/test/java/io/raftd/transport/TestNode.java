@@ -1,9 +1,5 @@
 package io.raftd.transport;
 
-import io.raftd.kv.KeyValueStore;
-import io.raftd.security.LoginQueue;
-import io.raftd.server.access.PasswordLogins;
-import io.raftd.security.Passwords;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,8 +9,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.util.ReferenceCountUtil;
 import io.raftd.budget.Pool;
-import org.junit.jupiter.api.Assertions;
-import io.raftd.server.access.Gate;
+import io.raftd.kv.KeyValueStore;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.PeerCapabilities;
@@ -25,7 +20,11 @@ import io.raftd.raft.model.Configuration;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.Message;
 import io.raftd.raft.model.ReplicaId;
+import io.raftd.security.LoginQueue;
 import io.raftd.security.NodeTls;
+import io.raftd.security.Passwords;
+import io.raftd.server.access.Gate;
+import io.raftd.server.access.PasswordLogins;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -37,6 +36,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assertions;
 
 /**
  * A node with real networking but no Raft core. It listens on a loopback port and connects to its
@@ -145,8 +145,12 @@ final class TestNode implements AutoCloseable {
                 new Listener.Admission(
                         caller -> new Echo(),
                         new PasswordLogins(
-                                new Gate(new KeyValueStore()::query, input -> false, Assertions::fail),
-                                new Passwords(new LoginQueue(Runnable::run, (action, ms) -> action.run())),
+                                new Gate(
+                                        new KeyValueStore()::query,
+                                        input -> false,
+                                        Assertions::fail),
+                                new Passwords(new LoginQueue(
+                                        Runnable::run, (action, ms) -> action.run())),
                                 Duration.ZERO),
                         null,
                         Pool.ofCount("connections", MAX_CLIENTS),

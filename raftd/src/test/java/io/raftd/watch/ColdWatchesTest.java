@@ -35,7 +35,11 @@ class ColdWatchesTest {
             StoreHeap.UNLIMITED);
     private final DrivenStore store = new DrivenStore(machine);
     private final StoreServices services = new StoreServices(
-            store.local(), input -> false, Assertions::fail, () -> new MemoryPlan(8 << 20), () -> {});
+            store.local(),
+            input -> false,
+            Assertions::fail,
+            () -> new MemoryPlan(8 << 20),
+            () -> {});
     private final Map<String, List<Long>> written = new HashMap<>();
     private final Random random = new Random(1);
     private long revision;

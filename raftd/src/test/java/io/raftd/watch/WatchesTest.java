@@ -30,7 +30,11 @@ class WatchesTest {
 
     private final DrivenStore store = new DrivenStore(new KeyValueStore());
     private final StoreServices services = new StoreServices(
-            store.local(), input -> false, Assertions::fail, () -> new MemoryPlan(512 << 20), () -> {});
+            store.local(),
+            input -> false,
+            Assertions::fail,
+            () -> new MemoryPlan(512 << 20),
+            () -> {});
     private final Watches watches = services.watches();
     private long now = SECOND;
 

@@ -1,7 +1,7 @@
 package io.raftd.etcd.rpc;
 
-import io.raftd.budget.Pool;
 import io.raftd.budget.ClientMeter;
+import io.raftd.budget.Pool;
 import io.raftd.monitoring.Page;
 import io.raftd.security.Credentials;
 import io.raftd.work.Scheduler;

@@ -1,7 +1,6 @@
 package io.raftd.etcd.server;
 
 import io.raftd.budget.ClientMeter;
-import io.raftd.budget.ClientTable;
 import io.raftd.budget.Pool;
 import io.raftd.budget.Pools;
 import io.raftd.security.Credentials;
@@ -24,13 +23,12 @@ final class CallBudget {
 
     private final LongSupplier limit;
     private final Pool requests;
-    
+
     private long responses;
 
     CallBudget(Pools pools) {
         requests = pools.requests();
         limit = pools.answerBytes();
-        
     }
 
     long used() {

@@ -1,21 +1,22 @@
 package io.raftd.kv.apply;
 
-import io.raftd.kv.command.Declined;
-import java.util.Arrays;
+import static io.raftd.accounts.Accounts.ROOT;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.List;
-import io.raftd.kv.command.CommandResult;
-import io.raftd.kv.mvcc.KeySpace;
-import io.raftd.kv.command.AccountChange;
+
 import io.raftd.accounts.Accounts;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import io.raftd.accounts.Permission;
 import io.raftd.accounts.User;
+import io.raftd.kv.command.AccountChange;
+import io.raftd.kv.command.CommandResult;
+import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Declined.Cause;
-import static io.raftd.accounts.Accounts.ROOT;
+import io.raftd.kv.mvcc.KeySpace;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Executes one change of the users and roles, on a copy of them. */
 final class AccountEdit {

@@ -97,7 +97,8 @@ public record CommandRunner(KeySpace keys, Restores restores)
 
     @Override
     public Task<CommandResult> confined(MvccCommand.Confined confined) {
-        LeaseAccess access = LeaseAccess.of(keys.leaseView(), confined.prefix(), confined.user(), keys.accounts());
+        LeaseAccess access = LeaseAccess.of(
+                keys.leaseView(), confined.prefix(), confined.user(), keys.accounts());
         return confined.leases().stream().allMatch(access::mayChange)
                 ? confined.command().accept(this)
                 : quota -> new Declined(Cause.FOREIGN_LEASE, keys.revision());

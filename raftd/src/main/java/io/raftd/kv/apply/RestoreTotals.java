@@ -1,7 +1,7 @@
 package io.raftd.kv.apply;
 
-import io.raftd.kv.mvcc.LeaseTable;
 import io.raftd.kv.command.RestoreStep;
+import io.raftd.kv.mvcc.LeaseTable;
 import io.raftd.kv.tree.Cell;
 
 import java.util.UUID;

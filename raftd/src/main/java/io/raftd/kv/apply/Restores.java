@@ -1,12 +1,12 @@
 package io.raftd.kv.apply;
 
-import io.raftd.kv.command.Declined;
-import io.raftd.accounts.Accounts;
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.accounts.Accounts;
 import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.CommandResult.NotRestored;
 import io.raftd.kv.command.CommandResult.Written;
+import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Item;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Abort;
@@ -139,7 +139,8 @@ public final class Restores {
                 return rejection;
             }
             staged.add(batch, keys.nowMs());
-            quota.spend((long) Quota.KEY * (batch.pairs().size() + batch.leases().size()));
+            quota.spend(
+                    (long) Quota.KEY * (batch.pairs().size() + batch.leases().size()));
             return done(false);
         };
     }

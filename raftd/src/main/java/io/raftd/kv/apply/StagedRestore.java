@@ -1,18 +1,19 @@
 package io.raftd.kv.apply;
 
-import java.util.Set;
-import java.util.HashSet;
-import io.raftd.kv.command.RestoreStep;
 import static java.util.Objects.requireNonNull;
-import io.raftd.kv.mvcc.LeaseTable;
+
 import io.raftd.kv.command.CommandResult.NotRestored;
+import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Batch;
 import io.raftd.kv.command.RestoreStep.Begin;
 import io.raftd.kv.command.RestoreStep.Pair;
 import io.raftd.kv.mvcc.KeyTable;
+import io.raftd.kv.mvcc.LeaseTable;
 import io.raftd.kv.tree.Cell;
 import io.raftd.kv.tree.StateHash;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +49,11 @@ public final class StagedRestore {
 
     /** Starts a restore with no items staged. */
     public StagedRestore(Begin begin, long nowMs) {
-        this(begin, new KeyTable(), new LeaseTable(0, 0), new Mark(0, 0, 0, new byte[0], nowMs + LIFETIME_MS));
+        this(
+                begin,
+                new KeyTable(),
+                new LeaseTable(0, 0),
+                new Mark(0, 0, 0, new byte[0], nowMs + LIFETIME_MS));
     }
 
     public StagedRestore(Begin begin, KeyTable table, LeaseTable leases, Mark mark) {

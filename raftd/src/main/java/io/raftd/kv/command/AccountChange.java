@@ -1,10 +1,11 @@
 package io.raftd.kv.command;
 
-import io.raftd.keys.KeyRange;
-import io.raftd.accounts.Accounts;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.raftd.accounts.Accounts;
 import io.raftd.accounts.Permission;
 import io.raftd.accounts.User;
+import io.raftd.keys.KeyRange;
 
 /**
  * A command that changes the users and roles. What an action does not use is empty.

@@ -92,9 +92,7 @@ public final class CommandCodec {
     private CommandCodec() {}
 
     public static byte[] encode(Proposal proposal) {
-        return proposal.command()
-                .accept(new CommandEncoder(proposal))
-                .toArray();
+        return proposal.command().accept(new CommandEncoder(proposal)).toArray();
     }
 
     /**
@@ -146,7 +144,8 @@ public final class CommandCodec {
                         id(in),
                         in.getLong(),
                         pairs(in, true),
-                        MvccFormat.list(in, at -> new RestoreStep.Lease(at.getLong(), at.getLong())));
+                        MvccFormat.list(
+                                in, at -> new RestoreStep.Lease(at.getLong(), at.getLong())));
             case COMMIT_ACCOUNTS ->
                 new Commit(id(in), AccountsFormat.decode(bytes(in, in.getInt())));
             case COMMIT -> new Commit(id(in));

@@ -1,6 +1,7 @@
 package io.raftd.kv.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Command.CompareAndSet;
 import io.raftd.kv.command.Command.Expect;
@@ -19,7 +20,6 @@ import io.raftd.kv.command.RestoreStep.Commit;
 import io.raftd.kv.command.TransactionOp.Delete;
 import io.raftd.kv.command.TransactionOp.Put;
 import io.raftd.kv.command.TransactionOp.Range;
-
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -111,7 +111,9 @@ final class CommandEncoder implements Command.Handler<CommandEncoder> {
     public CommandEncoder commit(Commit c) {
         return c.accounts() == null
                 ? head(CommandCodec.COMMIT).id(c.id())
-                : head(CommandCodec.COMMIT_ACCOUNTS).id(c.id()).bytes(c.accounts().encoded());
+                : head(CommandCodec.COMMIT_ACCOUNTS)
+                        .id(c.id())
+                        .bytes(c.accounts().encoded());
     }
 
     @Override

@@ -12,7 +12,9 @@ import java.util.List;
  * IllegalArgumentException for arguments that are out of bounds.
  */
 public sealed interface MvccCommand extends Command
-        permits Transaction, AccountChange, MvccCommand.Advance,
+        permits Transaction,
+                AccountChange,
+                MvccCommand.Advance,
                 MvccCommand.Fenced,
                 MvccCommand.Confined,
                 MvccCommand.Grant,
@@ -73,6 +75,7 @@ public sealed interface MvccCommand extends Command
         public Confined(byte[] prefix, List<Long> leases, Command command) {
             this(prefix, "", leases, command);
         }
+
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.confined(this);

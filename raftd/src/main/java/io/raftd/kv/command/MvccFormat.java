@@ -1,7 +1,8 @@
 package io.raftd.kv.command;
 
-import io.raftd.accounts.Permission;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.raftd.accounts.Permission;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.MvccCommand.Compact;
 import io.raftd.kv.command.MvccCommand.Confined;
@@ -16,7 +17,6 @@ import io.raftd.kv.command.TransactionOp.Detail;
 import io.raftd.kv.command.TransactionOp.Expiry;
 import io.raftd.kv.command.TransactionOp.Put;
 import io.raftd.kv.command.TransactionOp.Range;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

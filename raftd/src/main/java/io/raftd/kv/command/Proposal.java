@@ -1,6 +1,7 @@
 package io.raftd.kv.command;
 
 import io.raftd.accounts.Accounts;
+
 import java.util.Arrays;
 
 /**
@@ -33,8 +34,8 @@ public record Proposal(SessionStamp stamp, Command command, byte[] caller, long 
     }
 
     /**
-     * Returns whether a right was taken away after the command was allowed. The leader's own
-     * upkeep needs no rights.
+     * Returns whether a right was taken away after the command was allowed. The leader's own upkeep
+     * needs no rights.
      */
     public boolean isOutdated(Accounts accounts) {
         return checkedAt < accounts.restrictedAt()
@@ -49,7 +50,8 @@ public record Proposal(SessionStamp stamp, Command command, byte[] caller, long 
 
     /** Returns the feature level that a cluster needs before this proposal may enter its log. */
     public int featureLevel() {
-        return Math.max(command.featureLevel(), caller.length == 0 && checkedAt == 0 ? 0 : CALLER_LEVEL);
+        return Math.max(
+                command.featureLevel(), caller.length == 0 && checkedAt == 0 ? 0 : CALLER_LEVEL);
     }
     /**
      * Returns whether the command belongs to a client session. If so, the store executes the

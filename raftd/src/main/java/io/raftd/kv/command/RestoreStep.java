@@ -1,10 +1,10 @@
 package io.raftd.kv.command;
 
-import io.raftd.raft.model.Configuration;
 import io.raftd.accounts.Accounts;
-import org.jspecify.annotations.Nullable;
+import io.raftd.raft.model.Configuration;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One command of a restore. A restore replaces the items (keys and values) in the store with the
@@ -151,6 +151,7 @@ public sealed interface RestoreStep extends Command {
         public int featureLevel() {
             return accounts == null ? Configuration.FIRST_LEVEL : IMPORT_LEVEL;
         }
+
         @Override
         public <R> R accept(Handler<R> handler) {
             return handler.commit(this);
@@ -179,8 +180,8 @@ public sealed interface RestoreStep extends Command {
     record Origin(long createRevision, long modRevision, long version, long lease) {
         public Origin {
             if (createRevision < 1 || modRevision < createRevision || version < 1) {
-                throw new IllegalArgumentException("no key is created at revision "
-                        + createRevision + " and has version " + version + " at " + modRevision);
+                throw new IllegalArgumentException("no key is created at revision " + createRevision
+                        + " and has version " + version + " at " + modRevision);
             }
         }
     }

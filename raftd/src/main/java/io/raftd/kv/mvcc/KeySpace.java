@@ -1,8 +1,8 @@
 package io.raftd.kv.mvcc;
 
-import io.raftd.accounts.Accounts;
 import static java.util.Objects.requireNonNull;
 
+import io.raftd.accounts.Accounts;
 import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.Declined.Cause;
 import io.raftd.kv.command.Item;

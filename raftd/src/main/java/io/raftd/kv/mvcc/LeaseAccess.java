@@ -1,10 +1,11 @@
 package io.raftd.kv.mvcc;
 
-import org.jspecify.annotations.Nullable;
 import io.raftd.accounts.Accounts;
-import io.raftd.keys.KeyRanges;
 import io.raftd.keys.KeyRange;
+import io.raftd.keys.KeyRanges;
 import io.raftd.keys.LockKeys;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a client that is limited to some keys away from the leases of others. Replicas use these
@@ -12,7 +13,8 @@ import io.raftd.keys.LockKeys;
  *
  * @param writable the keys of a stored user, or null if the client is limited to {@code prefix}
  */
-public record LeaseAccess(LeaseView leases, byte[] prefix, @Nullable KeyRanges writable) {
+public record LeaseAccess(
+        LeaseView leases, byte[] prefix, @Nullable KeyRanges writable) {
     /** {@code user} is empty for a client with a prefix. */
     public static LeaseAccess of(LeaseView leases, byte[] prefix, String user, Accounts accounts) {
         return new LeaseAccess(
@@ -29,7 +31,10 @@ public record LeaseAccess(LeaseView leases, byte[] prefix, @Nullable KeyRanges w
         return owner.length == 0 || KeyRange.prefix(prefix).contains(owner);
     }
 
-    /** Decides on revoking and attaching keys. For a prefix, the first key can stand in for an owner. */
+    /**
+     * Decides on revoking and attaching keys. For a prefix, the first key can stand in for an
+     * owner.
+     */
     public boolean mayChange(long id) {
         if (writable != null || leases.owner(id).length > 0) {
             return mayRenew(id);

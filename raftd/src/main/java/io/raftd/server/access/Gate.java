@@ -1,35 +1,35 @@
 package io.raftd.server.access;
 
-import io.raftd.security.Rights;
-import io.raftd.security.Permissions;
-import io.raftd.raft.model.Configuration;
-import io.raftd.security.Tokens;
-import io.raftd.kv.command.Proposal;
-import io.raftd.kv.command.CommandCodec;
+import io.raftd.accounts.Accounts;
 import io.raftd.kv.command.AccountChange;
-import java.util.concurrent.TimeUnit;
-import io.raftd.node.port.StateMachine;
-import io.raftd.kv.mvcc.StoreReader;
-import java.util.ArrayList;
-import io.raftd.tls.AccessRole;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
-import java.util.function.Function;
-import io.raftd.node.NodeStatus;
-import io.raftd.protocol.wire.Request;
+import io.raftd.kv.command.CommandCodec;
+import io.raftd.kv.command.Proposal;
 import io.raftd.kv.mvcc.LocalStore;
-import java.util.function.Supplier;
-import io.raftd.security.Denial;
-import java.util.function.BooleanSupplier;
-import io.raftd.security.Credentials;
+import io.raftd.kv.mvcc.StoreReader;
+import io.raftd.node.NodeStatus;
+import io.raftd.node.port.Inbox;
+import io.raftd.node.port.Input;
+import io.raftd.node.port.Refusal;
+import io.raftd.node.port.Reply;
+import io.raftd.node.port.StateMachine;
+import io.raftd.protocol.wire.Request;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.Event.RoleName;
 import io.raftd.security.Caller;
 import io.raftd.security.Callers;
-import io.raftd.accounts.Accounts;
-import io.raftd.node.port.Inbox;
-import io.raftd.node.port.Reply;
-import io.raftd.node.port.Refusal;
-import io.raftd.raft.model.Event.RoleName;
-import io.raftd.node.port.Input;
+import io.raftd.security.Credentials;
+import io.raftd.security.Denial;
+import io.raftd.security.Permissions;
+import io.raftd.security.Rights;
+import io.raftd.security.Tokens;
+import io.raftd.tls.AccessRole;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks callers against this node's copy of the users and roles, which may lag behind. Three rules
@@ -133,8 +133,8 @@ public final class Gate {
             then.made(caller, null);
         } else if (mayBeAhead(caller, request)) {
             long committed = node.get().log().commitIndex();
-            BooleanSupplier applied = () ->
-                    store.reader().appliedIndex() >= committed && !store.reader().isDiscarded();
+            BooleanSupplier applied = () -> store.reader().appliedIndex() >= committed
+                    && !store.reader().isDiscarded();
             Runnable decide = () -> recheck(caller, request, then);
             if (applied.getAsBoolean()) {
                 decide.run();

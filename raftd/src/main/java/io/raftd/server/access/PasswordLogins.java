@@ -1,22 +1,22 @@
 package io.raftd.server.access;
 
-import io.raftd.security.Tokens;
-import io.raftd.protocol.ErrorCode;
-import org.slf4j.LoggerFactory;
-import io.raftd.security.AuditTrail;
-import java.util.function.Consumer;
-import io.raftd.security.LoginQueue;
-import io.raftd.security.Caller;
-import java.util.function.BiConsumer;
-import io.raftd.security.Passwords;
-import io.raftd.security.Credentials;
-import io.raftd.security.Logins;
 import io.raftd.accounts.Accounts;
-import java.time.Duration;
-import org.slf4j.Logger;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.FrameException;
-import java.util.function.BooleanSupplier;
+import io.raftd.security.AuditTrail;
+import io.raftd.security.Caller;
+import io.raftd.security.Credentials;
+import io.raftd.security.LoginQueue;
+import io.raftd.security.Logins;
+import io.raftd.security.Passwords;
 import io.raftd.security.Passwords.Verdict;
+import io.raftd.security.Tokens;
+import java.time.Duration;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Logs users in with their passwords. A login writes nothing. */
 public record PasswordLogins(Gate gate, Passwords passwords, Duration tokenTtl) implements Logins {
@@ -141,7 +141,8 @@ public record PasswordLogins(Gate gate, Passwords passwords, Duration tokenTtl) 
             String reason = who == null ? "unknown user" : "wrong password";
             AuditTrail audit = presented.audit();
             if (audit != null
-                    && audit.record(who, lane.host(), AuditTrail.LOG_IN, ErrorCode.DENIED, reason)) {
+                    && audit.record(
+                            who, lane.host(), AuditTrail.LOG_IN, ErrorCode.DENIED, reason)) {
                 log.warn("refused a login from {}: {}", lane.host(), reason);
             }
             then.accept(Outcome.WRONG, "");

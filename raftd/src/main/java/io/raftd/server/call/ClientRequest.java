@@ -1,8 +1,5 @@
 package io.raftd.server.call;
 
-import io.raftd.server.access.Gate;
-import io.raftd.protocol.wire.Request;
-import io.raftd.security.Caller;
 import io.netty.util.concurrent.Ticker;
 import io.raftd.budget.ClientMeter;
 import io.raftd.metrics.RequestMeter;
@@ -12,6 +9,9 @@ import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;
 import io.raftd.node.port.Reply;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.Request;
+import io.raftd.security.Caller;
+import io.raftd.server.access.Gate;
 
 import java.util.function.Function;
 
@@ -169,7 +169,8 @@ public final class ClientRequest<T> implements Reply<T> {
             clearance.gate.confirm(
                     clearance.caller,
                     clearance.request,
-                    (caller, denial) -> end(denial == null ? response : ClientResponse.denied(denial)),
+                    (caller, denial) ->
+                            end(denial == null ? response : ClientResponse.denied(denial)),
                     () -> end(ClientResponse.BEHIND));
         }
     }

@@ -1,7 +1,5 @@
 package io.raftd.server.call;
 
-import io.raftd.protocol.wire.Rejection;
-import io.raftd.security.Denial;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 
 import com.google.protobuf.ByteString;
@@ -19,11 +17,13 @@ import io.raftd.protocol.Frame;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.MemberInfo;
+import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Written;
 import io.raftd.raft.model.Entry;
 import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReadLease;
+import io.raftd.security.Denial;
 import io.raftd.text.Phrases;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.raftd.server.call;
 import io.raftd.budget.ClientMeter;
 import io.raftd.budget.Pool;
 import io.raftd.protocol.wire.HistoryOp;
-import io.raftd.security.Caller;
 
 /**
  * A source of requests, to which the node also sends the responses. The source is either a client
@@ -16,8 +15,6 @@ public interface RequestOrigin {
 
         ClientResponse cancel(long id);
     }
-
-    
 
     ClientMeter meter();
 

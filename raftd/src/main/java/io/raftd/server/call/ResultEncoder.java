@@ -1,9 +1,8 @@
 package io.raftd.server.call;
 
-import io.raftd.accounts.Accounts;
-import io.raftd.text.Phrases;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 
+import io.raftd.accounts.Accounts;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.CommandResult.Executed;
 import io.raftd.kv.command.Declined;
@@ -17,6 +16,7 @@ import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.TxnResult;
+import io.raftd.text.Phrases;
 import java.util.List;
 
 /**
@@ -148,7 +148,10 @@ public final class ResultEncoder {
             case ROLE_NOT_GRANTED ->
                 like(declined, ErrorCode.NOT_FOUND, "the user does not have that role");
             case PERMISSION_NOT_GRANTED ->
-                like(declined, ErrorCode.NOT_FOUND, "the role has no permission for just that range");
+                like(
+                        declined,
+                        ErrorCode.NOT_FOUND,
+                        "the role has no permission for just that range");
             case NO_ROOT_USER ->
                 like(
                         declined,

@@ -1,31 +1,32 @@
 package io.raftd.server.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.Map;
-import java.util.TreeMap;
-import io.raftd.protocol.Txns;
-import io.raftd.protocol.wire.Response;
-import io.raftd.text.Phrases;
-import io.raftd.kv.command.CommandResult;
-import java.util.HashMap;
-import io.raftd.protocol.ErrorCode;
-import io.raftd.security.Tokens;
-import java.util.List;
-import io.raftd.server.call.ClientResponse;
-import io.raftd.kv.command.AccountChange;
+
 import io.raftd.accounts.Accounts;
-import io.raftd.protocol.wire.AuthChange;
-import io.raftd.protocol.wire.AuthRead;
-import io.raftd.kv.mvcc.StoreReader;
-import io.raftd.protocol.wire.AccountList;
-import io.raftd.protocol.wire.Request;
-import io.raftd.kv.mvcc.LocalStore;
-import io.raftd.protocol.wire.KeyPermission;
-import io.raftd.security.Passwords;
 import io.raftd.accounts.Permission;
 import io.raftd.accounts.User;
-import io.raftd.server.call.ClientRequest.Arrival;
+import io.raftd.kv.command.AccountChange;
+import io.raftd.kv.command.CommandResult;
 import io.raftd.kv.command.Declined;
+import io.raftd.kv.mvcc.LocalStore;
+import io.raftd.kv.mvcc.StoreReader;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.Txns;
+import io.raftd.protocol.wire.AccountList;
+import io.raftd.protocol.wire.AuthChange;
+import io.raftd.protocol.wire.AuthRead;
+import io.raftd.protocol.wire.KeyPermission;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Response;
+import io.raftd.security.Passwords;
+import io.raftd.security.Tokens;
+import io.raftd.server.call.ClientRequest.Arrival;
+import io.raftd.server.call.ClientResponse;
+import io.raftd.text.Phrases;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Handles the requests that read and change users and roles. The methods throw
@@ -76,7 +77,8 @@ public record AccountRequests(StoreCalls calls, Passwords passwords, LocalStore 
     public void change(Arrival arrival, Request request) {
         AuthChange wire = request.getAuthChange();
         AccountChange change = command(wire);
-        if (change.action() == AccountChange.Action.DISABLE && store.reader().accounts().revision() == 0) {
+        if (change.action() == AccountChange.Action.DISABLE
+                && store.reader().accounts().revision() == 0) {
             confirmDisabled(arrival);
         } else if (!setsPassword(wire) || wire.getPassword().isEmpty()) {
             calls.propose(arrival, request, change);
@@ -142,8 +144,12 @@ public record AccountRequests(StoreCalls calls, Passwords passwords, LocalStore 
             Map<Permission, Permission> joined = new TreeMap<>(Permission.ORDER);
             for (KeyPermission each : role.getPermissionsList()) {
                 Permission one = permission(each);
-                joined.merge(one, one, (a, b) ->
-                        a.type() == b.type() ? a : new Permission(Permission.Type.READWRITE, a.keys()));
+                joined.merge(
+                        one,
+                        one,
+                        (a, b) -> a.type() == b.type()
+                                ? a
+                                : new Permission(Permission.Type.READWRITE, a.keys()));
             }
             roles.put(role.getName(), List.copyOf(joined.values()));
         }

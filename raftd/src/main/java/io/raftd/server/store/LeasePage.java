@@ -3,7 +3,6 @@ package io.raftd.server.store;
 import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 
 import com.google.protobuf.ByteString;
-import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.QueryResult.LeaseInfo;
 import io.raftd.kv.command.TransactionResult;
 import io.raftd.kv.mvcc.LeaseView;
@@ -34,7 +33,6 @@ final class LeasePage extends PageAnswer {
 
     private byte[] key;
 
-    
     LeasePage(Context context, LeaseOp.Read read, LeaseSight sight, long clusterTimeMs) {
 
         super(context, TransactionResult.MAX_BYTES, 0);

@@ -1,10 +1,11 @@
 package io.raftd.server.store;
 
-import io.raftd.security.Rights;
 import io.raftd.keys.KeyRange;
-import io.raftd.security.Caller;
-import io.raftd.kv.mvcc.LeaseView;
 import io.raftd.keys.KeyRanges;
+import io.raftd.kv.mvcc.LeaseView;
+import io.raftd.security.Caller;
+import io.raftd.security.Rights;
+
 /**
  * What a caller sees of leases. A certificate sees every lease, with the keys of its prefix. A user
  * sees the keys that it may read, and in a list only the leases that have no others.

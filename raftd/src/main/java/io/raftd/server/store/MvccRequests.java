@@ -1,7 +1,5 @@
 package io.raftd.server.store;
 
-import io.raftd.kv.mvcc.StoreReader;
-import io.raftd.protocol.wire.CallerName;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
@@ -16,9 +14,11 @@ import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
 import io.raftd.kv.mvcc.LeaseAccess;
+import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.node.NodeStatus;
 import io.raftd.node.port.StateMachine;
 import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.CallerName;
 import io.raftd.protocol.wire.HistoryOp;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Rejection;
@@ -47,7 +47,8 @@ public record MvccRequests(
             reject(
                     arrival,
                     Rejection.Cause.TOO_MANY_OPERATIONS,
-                    "a transaction may have at most " + maxOperations + " conditions and as many operations");
+                    "a transaction may have at most " + maxOperations
+                            + " conditions and as many operations");
             return;
         }
         byte[] duplicate = transaction.duplicateKey();
@@ -108,12 +109,16 @@ public record MvccRequests(
             Confined write,
             long visits,
             Function<StateMachine.Result, ClientResponse> answer) {
-        if (write.prefix().length == 0 && write.user().isEmpty() || write.leases().isEmpty()) {
+        if (write.prefix().length == 0 && write.user().isEmpty()
+                || write.leases().isEmpty()) {
             calls.propose(arrival, request, write.command(), visits, answer);
         } else if (node.get().membership().usableLevel() >= write.featureLevel()) {
             calls.propose(arrival, request, write, visits, answer);
         } else if (permits(
-                arrival, write.prefix(), write.user(), may -> write.leases().stream().allMatch(may::mayChange))) {
+                arrival,
+                write.prefix(),
+                write.user(),
+                may -> write.leases().stream().allMatch(may::mayChange))) {
             calls.propose(arrival, request, write.command(), visits, answer);
         }
     }

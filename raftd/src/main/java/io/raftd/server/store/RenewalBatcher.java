@@ -5,7 +5,6 @@ import io.raftd.kv.command.CommandResult.Renewed;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Proposal;
 import io.raftd.kv.command.QueryResult.LeaseInfo;
-import io.raftd.kv.command.SessionStamp;
 import io.raftd.node.port.Inbox;
 import io.raftd.node.port.Input;
 import io.raftd.node.port.Refusal;

@@ -1,8 +1,8 @@
 package io.raftd.server.store;
 
-import io.raftd.kv.command.MvccCommand;
-import io.raftd.kv.command.Command;
 import com.google.protobuf.ByteString;
+import io.raftd.kv.command.Command;
+import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.memory.MemoryPlan;
 import io.raftd.names.EventType;
@@ -55,7 +55,8 @@ public final class RestoreRequests {
                         wire.getBatch().getNumber(),
                         pairs(wire.getBatch(), body),
                         wire.getBatch().getLeasesList().stream()
-                                .map(lease -> new RestoreStep.Lease(lease.getId(), lease.getTtlMs()))
+                                .map(lease ->
+                                        new RestoreStep.Lease(lease.getId(), lease.getTtlMs()))
                                 .toList());
             case COMMIT ->
                 new RestoreStep.Commit(
@@ -111,8 +112,7 @@ public final class RestoreRequests {
             if (answer.header().getCode() == ErrorCode.OK.number()) {
                 journal.record(EventType.RESTORED, node.get().term(), fields);
                 if (!whole) {
-                    arrival.caller()
-                            .record("snapshot restore prefix", ErrorCode.OK, null);
+                    arrival.caller().record("snapshot restore prefix", ErrorCode.OK, null);
                 }
             }
         };
@@ -120,7 +120,10 @@ public final class RestoreRequests {
 
     private static RestoreStep.Origin origin(io.raftd.protocol.wire.Restore.Origin wire) {
         return new RestoreStep.Origin(
-                wire.getCreateRevision(), wire.getModRevision(), wire.getVersion(), wire.getLease());
+                wire.getCreateRevision(),
+                wire.getModRevision(),
+                wire.getVersion(),
+                wire.getLease());
     }
 
     private static List<RestoreStep.Pair> pairs(
@@ -138,7 +141,8 @@ public final class RestoreRequests {
                 throw new IllegalArgumentException("the values are cut off");
             }
             pairs.add(new RestoreStep.Pair(
-                    key.toByteArray(), Arrays.copyOfRange(body, at, at + length),
+                    key.toByteArray(),
+                    Arrays.copyOfRange(body, at, at + length),
                     i < batch.getOriginsCount() ? origin(batch.getOrigins(i)) : null));
             at += length;
         }

@@ -1,14 +1,14 @@
 package io.raftd.server.store;
 
-import io.raftd.server.access.Gate;
-import io.raftd.node.NodeStatus;
 import io.raftd.kv.command.QueryResult;
 import io.raftd.kv.mvcc.LocalStore;
 import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.memory.MemoryPlan;
+import io.raftd.node.NodeStatus;
 import io.raftd.node.port.Inbox;
 import io.raftd.protocol.wire.CoordinationStatus;
 import io.raftd.read.Readers;
+import io.raftd.server.access.Gate;
 import io.raftd.watch.Watches;
 import io.raftd.work.MemoryPool;
 import io.raftd.work.Scheduler;
@@ -42,7 +42,11 @@ public final class StoreServices {
     private int turnsSinceReview;
 
     public StoreServices(
-            LocalStore store, Inbox inbox, Supplier<NodeStatus> node, Supplier<MemoryPlan> plan, Runnable requestTurn) {
+            LocalStore store,
+            Inbox inbox,
+            Supplier<NodeStatus> node,
+            Supplier<MemoryPlan> plan,
+            Runnable requestTurn) {
         gate = new Gate(store, inbox, node);
         this.store = store;
 

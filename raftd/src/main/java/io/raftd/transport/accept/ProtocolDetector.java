@@ -1,8 +1,5 @@
 package io.raftd.transport.accept;
 
-import io.raftd.security.Rights;
-import io.raftd.tls.AccessRole;
-import io.raftd.security.AuditTrail;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.netty.buffer.ByteBuf;
@@ -11,8 +8,11 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
+import io.raftd.security.AuditTrail;
 import io.raftd.security.Credentials;
 import io.raftd.security.NodeTls;
+import io.raftd.security.Rights;
+import io.raftd.tls.AccessRole;
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsException;
 import java.util.List;
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * bytes of input (after decryption, if TLS is used) then show whether the other side speaks HTTP/1,
  * HTTP/2 or raftd's own protocol.
  *
- * <p>For raftd's protocol, this handler passes the other side's identity, a {@link Credentials}, to the
- * later handlers as an event. For HTTP, this handler replaces the later handlers with HTTP
+ * <p>For raftd's protocol, this handler passes the other side's identity, a {@link Credentials}, to
+ * the later handlers as an event. For HTTP, this handler replaces the later handlers with HTTP
  * handlers. In both cases it then removes itself from the pipeline.
  */
 public final class ProtocolDetector extends ByteToMessageDecoder {
@@ -77,7 +77,11 @@ public final class ProtocolDetector extends ByteToMessageDecoder {
      * @param http the receiver of HTTP connections, or null if the node serves none
      */
     public ProtocolDetector(
-            @Nullable NodeTls tls, @Nullable AuditTrail audit, boolean urgent, @Nullable HttpClients http, Gate gate) {
+            @Nullable NodeTls tls,
+            @Nullable AuditTrail audit,
+            boolean urgent,
+            @Nullable HttpClients http,
+            Gate gate) {
         this.audit = audit;
         this.tls = tls;
         this.urgent = urgent;

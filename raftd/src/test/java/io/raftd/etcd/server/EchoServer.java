@@ -1,7 +1,5 @@
 package io.raftd.etcd.server;
 
-import io.raftd.budget.ClientTable;
-import io.raftd.budget.ClientMeter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -18,6 +16,8 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.raftd.budget.ClientMeter;
+import io.raftd.budget.ClientTable;
 import io.raftd.budget.Pool;
 import io.raftd.budget.Pools;
 import io.raftd.etcd.client.GrpcClient;
@@ -97,8 +97,8 @@ final class EchoServer implements RpcApi, AutoCloseable {
                         channel.pipeline()
                                 .addLast(
                                         new Cutter(),
-                                        new ProtocolDetector(null,
-                                                null, true, rpc::serve, (any, who) -> null));
+                                        new ProtocolDetector(
+                                                null, null, true, rpc::serve, (any, who) -> null));
                     }
                 })
                 .bind("127.0.0.1", 0)

@@ -34,7 +34,11 @@ class StoreServicesTest {
             new HistorySpace(new HistoryDirectory(disk, 4096), 64 << 10, Assertions::fail),
             StoreHeap.UNLIMITED));
     private final StoreServices services = new StoreServices(
-            store.local(), input -> false, Assertions::fail, () -> new MemoryPlan(64 << 20), () -> {});
+            store.local(),
+            input -> false,
+            Assertions::fail,
+            () -> new MemoryPlan(64 << 20),
+            () -> {});
     private final StoreReader reader = store.local().reader();
 
     @BeforeEach
