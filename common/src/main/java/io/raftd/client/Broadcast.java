@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class Broadcast implements RequestDriver {
     private final RoutingTable routes;
     private final boolean anyCluster;
+    private final long start;
     private final long deadline;
     private final Map<Endpoint, Target> targets = new HashMap<>();
     private Consumer<TimedReply> onAnswer = reply -> {};
@@ -62,6 +63,7 @@ final class Broadcast implements RequestDriver {
     Broadcast(RoutingTable routes, boolean anyCluster, long now, long timeout) {
         this.routes = routes;
         this.anyCluster = anyCluster;
+        this.start = now;
         this.deadline = now + timeout;
     }
 
@@ -107,7 +109,7 @@ final class Broadcast implements RequestDriver {
             target.duplicate = isAsked(peer);
             return target.duplicate ? null : new RequestStep.Send(peer.endpoint);
         }
-        if (peer.state == LinkState.CLOSED && !target.dialled) {
+        if (peer.state == LinkState.CLOSED && !target.dialled && !peer.refusesLogin(start)) {
             target.dialled = true;
             target.hadRelay = routes.relayFor(peer) != null;
             return new RequestStep.Dial(peer.endpoint);

@@ -74,10 +74,13 @@ final class ClientEngine implements Closeable {
         ByteString required = only == null ? ByteString.EMPTY : Uuids.bytes(only);
         routes = memory.newRoutingTable(options.endpoints(), required, now);
         dialTimeout = options.dialTimeout().toNanos();
-        hello = Hello.newBuilder()
-                .setPurpose(Hello.Purpose.CLIENT)
-                .setCluster(required)
-                .build();
+        Hello.Builder greeting =
+                Hello.newBuilder().setPurpose(Hello.Purpose.CLIENT).setCluster(required);
+        Login login = options.login();
+        if (login != null) {
+            greeting.setUser(login.user()).setPassword(login.password());
+        }
+        hello = greeting.build();
     }
 
     long nanoTime() {

@@ -14,15 +14,26 @@ import org.jspecify.annotations.Nullable;
  * @param timeout the total time allowed for one request, including retries
  * @param dialTimeout the time allowed for connecting to a node, including the handshake
  * @param tls the client's certificate and trusted CAs, or null for plain connections
+ * @param login the user to log in as, or null for none
  */
 public record ClientOptions(
         List<Endpoint> endpoints,
         Duration timeout,
         Duration dialTimeout,
-        @Nullable TlsCredentials tls) {
+        @Nullable TlsCredentials tls,
+        @Nullable Login login) {
     /** Creates options for plain connections. */
     public ClientOptions(List<Endpoint> endpoints, Duration timeout, Duration dialTimeout) {
         this(endpoints, timeout, dialTimeout, null);
+    }
+
+    /** Creates options without a login. */
+    public ClientOptions(
+            List<Endpoint> endpoints,
+            Duration timeout,
+            Duration dialTimeout,
+            @Nullable TlsCredentials tls) {
+        this(endpoints, timeout, dialTimeout, tls, null);
     }
 
     public ClientOptions {
@@ -37,6 +48,11 @@ public record ClientOptions(
             throw new IllegalArgumentException("timeout " + timeout + " and dial timeout "
                     + dialTimeout + " must be above zero");
         }
+    }
+
+    /** Returns these options with another login, or with none. */
+    public ClientOptions withLogin(@Nullable Login other) {
+        return new ClientOptions(endpoints, timeout, dialTimeout, tls, other);
     }
 
     /**

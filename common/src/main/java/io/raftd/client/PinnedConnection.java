@@ -52,7 +52,9 @@ final class PinnedConnection {
     private enum State {
         DIALING,
         READY,
-        MOVING
+        MOVING,
+        /** The node has refused the login a moment ago, so requests fail without being sent. */
+        DENIED
     }
 
     PinnedConnection(ClientEngine engine, int index, Aim aim, long timeout) {
@@ -79,9 +81,14 @@ final class PinnedConnection {
         if (connection == null && now >= resumeAt) {
             Peer leader = routes.leader();
             Peer next = peer(aim == Aim.LEADER ? rotation : index + rotation);
-            connection =
-                    pipeline.dial((aim == Aim.LEADER && leader != null ? leader : next).endpoint);
-            state = State.DIALING;
+            Peer chosen = aim == Aim.LEADER && leader != null ? leader : next;
+            if (chosen.refusesLogin(now)) {
+                state = State.DENIED;
+                pipeline.recheckAll();
+            } else {
+                connection = pipeline.dial(chosen.endpoint);
+                state = State.DIALING;
+            }
         }
         return now < resumeAt ? resumeAt : Long.MAX_VALUE;
     }
@@ -162,6 +169,9 @@ final class PinnedConnection {
             if (verdict == Verdict.EXPIRED) {
                 verdict = Verdict.FINAL;
                 return new RequestStep.Renew();
+            }
+            if (verdict == Verdict.AGAIN && state == State.DENIED) {
+                verdict = outcome.end(ErrorCode.DENIED, "the login was refused");
             }
             if (verdict == Verdict.FINAL || now >= deadline) {
                 return new RequestStep.End();

@@ -36,9 +36,10 @@ final class RelayStream implements ByteStream {
     private boolean connected;
     private boolean accepted;
 
-    RelayStream(ByteStream relay, ByteString cluster, Endpoint target) {
+    /** The relay gets the login of the client's own HELLO, {@code own}. */
+    RelayStream(ByteStream relay, Hello own, ByteString cluster, Endpoint target) {
         this.relay = relay;
-        Hello request = Hello.newBuilder()
+        Hello request = own.toBuilder()
                 .setPurpose(Hello.Purpose.RELAY)
                 .setCluster(cluster)
                 .setRelayTo(target.toString())

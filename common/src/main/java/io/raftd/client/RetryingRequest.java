@@ -412,12 +412,12 @@ final class RetryingRequest implements RequestDriver {
                         Objects.requireNonNullElse(Spelling.closest(name, ids), Phrases.or(ids)));
     }
 
-    /** Returns the last peer if {@link #isBarred} is true for all peers, otherwise null. */
+    /** Returns a peer for which {@link #isBarred} is true if no other can serve, or else null. */
     private @Nullable Peer barred() {
         Peer barred = null;
         for (Peer peer : routes.peers()) {
             if (!isBarred(peer)) {
-                return null;
+                return routes.refusingLogin(start);
             }
             barred = peer;
         }

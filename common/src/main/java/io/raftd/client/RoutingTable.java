@@ -27,6 +27,9 @@ final class RoutingTable {
     private static final long MIN_BACKOFF = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long MAX_BACKOFF = TimeUnit.MILLISECONDS.toNanos(250);
 
+    /** How long a node's refusal of the login stands. Each new attempt costs that node a hash. */
+    private static final long LOGIN_PAUSE = TimeUnit.SECONDS.toNanos(5);
+
     /** See {@link Peer#hasProbablyStopped}. */
     private static final int FAILURES_PER_RELAY = 8;
 
@@ -91,6 +94,8 @@ final class RoutingTable {
         /** The earliest time for the next connection attempt. */
         long redialAt = Long.MIN_VALUE;
 
+        private long loginRefusedUntil = Long.MIN_VALUE;
+
         int failures;
         ErrorCode failure = ErrorCode.UNREACHABLE;
         String cause = "not tried";
@@ -106,8 +111,15 @@ final class RoutingTable {
          */
         boolean isBarred(long from) {
             return state == LinkState.CLOSED
-                    && since >= from
+                    && (since >= from || refusesLogin(from))
                     && (failure == ErrorCode.MISMATCH || failure == ErrorCode.DENIED);
+        }
+
+        /** Returns whether a refusal of the login stands for a request that began then. */
+        boolean refusesLogin(long from) {
+            return state == LinkState.CLOSED
+                    && failure == ErrorCode.DENIED
+                    && from < loginRefusedUntil;
         }
 
         boolean mayDial(long now) {
@@ -407,6 +419,27 @@ final class RoutingTable {
         if (leader == peer) {
             leader = null;
         }
+    }
+
+    /** Records that the failure of a connection was a refusal of the login. */
+    void loginRefused(Endpoint by, long now) {
+        peer(by).loginRefusedUntil = now + LOGIN_PAUSE;
+    }
+
+    /**
+     * Returns a node that refuses the login, unless another may still accept it. All members know
+     * the same passwords, so a request that began at {@code from} need not wait for dead ones.
+     */
+    @Nullable
+    Peer refusingLogin(long from) {
+        Peer refusing = null;
+        for (Peer peer : peers.values()) {
+            if (peer.state == LinkState.OPEN ? !peer.cluster.isEmpty() : peer.failures == 0) {
+                return null;
+            }
+            refusing = peer.refusesLogin(from) ? peer : refusing;
+        }
+        return refusing;
     }
 
     /**

@@ -3,6 +3,7 @@ package io.raftd.client.api;
 import io.raftd.client.AsyncClient;
 import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterMemory;
+import io.raftd.client.Login;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Fence;
@@ -45,11 +46,20 @@ public final class RaftdClient implements AutoCloseable {
      * @param endpoints one or more {@code HOST:PORT}, separated by commas
      */
     public static RaftdClient connect(String endpoints) {
-        return connect(new ClientOptions(
-                Endpoint.parseList(endpoints), Duration.ofSeconds(10), Duration.ofSeconds(2)));
+        return connect(defaults(endpoints));
     }
 
-    /** Creates a client with the given timeouts and certificates. */
+    /** Works like {@link #connect(String)}, and logs in. A wrong login fails with DENIED. */
+    public static RaftdClient connect(String endpoints, Login login) {
+        return connect(defaults(endpoints).withLogin(login));
+    }
+
+    private static ClientOptions defaults(String endpoints) {
+        return new ClientOptions(
+                Endpoint.parseList(endpoints), Duration.ofSeconds(10), Duration.ofSeconds(2));
+    }
+
+    /** Creates a client with the given timeouts, certificates and login. */
     public static RaftdClient connect(ClientOptions options) {
         return connect(options, null, new ClusterMemory());
     }
