@@ -28,7 +28,7 @@ record JetcdClient(Client client) {
             checks.locks();
             checks.elections();
             expect(client.getClusterClient().listMember().get().getMembers().size(), 3);
-            expect(client.getMaintenanceClient().statusMember(url).get().getVersion(), "3.5.30");
+            expect(client.getMaintenanceClient().statusMember(url).get().getVersion(), "3.6.0");
         }
         System.out.println("passed");
     }

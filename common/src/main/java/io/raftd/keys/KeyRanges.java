@@ -70,10 +70,12 @@ public final class KeyRanges {
         return endAround(key) != null;
     }
 
-    /** Returns whether the set has every key of the range. An empty range goes by its start. */
+    /** Returns whether the set has every key of the range. A reversed one is turned round. */
     public boolean covers(KeyRange range) {
         byte[] end = endAround(start(range));
-        return end != null && reaches(end, end(range));
+        return end != null
+                && reaches(end, end(range))
+                && (reaches(end(range), start(range)) || Arrays.equals(endAround(end(range)), end));
     }
 
     /**

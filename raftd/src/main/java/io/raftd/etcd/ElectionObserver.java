@@ -5,7 +5,6 @@ import static com.google.protobuf.UnsafeByteOperations.unsafeWrap;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.raftd.etcd.rpc.RpcListener;
-import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.etcd.wire.KeyValuePair;
 import io.raftd.etcd.wire.LeaderRequest;
 import io.raftd.etcd.wire.LeaderResponse;
@@ -84,10 +83,9 @@ final class ElectionObserver implements RpcListener, Watcher {
 
     @Override
     public void onRightsChanged() {
-        RpcStatus denied = watch == null ? null : call.recheck(Txns.span(QueueKeys.all(name)));
-        if (denied != null) {
+        if (watch != null && !call.mayStillWatch(Txns.span(QueueKeys.all(name)))) {
             onCancel();
-            call.fail(denied);
+            call.fail(EtcdErrors.RIGHTS_CHANGED);
         }
     }
 

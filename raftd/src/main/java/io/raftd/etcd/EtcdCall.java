@@ -2,6 +2,7 @@ package io.raftd.etcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+
 import io.raftd.budget.Pool;
 import io.raftd.etcd.rpc.RpcCall;
 import io.raftd.etcd.rpc.RpcStatus;
@@ -15,13 +16,12 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.security.Caller;
-import io.raftd.security.Denial;
 import io.raftd.security.Permissions;
 import io.raftd.server.LocalRequests;
 import io.raftd.watch.WatchFeed;
 import io.raftd.work.Scheduler;
+
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A call of etcd's API that this node is serving. To serve the call, a service uses this record to
@@ -165,16 +165,8 @@ record EtcdCall(
         });
     }
 
-    /** Returns why the caller may no longer watch these keys, or null if it may. */
-    @Nullable
-    RpcStatus recheck(KeySpan keys) {
-        Caller now = backend.gate().refresh(caller);
-        Denial denial = Permissions.denial(now, Permissions.watch(keys));
-        if (denial == null) {
-            return null;
-        }
-        denial.record(now);
-        return EtcdErrors.of(denial);
+    boolean mayStillWatch(KeySpan keys) {
+        return Permissions.denial(backend.gate().refresh(caller), Permissions.watch(keys)) == null;
     }
 
     private void barrier(Request equivalent, boolean stale, Runnable action) {

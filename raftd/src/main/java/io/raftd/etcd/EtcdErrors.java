@@ -43,6 +43,13 @@ final class EtcdErrors {
             RpcCode.UNAVAILABLE,
             "raftd: this node no longer has the revision of the answer: it has"
                     + " installed a snapshot, or the old values exceed the memory for open reads");
+    /**
+     * Ends a stream that has lost a right. Clients then log in and create their watches again, and
+     * only those are refused that a node which has caught up refuses.
+     */
+    static final RpcStatus RIGHTS_CHANGED =
+            new RpcStatus(RpcCode.UNAVAILABLE, "raftd: the users or roles have changed");
+
     static final RpcStatus OUTCOME_LOST = new RpcStatus(
             RpcCode.UNKNOWN,
             "raftd: the transaction ran, but the leader had no memory for its results;"

@@ -1,14 +1,11 @@
 package io.raftd.etcd;
 
-import static java.util.Objects.requireNonNull;
-
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.netty.util.concurrent.Future;
 import io.raftd.budget.ClientMeter;
 import io.raftd.budget.Pools;
 import io.raftd.etcd.rpc.RpcListener;
-import io.raftd.etcd.rpc.RpcStatus;
 import io.raftd.etcd.wire.WatchCreateRequest;
 import io.raftd.etcd.wire.WatchRequest;
 import io.raftd.etcd.wire.WatchResponse;
@@ -114,8 +111,7 @@ final class WatchStream implements RpcListener {
     private void authorize(WatchCreateRequest request) {
         KeySpan span = KvTranslation.span(
                 request.getKey().isEmpty() ? ZERO : request.getKey(), request.getRangeEnd());
-        if (Permissions.denial(backend.gate().refresh(call.caller()), Permissions.watch(span))
-                == null) {
+        if (call.mayStillWatch(span)) {
             create(request, span);
             call.rpc().pauseInput(!call.rpc().hasRoom(0));
         } else {
@@ -152,21 +148,8 @@ final class WatchStream implements RpcListener {
 
     @Override
     public void onRightsChanged() {
-        for (long id : List.copyOf(spans.keySet())) {
-            RpcStatus denied = call.recheck(requireNonNull(spans.get(id)));
-            if (denied == null) {
-                continue;
-            }
-            if (betweenFragments || !call.rpc().hasRoom(0)) {
-                call.fail(denied);
-                return;
-            }
-            requireNonNull(forget(id)).close();
-            call.rpc()
-                    .send(response(id)
-                            .setCanceled(true)
-                            .setCancelReason(EtcdErrors.cancelReason(denied))
-                            .build());
+        if (!spans.values().stream().allMatch(call::mayStillWatch)) {
+            call.fail(EtcdErrors.RIGHTS_CHANGED);
         }
     }
 

@@ -49,7 +49,7 @@ public final class MetricsServer implements AutoCloseable {
         String path = exchange.getRequestURI().getPath();
         String query = Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), "");
         try (exchange) {
-            if (!MonitoringPages.has(path)) {
+            if (!MonitoringPages.paths().contains(path)) {
                 send(exchange, Page.line(404, "not found; next: /metrics, /livez or /readyz"));
             } else if (!Set.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
                 exchange.getResponseHeaders().set("Allow", "GET, HEAD");

@@ -56,8 +56,8 @@ public final class MonitoringPages implements NodeMonitor {
                 0, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(MAX_QUEUED), threads);
     }
 
-    public static boolean has(String path) {
-        return PATHS.contains(path);
+    public static Set<String> paths() {
+        return PATHS;
     }
 
     /** Sets how {@code /health} reads. Call this before the node has {@link #started}. */

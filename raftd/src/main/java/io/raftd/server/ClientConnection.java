@@ -84,10 +84,10 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         return service.ticker.nanoTime();
     }
 
-    /** Ends the watches that the client may no longer have. */
+    /** A client that has lost the right to a watch is told when it opens the watch again. */
     void rightsChanged() {
-        if (refresh()) {
-            watches.recheck(caller);
+        if (refresh() && !watches.areAllowedFor(caller)) {
+            disconnect();
         }
     }
 
@@ -98,12 +98,19 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     private boolean refresh() {
         caller = service.gate().refresh(caller);
         boolean lapsed = caller.rights() == null && caller.credentials().token() != null;
+        if (lapsed) {
+            disconnect();
+        }
+        return !lapsed;
+    }
+
+    private void disconnect() {
         ChannelHandlerContext ctx = context;
-        if (lapsed && ctx != null) {
+        watches.close();
+        if (ctx != null) {
             ctx.flush();
             ctx.close();
         }
-        return !lapsed;
     }
 
     @Override

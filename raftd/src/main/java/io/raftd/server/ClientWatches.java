@@ -18,7 +18,6 @@ import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Response;
 import io.raftd.security.Caller;
-import io.raftd.security.Denial;
 import io.raftd.security.Permissions;
 import io.raftd.server.call.ClientOutput;
 import io.raftd.server.call.ClientResponse;
@@ -136,16 +135,10 @@ final class ClientWatches implements RequestOrigin.Watching {
                 .setOldest(totals.oldest());
     }
 
-    /** Ends the watches on keys that the caller may not read. */
-    void recheck(Caller caller) {
-        for (Opened opened : List.copyOf(open.values())) {
-            Denial denial = Permissions.denial(caller, Permissions.watch(opened.keys));
-            if (denial != null) {
-                denial.record(caller);
-                watches.close(requireNonNull(forget(opened.sender.id)).watch);
-                opened.sender.send(ClientResponse.denied(denial).header());
-            }
-        }
+    boolean areAllowedFor(Caller caller) {
+        return open.values().stream()
+                .allMatch(opened ->
+                        Permissions.denial(caller, Permissions.watch(opened.keys)) == null);
     }
 
     void countAsUnread() {

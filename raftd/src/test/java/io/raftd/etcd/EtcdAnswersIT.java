@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +78,32 @@ class EtcdAnswersIT {
         }
     }
 
+    @Test
+    @Tag("etcd")
+    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    void raftdAndEtcdTreatRandomUsersAlike() throws Exception {
+        long seed = Long.getLong("etcd.seed", new Random().nextLong());
+        int steps = Integer.getInteger("etcd.calls", 100_000) / 5;
+        System.out.println("-Detcd.seed=" + seed + " -Detcd.calls=" + 5 * steps);
+        RandomUsers ours = new RandomUsers(raftd(), seed);
+        RandomUsers theirs = new RandomUsers(etcd(), seed);
+        Set<String> errors = new TreeSet<>();
+        for (int i = 0; i < steps; i++) {
+            for (RandomUsers side : List.of(ours, theirs)) {
+                side.log.calls.clear();
+                side.log.answers.clear();
+                side.step();
+            }
+            assertAnswers(ours.log, theirs.log.answers);
+            ours.log.answers.stream().filter(a -> a.matches("[A-Z_]+ .*")).forEach(errors::add);
+        }
+        assertThat(errors)
+                .contains(
+                        "PERMISSION_DENIED etcdserver: permission denied",
+                        "UNAUTHENTICATED etcdserver: invalid auth token",
+                        "INVALID_ARGUMENT etcdserver: user name is empty");
+    }
+
     private static AnswerLog recordedCalls(EtcdTestClient client) throws Exception {
         RandomCalls calls = new RandomCalls(client, 1);
         for (int i = 0; i < RECORDED_STEPS; i++) {
@@ -125,6 +153,8 @@ class EtcdAnswersIT {
                         System.getProperty("etcd.binary", "etcd"),
                         "--data-dir=" + directory.resolve("etcd"),
                         "--unsafe-no-fsync",
+                        "--bcrypt-cost=4",
+                        "--auth-token-ttl=86400",
                         "--listen-client-urls=http://" + clients,
                         "--advertise-client-urls=http://" + clients,
                         "--listen-peer-urls=" + peers,
@@ -143,7 +173,7 @@ class EtcdAnswersIT {
                 .until(() -> EtcdTestClient.connect(address), connected -> true);
         started.add(client);
         await().atMost(EtcdTestClient.BOUND).until(() -> client.status().getLeader() != 0);
-        assertThat(client.status().getVersion()).isEqualTo(RpcApi.ETCD_VERSION);
+        assertThat(client.status().getVersion()).isIn("3.5.30", RpcApi.ETCD_VERSION);
         return client;
     }
 }

@@ -28,7 +28,7 @@ public final class TestLog {
     long term = 1;
     private long index;
 
-    Entry noop() {
+    public Entry noop() {
         return entry(EntryType.NOOP, new byte[0]);
     }
 

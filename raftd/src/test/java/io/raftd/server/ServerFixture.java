@@ -136,6 +136,11 @@ final class ServerFixture {
 
     int usableLevel = 2;
 
+    /**
+     * If it is set, the log is committed so far, and the configuration has {@link #usableLevel}.
+     */
+    long commitIndex = -1;
+
     ServerFixture() {
         this(false);
     }
@@ -217,10 +222,10 @@ final class ServerFixture {
                 MemberState.MEMBER,
                 new UUID(1, 2),
                 new NodeStatus.Leadership(RoleName.LEADER, 3, N1, leader, 50),
-                new LogPosition(1, 20, 3, 19, 18, 17),
+                new LogPosition(1, 20, 3, 19, commitIndex < 0 ? 18 : commitIndex, 17),
                 new NodeStatus.Membership(
                         configurationIndex,
-                        configuration,
+                        commitIndex < 0 ? configuration : configuration.atLevel(usableLevel),
                         List.of(new NodeStatus.Peer(
                                 N2,
                                 15,

@@ -146,10 +146,12 @@ public final class GrpcClient implements AutoCloseable {
         maxResponseBytes = bytes;
     }
 
-    /** Adds metadata, such as etcd's {@code token}, to all later calls. */
+    /**
+     * Adds metadata, such as etcd's {@code token}, to all later calls. An empty value removes it.
+     */
     public void setMetadata(String name, String value) {
         onLoop(() -> {
-            metadata.put(name, value);
+            metadata.compute(name, (same, old) -> value.isEmpty() ? null : value);
             unaryHeaders.clear();
         });
     }

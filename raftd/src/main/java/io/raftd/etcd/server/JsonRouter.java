@@ -43,7 +43,7 @@ final class JsonRouter {
                     "raftd refuses requests from web pages; next: remove the Origin header\n");
         } else if (path.startsWith(PREFIX) || path.startsWith(OLD_PREFIX)) {
             callMethod(call, request, path.replace(OLD_PREFIX, PREFIX));
-        } else if (!path.equals("/version") && !MonitoringPages.has(path)) {
+        } else if (!path.equals("/version") && !MonitoringPages.paths().contains(path)) {
             notFound(call);
         } else if (!request.method().equals(HttpMethod.GET)) {
             call.page(HttpResponseStatus.METHOD_NOT_ALLOWED, JsonCall.TEXT, "Method Not Allowed\n");

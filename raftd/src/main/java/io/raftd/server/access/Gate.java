@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * Use this class only on the event loop.
  */
 public final class Gate {
-    /** How long a request waits for the node to catch up. */
+    /** How long a request waits for the node to catch up, unless it is busy doing so. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final LocalStore store;
@@ -133,8 +133,7 @@ public final class Gate {
             then.made(caller, null);
         } else if (mayBeAhead(caller, request)) {
             long committed = node.get().log().commitIndex();
-            BooleanSupplier applied = () -> store.reader().appliedIndex() >= committed
-                    && !store.reader().isDiscarded();
+            BooleanSupplier applied = () -> hasApplied(committed);
             Runnable decide = () -> recheck(caller, request, then);
             if (applied.getAsBoolean()) {
                 decide.run();
@@ -144,6 +143,10 @@ public final class Gate {
         } else {
             recheck(caller, request, then);
         }
+    }
+
+    private boolean hasApplied(long index) {
+        return store.reader().appliedIndex() >= index && !store.reader().isDiscarded();
     }
 
     private boolean mayBeAhead(Caller caller, Request request) {
@@ -177,11 +180,15 @@ public final class Gate {
                 answered[0] = true;
             }
         };
-        if (node.get().leader() != null
-                && inbox.offer(new Input.Read(StoreReader.QUERY, false, reply, Runnable::run))) {
-            waits.add(new Wait(() -> answered[0], then, then));
-        } else {
+        NodeStatus now = node.get();
+        long committed = now.log().commitIndex();
+        answered[0] = now.leader() == null
+                || !inbox.offer(new Input.Read(StoreReader.QUERY, false, reply, Runnable::run));
+        BooleanSupplier current = () -> answered[0] && hasApplied(committed);
+        if (current.getAsBoolean()) {
             then.run();
+        } else {
+            waits.add(new Wait(current, then, then));
         }
     }
 
@@ -229,12 +236,14 @@ public final class Gate {
                 new Input.Propose(CommandCodec.encode(proposal), proposal.featureLevel(), reply));
     }
 
-    /** Waits for a condition. Its time starts with the next turn. */
-    private static final class Wait {
+    /** Waits for a condition. Its time starts with the next turn, and anew as the node replays. */
+    private final class Wait {
+        private final long committed = node.get().log().commitIndex();
+        private long applied = -1;
+        private long deadline;
         private final BooleanSupplier condition;
         private final Runnable met;
         private final Runnable late;
-        private @Nullable Long deadline;
 
         Wait(BooleanSupplier condition, Runnable met, Runnable late) {
             this.condition = condition;
@@ -243,7 +252,11 @@ public final class Gate {
         }
 
         boolean ends(long now) {
-            deadline = deadline == null ? now + PATIENCE_NS : deadline;
+            long reached = Math.min(committed, store.reader().appliedIndex());
+            if (reached > applied || store.reader().isDiscarded()) {
+                applied = reached;
+                deadline = now + PATIENCE_NS;
+            }
             if (condition.getAsBoolean()) {
                 met.run();
             } else if (now - deadline >= 0) {

@@ -63,7 +63,7 @@ class JsonTransportTest {
                         "{'error':'no','code':11,'message':'no'}",
                         "{}HTTP/1.1 501",
                         "{'error':{'grpc_code':3,")
-                .endsWith("{'etcdserver':'3.5.30','etcdcluster':'3.5.0'}");
+                .endsWith("{'etcdserver':'3.6.0','etcdcluster':'3.6.0','storage':'3.6.0'}");
     }
 
     @ParameterizedTest
