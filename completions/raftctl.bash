@@ -136,13 +136,13 @@ _raftctl_takes() {
     'leases revoke:--owner') values='' ;;
     'undo:--prefix') values='' ;;
     'undo:--by') values='' ;;
-    'import etcd:--user') values='' ;;
     'import etcd:--prefix') values='' ;;
     'import etcd:--to') values='' ;;
     'import etcd:--endpoints') values='' ;;
     'import etcd:--cacert') values='@files' ;;
     'import etcd:--cert') values='@files' ;;
     'import etcd:--key') values='@files' ;;
+    'import etcd:--user') values='' ;;
     'tls init:--days') values='' ;;
     'tls init:--san') values='' ;;
     'tls node:--days') values='' ;;
@@ -152,6 +152,8 @@ _raftctl_takes() {
     'tls client:--prefix') values='' ;;
     'tls renew:--days') values='' ;;
     'tls rotate-ca:--days') values='' ;;
+    'user add:--new-password-file') values='@files' ;;
+    'user passwd:--new-password-file') values='@files' ;;
     'feature-level raise:--if-config') values='' ;;
     'read-lease on:--duration') values='' ;;
     'read-lease on:--max-drift') values='' ;;
@@ -242,16 +244,18 @@ _raftctl_takes() {
     *:--cacert) values='@files' ;;
     *:--cert) values='@files' ;;
     *:--key) values='@files' ;;
+    *:--user) values='' ;;
+    *:--password-file) values='@files' ;;
     *) return 1 ;;
     esac
 }
 
 # Sets $verbs, $options and $arguments for verb $1. $rest holds the values of any further arguments.
 _raftctl_place() {
-    verbs='' options='-e --endpoints --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key -h --help' arguments=() rest=''
+    verbs='' options='-e --endpoints --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key --user --password-file -h --help' arguments=() rest=''
     case $1 in
     '')
-        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events clients log trace debug wait elect once locks leases undo import tls feature-level read-lease recover drill bench context shell completion version help'
+        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events clients log trace debug wait elect once locks leases undo import tls user role auth feature-level read-lease recover drill bench context shell completion version help'
         ;;
     'status')
         options+=' --watch --interval'
@@ -400,10 +404,10 @@ _raftctl_place() {
         ;;
     'playground')
         verbs='up down status env kill start pause resume partition slow heal destroy'
-        options='--dir --nodes --base-port --detach -e --endpoints --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --cacert --cert --key -h --help --tls'
+        options='--dir --nodes --base-port --detach -e --endpoints --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --cacert --cert --key --user --password-file -h --help --tls'
         ;;
     'playground up')
-        options='--nodes --base-port --detach --dir -e --endpoints --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --cacert --cert --key -h --help --tls'
+        options='--nodes --base-port --detach --dir -e --endpoints --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --cacert --cert --key --user --password-file -h --help --tls'
         ;;
     'playground down')
         options+=' --dir'
@@ -521,7 +525,7 @@ _raftctl_place() {
         verbs='etcd'
         ;;
     'import etcd')
-        options='--user --prefix --dry-run --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls -h --help --to --endpoints --cacert --cert --key'
+        options='--prefix --dry-run --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --password-file -h --help --to --endpoints --cacert --cert --key --user'
         ;;
     'tls')
         verbs='init node client renew rotate-ca show'
@@ -551,6 +555,49 @@ _raftctl_place() {
     'tls show')
         arguments=('@files')
         ;;
+    'user')
+        verbs='list get add delete passwd grant-role revoke-role'
+        ;;
+    'user add')
+        options+=' --new-password-file --no-password --dry-run'
+        ;;
+    'user delete')
+        options+=' --dry-run'
+        ;;
+    'user passwd')
+        options+=' --new-password-file --no-password --dry-run'
+        ;;
+    'user grant-role')
+        options+=' --dry-run'
+        ;;
+    'user revoke-role')
+        options+=' --dry-run'
+        ;;
+    'role')
+        verbs='list get add delete grant-permission revoke-permission'
+        ;;
+    'role add')
+        options+=' --dry-run'
+        ;;
+    'role delete')
+        options+=' --dry-run'
+        ;;
+    'role grant-permission')
+        options+=' --prefix --from-key --dry-run'
+        arguments=('' 'read write readwrite' '' '')
+        ;;
+    'role revoke-permission')
+        options+=' --prefix --from-key --dry-run'
+        ;;
+    'auth')
+        verbs='status enable disable'
+        ;;
+    'auth enable')
+        options+=' --dry-run'
+        ;;
+    'auth disable')
+        options+=' --dry-run'
+        ;;
     'feature-level')
         verbs='raise'
         ;;
@@ -573,7 +620,7 @@ _raftctl_place() {
         options+=' --data-dir'
         ;;
     'recover plan')
-        options='--plan --overwrite -e --endpoints --context -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key -h --help --output -o'
+        options='--plan --overwrite -e --endpoints --context -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key --user --password-file -h --help --output -o'
         rest='@files'
         ;;
     'recover apply')
@@ -654,7 +701,7 @@ _raftctl_place() {
         arguments=('bash zsh fish')
         ;;
     'help')
-        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events clients log trace debug wait elect once locks leases undo import tls feature-level read-lease recover drill bench context shell completion version help exit-codes recovery'
+        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events clients log trace debug wait elect once locks leases undo import tls user role auth feature-level read-lease recover drill bench context shell completion version help exit-codes recovery'
         ;;
     'help elections')
         verbs='history watch'
@@ -694,6 +741,15 @@ _raftctl_place() {
         ;;
     'help tls')
         verbs='init node client renew rotate-ca show'
+        ;;
+    'help user')
+        verbs='list get add delete passwd grant-role revoke-role'
+        ;;
+    'help role')
+        verbs='list get add delete grant-permission revoke-permission'
+        ;;
+    'help auth')
+        verbs='status enable disable'
         ;;
     'help feature-level')
         verbs='raise'

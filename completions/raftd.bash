@@ -36,6 +36,8 @@ _raftd_takes() {
     *:--peer-key) values='@files' ;;
     *:--local-tls) values='@directories' ;;
     *:--tls-min-version) values='1.2 1.3' ;;
+    *:--client-certs) values='required optional' ;;
+    *:--token-ttl) values='' ;;
     *:--election-timeout) values='' ;;
     *:--heartbeat) values='' ;;
     *:--leader-priority) values='' ;;
@@ -46,6 +48,7 @@ _raftd_takes() {
     *:--keep-log) values='' ;;
     *:--keep-log-size) values='' ;;
     *:--max-request) values='' ;;
+    *:--max-txn-ops) values='' ;;
     *:--max-state) values='' ;;
     *:--history) values='' ;;
     *:--etcd) values='true false' ;;
@@ -62,7 +65,7 @@ _raftd_takes() {
 
 # Sets $verbs, $options and $arguments for verb $1. $rest holds the values of any further arguments.
 _raftd_place() {
-    verbs='' options='-h --help -V --version --config --detach --id --listen --advertise --data --bootstrap --join --autopilot --tls --cacert --cert --key --peer-cacert --peer-cert --peer-key --local-tls --tls-min-version --enforce-ca-constraints --accept-plain --insecure --election-timeout --heartbeat --leader-priority --slow-write --segment-size --snapshot-log-size --snapshot-entries --keep-log --keep-log-size --max-request --max-state --history --etcd --metrics-listen --log-level --log-format --log-file --endpoints-file --pid-file --ready-file --enable-fault-injection' arguments=() rest=''
+    verbs='' options='-h --help -V --version --config --detach --id --listen --advertise --data --bootstrap --join --autopilot --tls --cacert --cert --key --peer-cacert --peer-cert --peer-key --local-tls --tls-min-version --enforce-ca-constraints --client-certs --token-ttl --accept-plain --insecure --election-timeout --heartbeat --leader-priority --slow-write --segment-size --snapshot-log-size --snapshot-entries --keep-log --keep-log-size --max-request --max-txn-ops --max-state --history --etcd --metrics-listen --log-level --log-format --log-file --endpoints-file --pid-file --ready-file --enable-fault-injection' arguments=() rest=''
     case $1 in
     '')
         verbs='check'

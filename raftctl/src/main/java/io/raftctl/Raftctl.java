@@ -1,5 +1,8 @@
 package io.raftctl;
 
+import io.raftctl.auth.AuthCommand;
+import io.raftctl.auth.RoleCommand;
+import io.raftctl.auth.UserCommand;
 import io.raftctl.bench.BenchCommand;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
@@ -80,6 +83,9 @@ public final class Raftctl extends VerbGroup {
 
         name.heading("Administer");
         if (name.is("tls")) return new TlsCommand();
+        if (name.is("user")) return new UserCommand();
+        if (name.is("role")) return new RoleCommand();
+        if (name.is("auth")) return new AuthCommand();
         if (name.is("feature-level")) return new FeatureLevelCommand();
         if (name.is("read-lease")) return new ReadLeaseCommand();
         // The help omits this alias. In other systems "lease" means an expiring key, so the short

@@ -162,7 +162,9 @@ final class NodeConnection {
             Refused refused = Refused.parseFrom(frame.header());
             ErrorCode code = ErrorCode.of(refused.getCode());
             fail(code == null ? ErrorCode.MISMATCH : code, cause(refused.getMessage(), "refused"));
-            if (code == ErrorCode.DENIED && welcome == null && !engine.hello.getUser().isEmpty()) {
+            if (code == ErrorCode.DENIED
+                    && welcome == null
+                    && !engine.hello.getUser().isEmpty()) {
                 engine.routes().loginRefused(endpoint, now);
             }
         } else if (frame.kind() == FrameKind.WELCOME && welcome == null) {

@@ -98,7 +98,8 @@ final class RoutedStream implements ByteStream {
             if (relay != null) {
                 ByteStream carrier =
                         engine.secure(engine.socket(relay.reachedAt, connection), relay.endpoint);
-                relayed = new RelayStream(carrier, engine.hello, engine.routes().cluster(), peer.endpoint);
+                relayed = new RelayStream(
+                        carrier, engine.hello, engine.routes().cluster(), peer.endpoint);
             }
         }
         try {

@@ -9,6 +9,7 @@ public enum AlarmCode implements Named {
     CERTIFICATE_EXPIRES("cert expires"),
     CERTIFICATE_UNUSABLE("cert unusable"),
     ACCEPTS_PLAIN("accepts plain"),
+    ACCEPTS_ANONYMOUS("open to all"),
     CERTIFICATE_CONSTRAINT("cert breaks CA"),
     RELOAD_FAILED("reload failed"),
     RULE_MATCHES_NOTHING("useless rule"),

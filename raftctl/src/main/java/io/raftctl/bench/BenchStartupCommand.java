@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -69,8 +70,8 @@ final class BenchStartupCommand extends Verb implements Callable<Integer> {
         List<Long> gets = new ArrayList<>();
         List<Long> baselines = new ArrayList<>();
         for (int i = -WARMUP_RUNS; i < trials; i++) {
-            long one = micros(get);
-            long other = micros(baseline);
+            long one = micros(get, globals().connection().login().asVariables());
+            long other = micros(baseline, Map.of());
             if (i >= 0) {
                 gets.add(one);
                 baselines.add(other);
@@ -103,13 +104,10 @@ final class BenchStartupCommand extends Verb implements Callable<Integer> {
         List<String> command = new ArrayList<>(List.of(
                 root.resolve("raftctl/bin/raftctl").toString(), "-e", endpoints, "kv", "get", KEY));
         TlsFiles files = globals().connection().tls().files();
-        command.addAll(
-                files == null
-                        ? List.of("--tls=" + TlsOptions.OFF)
-                        : List.of(
-                                "--cacert=" + files.ca(),
-                                "--cert=" + files.certificate(),
-                                "--key=" + files.key()));
+        command.add(files == null ? "--tls=" + TlsOptions.OFF : "--cacert=" + files.ca());
+        if (files != null && files.key() != null) {
+            command.addAll(List.of("--cert=" + files.certificate(), "--key=" + files.key()));
+        }
         return command;
     }
 
@@ -128,11 +126,12 @@ final class BenchStartupCommand extends Verb implements Callable<Integer> {
     }
 
     /** Runs a command and returns its duration in microseconds. Fails unless the exit code is 0. */
-    static long micros(List<String> command) {
+    static long micros(List<String> command, Map<String, String> variables) {
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().putAll(variables);
         long start = System.nanoTime();
         try {
-            Process process = new ProcessBuilder(command)
-                    .redirectOutput(Redirect.DISCARD)
+            Process process = builder.redirectOutput(Redirect.DISCARD)
                     .redirectError(Redirect.DISCARD)
                     .start();
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {

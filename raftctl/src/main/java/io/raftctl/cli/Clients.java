@@ -9,7 +9,7 @@ import io.raftd.protocol.Endpoint;
 import java.time.Duration;
 import java.util.List;
 
-/** Creates clients with the addresses, certificates and timeouts of a command line. */
+/** Creates clients with the addresses, credentials and timeouts of a command line. */
 public final class Clients {
     private final Globals globals;
     private final ConnectionOptions connection;
@@ -35,24 +35,13 @@ public final class Clients {
      * Creates a client with this timeout, for a verb whose {@code --timeout} limits something else.
      */
     public ClusterClient within(Duration limit) {
-        return watchedClient(
-                new ClientOptions(
-                        connection.endpoints(),
-                        limit,
-                        connection.dialTimeout(),
-                        connection.tls().credentials()),
-                connection.memory());
+        return watchedClient(reach(connection.endpoints(), limit), connection.memory());
     }
 
     /** Creates a client that contacts these addresses instead of the user's endpoints. */
     public ClusterClient at(List<Endpoint> addresses) {
         return watchedClient(
-                new ClientOptions(
-                        addresses,
-                        globals.timeout(Globals.REQUEST_TIMEOUT),
-                        connection.dialTimeout(),
-                        connection.tls().credentials()),
-                new ClusterMemory());
+                reach(addresses, globals.timeout(Globals.REQUEST_TIMEOUT)), new ClusterMemory());
     }
 
     /** Creates a client for transactions, locks and watches. */
@@ -65,11 +54,17 @@ public final class Clients {
      * Returns the endpoints and timeouts for a client. The timeout defaults to {@code fallback}.
      */
     public ClientOptions reach(Duration fallback) {
+        return reach(connection.endpoints(), globals.timeout(fallback));
+    }
+
+    /** Returns the options for a client of these addresses, with the certificate and the login. */
+    public ClientOptions reach(List<Endpoint> addresses, Duration timeout) {
         return new ClientOptions(
-                connection.endpoints(),
-                globals.timeout(fallback),
+                addresses,
+                timeout,
                 connection.dialTimeout(),
-                connection.tls().credentials());
+                connection.tls().credentials(),
+                connection.login().get());
     }
 
     private ClusterClient watchedClient(ClientOptions options, ClusterMemory known) {

@@ -19,6 +19,7 @@ public final class ConnectionOptions {
     private final Variables variables;
     private final ContextOption contexts;
     private final TlsOptions tls;
+    private final LoginOptions login;
     private @Nullable String endpoints;
     private @Nullable UUID cluster;
     private @Nullable Duration dialTimeout;
@@ -33,6 +34,7 @@ public final class ConnectionOptions {
         variables = new Variables(console);
         contexts = new ContextOption(console);
         tls = new TlsOptions(console, invocation, this);
+        login = new LoginOptions(console, this);
     }
 
     void describeAddresses(Syntax syntax) {
@@ -59,6 +61,7 @@ public final class ConnectionOptions {
                 .inherited()
                 .takes(UUID.class, OptionValues::cluster, id -> cluster = id);
         tls.describe(syntax);
+        login.describe(syntax);
     }
 
     /** Takes over the enclosing line's options, but not its cluster if the words name a context. */
@@ -69,6 +72,7 @@ public final class ConnectionOptions {
             endpoints = outer.endpoints;
             cluster = outer.cluster;
             tls.inherit(outer.tls);
+            login.inherit(outer.login);
             memoryEndpoints = outer.endpoints;
             memory = outer.memory;
         }
@@ -143,6 +147,10 @@ public final class ConnectionOptions {
 
     public TlsOptions tls() {
         return tls;
+    }
+
+    public LoginOptions login() {
+        return login;
     }
 
     /** Returns the id of the required cluster, or null if any cluster is accepted. */

@@ -34,6 +34,9 @@ final class ForeignCommands {
         members add                 => member add
         members remove, member rm, member delete, member del => member remove
         members, nodes, peers, catalog nodes, operator raft list-peers => member list
+        users, user ls              => user list
+        roles, role ls              => role list
+        login                       ?> raftctl --user NAME status
         join                        ?> raftctl member add ID HOST:PORT
         leave, force-leave, operator raft remove-peer ?> raftctl member remove ID
         drain, cordon               ?> raftctl member can-stop ID
@@ -76,6 +79,9 @@ final class ForeignCommands {
         --consistency=s             => --stale
         --endpoint, --server, --http-addr => --endpoints
         --host, --port, --address   ?> --endpoints HOST:PORT
+        --password                  ?> --password-file FILE, or set RAFTCTL_PASSWORD
+        --new-user-password         ?> --new-password-file FILE, or set RAFTCTL_NEW_PASSWORD
+        --interactive=false         => --new-password-file=-
         --json                      => --output=json
         --wide, --detailed          => --output=wide
         --format                    => --output

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * original command.
  *
  * @param endpoints the value of {@code --endpoints}, or null if it was not given
- * @param options the words of {@code --context} and the TLS options, as the user typed them
+ * @param options the words of {@code --context} and the TLS and login options, as typed
  */
 public record SuggestedCommands(@Nullable String endpoints, List<String> options) {
     public static SuggestedCommands of(Globals globals) {
@@ -22,6 +22,7 @@ public record SuggestedCommands(@Nullable String endpoints, List<String> options
         String typed = globals.connection().endpointsOption();
         List<String> options = new ArrayList<>(globals.connection().contexts().typedWords());
         options.addAll(globals.connection().tls().typedWords());
+        options.addAll(globals.connection().login().typedWords());
         return new SuggestedCommands(
                 typed == null ? null : String.join(",", TypedText.items(typed)), options);
     }
@@ -71,6 +72,9 @@ public record SuggestedCommands(@Nullable String endpoints, List<String> options
                     "wait",
                     "kv",
                     "bench",
+                    "user",
+                    "role",
+                    "auth",
                     "debug" -> true;
             case "log" -> !second.equals("rebuild") && !second.equals("repair");
             case "snapshot" -> !second.equals("inspect") && !second.equals("verify");

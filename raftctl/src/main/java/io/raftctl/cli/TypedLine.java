@@ -191,7 +191,7 @@ final class TypedLine {
     @Override
     public String toString() {
         StringBuilder line = new StringBuilder("raftctl");
-        for (String arg : args) {
+        for (String arg : TypedPasswords.omit(args)) {
             line.append(' ').append(ShellWord.of(arg));
         }
         return line.toString();

@@ -15,6 +15,7 @@ import io.raftd.client.view.Reason;
 import io.raftd.client.view.Sighting;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Barrier;
+import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Status;
 import io.raftd.protocol.wire.StatusQuery;
@@ -167,6 +168,10 @@ public final class ClusterProbe implements Closeable {
     public Outcome read(Duration timeout) {
         Outcome outcome = client.call(BARRIER, ByteString.EMPTY, timeout);
         Failure.checkInterrupted();
+        // Followers may have answered because they did not know yet that authentication is on.
+        if (outcome.response().getRejection().getCause() == Rejection.Cause.NO_LOGIN) {
+            throw Failure.of(outcome);
+        }
         return outcome;
     }
 

@@ -105,6 +105,7 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
                 ClusterSummary summary = ClusterSummary.of(view);
                 page.line(summary.tone(), summary.word(), summary.afterWord());
                 ClusterProblems.causes(view).forEach(problem -> page.line(problem.brief()));
+                PlainPasswords.notes(view).forEach(note -> page.line("note: " + note));
             }
 
             @Override
@@ -117,6 +118,7 @@ public final class HealthCommand extends Verb implements Callable<Integer> {
     private static void jsonFields(Json json, ClusterView view) {
         StatusDocument.health(json, view);
         StatusDocument.quorum(json, view);
+        json.strings("notes", PlainPasswords.notes(view));
     }
 
     /** Prints a failure to standard output, because Nagios does not read standard error. */

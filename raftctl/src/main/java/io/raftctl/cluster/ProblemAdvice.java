@@ -80,6 +80,7 @@ record ProblemAdvice(
                     CERTIFICATE_EXPIRES,
                     CERTIFICATE_UNUSABLE,
                     ACCEPTS_PLAIN,
+                    ACCEPTS_ANONYMOUS,
                     CERTIFICATE_CONSTRAINT,
                     RELOAD_FAILED,
                     SNAPSHOT_DAMAGED,

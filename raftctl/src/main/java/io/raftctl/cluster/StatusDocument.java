@@ -106,6 +106,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
             page.line(limits);
         }
         level.details(page, commands);
+        PlainPasswords.notes(view).forEach(page::line);
         List<String> versions = new ArrayList<>();
         view.versions()
                 .forEach((version, ids) -> versions.add(version + " on " + Phrases.and(ids)));

@@ -48,6 +48,7 @@ final class ContextShowCommand extends Verb implements Callable<Integer> {
                                 .toList(),
                         source(),
                         tls == null ? null : Objects.toString(tls.certificate(), null),
+                        globals().connection().login().name(),
                         context == null ? null : context.color(),
                         globals().connection().production() != null));
         return 0;
@@ -70,6 +71,7 @@ final class ContextShowCommand extends Verb implements Callable<Integer> {
             List<String> endpoints,
             String source,
             @Nullable String certificate,
+            @Nullable String user,
             @Nullable String color,
             boolean production)
             implements Document {
@@ -82,6 +84,7 @@ final class ContextShowCommand extends Verb implements Callable<Integer> {
                             new Row("endpoints", String.join(",", endpoints)),
                             new Row("source", source),
                             new Row("certificate", certificate),
+                            new Row("user", user),
                             new Row("color", color),
                             new Row("production", production ? "yes" : "no")));
         }
@@ -92,6 +95,7 @@ final class ContextShowCommand extends Verb implements Callable<Integer> {
                     .strings("endpoints", endpoints)
                     .put("source", source)
                     .put("certificate", certificate)
+                    .put("user", user)
                     .put("color", color)
                     .put("production", production);
         }

@@ -179,6 +179,8 @@ public final class DashboardCommand extends Verb implements Callable<Integer> {
 
     private int showCluster() {
         globals().connection().endpoints();
+        // Any prompt must come before the dashboard takes the terminal.
+        globals().connection().login().get();
         DashboardRunner runner = runner(null, refresh.toMillis());
         if (once) {
             return printOnce(runner);

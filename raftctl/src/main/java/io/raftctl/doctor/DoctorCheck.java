@@ -25,6 +25,7 @@ interface DoctorCheck {
             Map.entry("clocks", new ClockCheck()),
             Map.entry("journals", new JournalCheck()),
             Map.entry("versions", new VersionCheck()),
+            Map.entry("passwords", new PasswordCheck()),
             Map.entry("faults", new InjectedFaultCheck()));
 
     /** Returns the findings, or an empty list if there is nothing to report. */

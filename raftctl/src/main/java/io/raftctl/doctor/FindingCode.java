@@ -70,6 +70,7 @@ enum FindingCode {
     CERTIFICATE_EXPIRES(WARNING),
     CERTIFICATE_UNUSABLE(WARNING),
     ACCEPTS_PLAIN(WARNING),
+    ACCEPTS_ANONYMOUS(WARNING),
     CERTIFICATE_CONSTRAINT(WARNING),
     RELOAD_FAILED(WARNING),
     RULE_MATCHES_NOTHING(WARNING),
@@ -103,6 +104,8 @@ enum FindingCode {
 
     /** The cluster was upgraded, and its feature level waits to be raised. */
     FEATURE_LEVEL(NOTE),
+    /** Authentication is on, but the nodes do not use TLS. */
+    PLAIN_PASSWORDS(NOTE),
     EVEN_VOTERS(NOTE),
     SINGLE_VOTER(NOTE),
     SHARED_HOST(NOTE),

@@ -27,17 +27,10 @@ final class EtcdOptions {
     private @Nullable Path key;
     private @Nullable String user;
 
-    void describe(Syntax syntax) {
-        syntax.option("--user")
-                .label("NAME")
-                .about("etcd's user; the password is in ETCDCTL_PASSWORD")
-                .takes(String.class, name -> user = name);
-    }
-
     /**
-     * Redefines the global options {@code --endpoints}, {@code --cacert}, {@code --cert} and
-     * {@code --key} so that they apply to etcd. Adds the option {@code --to}, which takes the
-     * addresses of raftd's nodes.
+     * Redefines the global options {@code --endpoints}, {@code --cacert}, {@code --cert},
+     * {@code --key} and {@code --user} so that they apply to etcd. Adds the option {@code --to},
+     * which takes the addresses of raftd's nodes.
      */
     void adapt(CommandSpec spec) {
         spec.addOption(spec.findOption("--endpoints").toBuilder()
@@ -62,6 +55,10 @@ final class EtcdOptions {
                 .label("FILE")
                 .about("your private key for etcd")
                 .takes(Path.class, file -> key = file);
+        Syntax.redefine(spec, "--user")
+                .label("NAME")
+                .about("etcd's user; the password is in ETCDCTL_PASSWORD")
+                .takes(String.class, name -> user = name);
     }
 
     ClientOptions reach(Duration timeout, Duration dialTimeout) {

@@ -33,7 +33,6 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
                         + " etcd's clients first, because later writes are not copied. The keys"
                         + " get new revisions in raftd. --endpoints, --cacert, --cert and --key"
                         + " refer to etcd. --to, --tls and --context refer to raftd.");
-        options.describe(syntax);
         syntax.option("--prefix")
                 .label("PREFIX")
                 .about("copy only the keys with this prefix")

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
+import io.raftctl.cli.TypedPasswords;
 import io.raftd.files.FileProblem;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.text.Phrases;
@@ -79,7 +80,7 @@ public final class KeyValueArguments {
     /** Returns the user's command with {@code KEY=VALUE} written as two arguments. */
     private String withKeySplit(List<String> arguments) {
         StringBuilder line = new StringBuilder("raftctl");
-        for (String argument : arguments) {
+        for (String argument : TypedPasswords.omit(arguments)) {
             for (String word : argument.equals(key) ? key.split("=", 2) : new String[] {argument}) {
                 line.append(' ').append(ShellWord.of(word));
             }

@@ -71,6 +71,8 @@ abstract class JobVerb extends Verb implements Callable<Integer> {
     public final Integer call() {
         checkSeparator();
         LockTimes times = LockTimes.of(ttl, grace);
+        // At a prompt for the password, Ctrl-C is not yet a signal for the job.
+        globals().connection().login().get();
         try (StopSignals signals = new StopSignals()) {
             try (LockedJob job = new LockedJob(globals(), name, command, times, fenced, signals)) {
                 return run(job);

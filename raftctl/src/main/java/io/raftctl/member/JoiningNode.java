@@ -46,11 +46,7 @@ record JoiningNode(Endpoint address, Status status) {
     static JoiningNode at(String id, Endpoint address, ClusterView view, Globals globals) {
         Status reported = isBehindTunnel(view) ? reported(view, address) : null;
         Duration timeout = globals.timeout(Globals.REQUEST_TIMEOUT);
-        ClientOptions reach = new ClientOptions(
-                List.of(address),
-                timeout,
-                globals.connection().dialTimeout(),
-                globals.connection().tls().credentials());
+        ClientOptions reach = globals.clients().reach(List.of(address), timeout);
         try (ClusterClient client = globals.machine().connect(reach, null, new ClusterMemory())) {
             Outcome outcome =
                     client.ask(address.toString(), QUERY, reported == null ? timeout : BRIEFLY);

@@ -52,6 +52,7 @@ final class CallerEnvironment {
             variables.put("RAFTCTL_CLUSTER", cluster.toString());
         }
         globals.connection().tls().export(variables);
+        globals.connection().login().export(variables);
         return variables;
     }
 

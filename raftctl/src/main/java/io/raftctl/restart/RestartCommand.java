@@ -4,6 +4,7 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cli.Syntax;
+import io.raftctl.cli.TypedPasswords;
 import io.raftctl.cli.Verb;
 import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.cluster.ClusterSummary;
@@ -231,7 +232,7 @@ public final class RestartCommand extends Verb implements Callable<Integer> {
 
     /** Returns the typed command, with the start of the first run as {@code --since}. */
     private Step continuation(long nowMs) {
-        List<String> typed = globals().invocation().arguments();
+        List<String> typed = TypedPasswords.omit(globals().invocation().arguments());
         List<String> line = new ArrayList<>();
         int end = typed.indexOf("--");
         for (int i = 0; i < end; i++) {

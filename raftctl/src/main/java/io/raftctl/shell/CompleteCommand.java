@@ -55,6 +55,7 @@ public final class CompleteCommand extends Verb implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        globals().connection().login().neverPrompt();
         FutureTask<List<String>> lines = new FutureTask<>(this::lines);
         Thread thread = new Thread(lines, "complete");
         thread.setDaemon(true);

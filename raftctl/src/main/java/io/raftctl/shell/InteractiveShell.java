@@ -3,6 +3,7 @@ package io.raftctl.shell;
 import io.raftctl.cli.Console;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.SystemTerminal;
+import io.raftctl.cli.TypedPasswords;
 import io.raftctl.cli.VerbThread;
 import io.raftd.files.FileProblem;
 import io.raftd.files.TextFile;
@@ -157,7 +158,11 @@ final class InteractiveShell {
 
     private void remember(String text) {
         HistoryFile file = history;
-        if (file == null || text.isBlank() || text.startsWith(" ") || text.equals(lastLine)) {
+        if (file == null
+                || text.isBlank()
+                || text.startsWith(" ")
+                || text.equals(lastLine)
+                || TypedPasswords.mayOccurIn(text)) {
             return;
         }
         lastLine = text;

@@ -1,5 +1,6 @@
 package io.raftctl.shell;
 
+import io.raftctl.cli.PasswordInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -17,7 +18,7 @@ import org.jline.utils.InfoCmp.Capability;
  * command has just printed a question, that question becomes the editor's prompt. Ctrl-D ends the
  * input, and Ctrl-C cancels the command.
  */
-final class PromptInput extends InputStream {
+final class PromptInput extends InputStream implements PasswordInput.Editor {
     private final Terminal terminal;
     private final LineReader reader;
     private final LineTrackingOutput questions;
@@ -54,6 +55,17 @@ final class PromptInput extends InputStream {
         System.arraycopy(line, position, to, from, n);
         position += n;
         return n;
+    }
+
+    @Override
+    public String readHidden(String question) throws InterruptedIOException {
+        try {
+            return reader.readLine(question.replace("%", "%%"), '\0');
+        } catch (EndOfFileException e) {
+            return "";
+        } catch (UserInterruptException e) {
+            throw new InterruptedIOException("interrupted");
+        }
     }
 
     private boolean fill() throws IOException {

@@ -48,6 +48,7 @@ final class ShellSession implements Closeable, LiveSuggestions {
         globals.connection().endpoints();
         context = globals.connection().context();
         globals.connection().dialTimeout();
+        globals.connection().login().get();
         globals.timeout(Globals.REQUEST_TIMEOUT);
         globals.format();
         globals.colors("STDOUT");

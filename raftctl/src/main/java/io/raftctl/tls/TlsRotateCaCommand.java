@@ -128,7 +128,11 @@ final class TlsRotateCaCommand extends IssuingVerb {
                 ? globals().connection().endpoints()
                 : List.copyOf(nodes.values());
         try (ClusterProbe probe = new ClusterProbe(new ClusterClient(new ClientOptions(
-                endpoints, timeout, globals().connection().dialTimeout(), credentials)))) {
+                endpoints,
+                timeout,
+                globals().connection().dialTimeout(),
+                credentials,
+                globals().connection().login().get())))) {
             return probe.tryView(ClusterProbe.MAX_LAG, timeout);
         }
     }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,7 +23,7 @@ class BenchAdviceTest {
         Path empty = Files.createFile(dir.resolve("empty"));
         assertAdvises(() -> BenchCluster.residentKiB(missing));
         assertAdvises(() -> BenchCluster.residentKiB(empty));
-        assertAdvises(() -> BenchStartupCommand.micros(List.of(missing.toString())));
+        assertAdvises(() -> BenchStartupCommand.micros(List.of(missing.toString()), Map.of()));
     }
 
     @Test

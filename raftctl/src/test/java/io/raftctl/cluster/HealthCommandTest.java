@@ -39,7 +39,8 @@ class HealthCommandTest {
                 .isEqualTo("healthy: leader n1, term 7; 3 of 3 voters up, can lose 1\n");
         assertThat(cluster.cli().run("health", "-o", "json").out())
                 .isEqualTo("{\"schema\":1,\"health\":\"healthy\",\"reasons\":[],\"quorum\":"
-                        + "{\"voters\":3,\"needed\":2,\"reachable\":3,\"canLose\":1}}\n");
+                        + "{\"voters\":3,\"needed\":2,\"reachable\":3,\"canLose\":1},"
+                        + "\"notes\":[]}\n");
     }
 
     @Test

@@ -71,7 +71,7 @@ class DoctorCommandTest {
                         + "hosts, strangers, autopilot, "
                         + "replication, connections, limits, disks, archives, "
                         + "writes, "
-                        + "clocks, journals, versions, faults\n");
+                        + "clocks, journals, versions, passwords, faults\n");
         assertThat(result.err()).isEmpty();
     }
 
@@ -119,7 +119,7 @@ class DoctorCommandTest {
                         + "\"autopilot\",\"replication\","
                         + "\"connections\",\"limits\",\"disks\",\"archives\","
                         + "\"writes\",\"clocks\",\"journals\","
-                        + "\"versions\",\"faults\"]}");
+                        + "\"versions\",\"passwords\",\"faults\"]}");
     }
 
     @Test

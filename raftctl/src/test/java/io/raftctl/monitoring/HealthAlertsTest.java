@@ -118,6 +118,7 @@ class HealthAlertsTest {
                         "RaftdDegraded",
                         n -> n.follower.getCoordinationBuilder().setHistoryShort(true));
             case ACCEPTS_PLAIN,
+                    ACCEPTS_ANONYMOUS,
                     CERTIFICATE_CONSTRAINT,
                     RELOAD_FAILED,
                     RULE_MATCHES_NOTHING,

@@ -102,9 +102,10 @@ final class ConfigurationPage {
                             "NAME",
                             "HOST:PORT",
                             "LEVEL",
+                            "MODE",
                             "VERSION",
                             "FORMAT" -> "\"" + Roff.placeholders(parameter) + "\"";
-                    case "NUMBER" -> Roff.placeholders(parameter);
+                    case "NUMBER", "COUNT" -> Roff.placeholders(parameter);
                     case "HOST:PORT,...", "ID=HOST:PORT,..." ->
                         "[\"" + Roff.placeholders(parameter.replace(",...", "")) + "\", ...]";
                     default ->

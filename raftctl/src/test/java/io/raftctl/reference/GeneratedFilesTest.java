@@ -69,12 +69,15 @@ class GeneratedFilesTest {
         Path cli = Sources.ROOT.resolve("raftctl/src/main/java/io/raftctl/cli");
         TreeSet<String> read = new TreeSet<>();
         Pattern.compile("\\b(?:or\\(\\w+, |variables\\.get\\("
-                        + "|(?:getOrDefault\\(|fileVariable\\(|put\\(\\s*|JOB = )(?=\"RAFT))"
+                        + "|(?:getOrDefault\\(|fileVariable\\(|put\\(\\s*"
+                        + "|(?:JOB|USER|PASSWORD|PASSWORD_FILE|VARIABLE) = )(?=\"RAFT))"
                         + "\"(?:RAFTCTL_)?([A-Z_]+)\"")
                 .matcher(Files.readString(cli.resolve("Globals.java"))
                         + Files.readString(cli.resolve("ConnectionOptions.java"))
                         + Files.readString(cli.resolve("ContextOption.java"))
                         + Files.readString(cli.resolve("TlsOptions.java"))
+                        + Files.readString(cli.resolve("LoginOptions.java"))
+                        + Files.readString(cli.resolveSibling("auth/NewPassword.java"))
                         + Files.readString(cli.resolveSibling("kv/WatchRunner.java"))
                         + Files.readString(cli.resolveSibling("lock/LockedJob.java"))
                         + Files.readString(cli.resolveSibling("process/ChildCommand.java")))

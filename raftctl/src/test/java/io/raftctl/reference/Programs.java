@@ -24,6 +24,7 @@ final class Programs {
             "ADDR",
             "CLUSTER-ID",
             "CONTEXT",
+            "COUNT",
             "DURATION",
             "HOST,...",
             "HOST:PORT",
@@ -43,6 +44,9 @@ final class Programs {
             "REVISION",
             "SIZE",
             "TIME",
+            "USER",
+            "ROLE",
+            "END",
             "VALUE",
             "ID=HOST:PORT,...");
 
@@ -105,6 +109,7 @@ final class Programs {
                     case "DIR|FILE|HOST:PORT", "CMD" -> ValueCompletion.FILES;
                     case "COND" -> ValueCompletion.CONDITIONS;
                     case "VERB" -> ValueCompletion.UNKNOWN;
+                    case "ACCESS" -> ValueCompletion.words(List.of("read", "write", "readwrite"));
                     case "SHELL" -> ValueCompletion.words(SHELLS);
                     default -> common(path, arg);
                 };
@@ -116,6 +121,7 @@ final class Programs {
             case "LEVEL" -> ValueCompletion.words(DaemonFacts.logLevels());
             case "FORMAT" -> ValueCompletion.words(DaemonFacts.logFormats());
             case "VERSION" -> ValueCompletion.words(List.of("1.2", "1.3"));
+            case "MODE" -> ValueCompletion.words(List.of("required", "optional"));
             case "BOOLEAN" -> ValueCompletion.words(List.of("true", "false"));
             default -> common(path, arg);
         };

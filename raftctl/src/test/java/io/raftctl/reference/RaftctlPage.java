@@ -39,6 +39,14 @@ final class RaftctlPage {
             Map.entry("RAFTCTL_CACERT", "The default for `--cacert`, unless RAFTCTL_TLS is set."),
             Map.entry("RAFTCTL_CERT", "The certificate to use with RAFTCTL_CACERT."),
             Map.entry("RAFTCTL_KEY_FILE", "The private key to use with RAFTCTL_CACERT."),
+            Map.entry("RAFTCTL_USER", "The default for `--user`."),
+            Map.entry("RAFTCTL_PASSWORD", "The password of that user, instead of a prompt."),
+            Map.entry(
+                    "RAFTCTL_PASSWORD_FILE",
+                    "The default for `--password-file`, unless RAFTCTL_PASSWORD is set."),
+            Map.entry(
+                    "RAFTCTL_NEW_PASSWORD",
+                    "The password that raftctl user add and raftctl user passwd set."),
             Map.entry(
                     "RAFTCTL_LOCK",
                     "raftctl lock, elect and once set this variable for CMD."

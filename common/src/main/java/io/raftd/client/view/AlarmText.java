@@ -37,6 +37,7 @@ public record AlarmText(String state, boolean critical, String message, List<Str
                 id + " cannot use its new TLS files and keeps the old ones: "
                         + WireText.problem(node.getTls().getProblem());
             case ACCEPTS_PLAIN -> id + " accepts connections without TLS";
+            case ACCEPTS_ANONYMOUS -> id + " gives full access to clients without a certificate";
             case CERTIFICATE_CONSTRAINT ->
                 id + " accepts what a CA forbids: " + node.getTls().getViolation();
             case RELOAD_FAILED ->
@@ -100,6 +101,11 @@ public record AlarmText(String state, boolean critical, String message, List<Str
             case ACCEPTS_PLAIN ->
                 List.of(Step.of("once all nodes and clients use TLS, restart " + id
                         + " without --accept-plain"));
+            case ACCEPTS_ANONYMOUS ->
+                List.of(
+                        Step.of("add the user root and the others, then:")
+                                .command("auth", "enable"),
+                        Step.note("or restart " + id + " without --client-certs optional"));
             case CERTIFICATE_CONSTRAINT ->
                 List.of(Step.of("replace that certificate, then restart each node with"
                         + " --enforce-ca-constraints"));

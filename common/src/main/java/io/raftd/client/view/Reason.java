@@ -59,7 +59,9 @@ public record Reason(Code code, @Nullable String node, String message) {
         /** A node has lost its data so often that the autopilot delays the next repair. */
         KEEPS_FAILING,
         /** A node has found its snapshot damaged within the last hour. It still works normally. */
-        SNAPSHOT_DAMAGED;
+        SNAPSHOT_DAMAGED,
+        /** A node asks for no certificate, although authentication is off. */
+        ACCEPTS_ANONYMOUS;
 
         /**
          * Returns whether this is a warning about TLS. Such a problem does not affect requests yet.
@@ -68,6 +70,7 @@ public record Reason(Code code, @Nullable String node, String message) {
             return this == CERTIFICATE_EXPIRES
                     || this == CERTIFICATE_UNUSABLE
                     || this == ACCEPTS_PLAIN
+                    || this == ACCEPTS_ANONYMOUS
                     || this == CERTIFICATE_CONSTRAINT
                     || this == RELOAD_FAILED
                     || this == RULE_MATCHES_NOTHING;

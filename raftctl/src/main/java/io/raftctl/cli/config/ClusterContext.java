@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param color one of {@link #COLORS}, or null
  * @param production whether this is a production cluster. If so, the user must confirm a dangerous
  *     command by typing the context's name.
+ * @param user the user to log in as, or null
+ * @param passwordFile the file with that user's password, or null
  */
 public record ClusterContext(
         @Nullable String name,
@@ -27,7 +29,9 @@ public record ClusterContext(
         List<String> endpoints,
         Map<String, String> tls,
         @Nullable String color,
-        boolean production) {
+        boolean production,
+        @Nullable String user,
+        @Nullable Path passwordFile) {
     /** The colours in which a prompt can show the context, in the order of their ANSI codes. */
     static final List<String> COLORS = List.of("red", "green", "yellow", "blue", "magenta", "cyan");
 

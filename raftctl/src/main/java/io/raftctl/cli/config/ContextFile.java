@@ -19,8 +19,16 @@ public final class ContextFile {
     /** The reserved name that means "do not use any context". */
     public static final String NONE = "none";
 
-    private static final List<String> KEYS =
-            List.of("endpoints", "tls", "cacert", "cert", "key", "color", "production");
+    private static final List<String> KEYS = List.of(
+            "endpoints",
+            "tls",
+            "cacert",
+            "cert",
+            "key",
+            "user",
+            "password-file",
+            "color",
+            "production");
 
     private final Path path;
     private final String home;
@@ -62,13 +70,20 @@ public final class ContextFile {
         }
         TomlValue mark = table.get("production");
         boolean production = mark != null && mark.flag();
+        TomlValue user = table.get("user");
+        TomlValue passwordFile = table.get("password-file");
+        if (passwordFile != null && user == null) {
+            throw table.invalid("has a password-file, but no user", "add user = \"NAME\"");
+        }
         return new ClusterContext(
                 name,
                 path,
                 endpoints.items(),
                 tls(table),
                 color != null ? color.text() : production ? "red" : null,
-                production);
+                production,
+                user == null ? null : user.text(),
+                passwordFile == null ? null : resolve(passwordFile.text()));
     }
 
     private static boolean isName(String name) {
@@ -87,15 +102,16 @@ public final class ContextFile {
             TomlValue value = table.get(key);
             if (value != null) {
                 String typed = value.text();
-                String expanded = typed.startsWith("~/") ? home + typed.substring(1) : typed;
                 tls.put(
                         key,
-                        typed.equalsIgnoreCase("off")
-                                ? typed
-                                : path.resolveSibling(expanded).toString());
+                        typed.equalsIgnoreCase("off") ? typed : resolve(typed).toString());
             }
         }
         return tls;
+    }
+
+    private Path resolve(String typed) {
+        return path.resolveSibling(typed.startsWith("~/") ? home + typed.substring(1) : typed);
     }
 
     public Path path() {

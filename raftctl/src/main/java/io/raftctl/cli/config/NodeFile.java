@@ -48,7 +48,9 @@ public final class NodeFile {
                         new ArrayList<>(endpoints),
                         tls.isEmpty() ? Map.of("tls", "off") : tls,
                         null,
-                        false);
+                        false,
+                        null,
+                        null);
     }
 
     /** Returns the files that the node has for raftctl, or else the node's own. */

@@ -206,6 +206,9 @@ public final class StatusReport {
         if (tls.getAcceptsPlain()) {
             status.addAlarms(AlarmCode.ACCEPTS_PLAIN.word());
         }
+        if (tls.getOptionalCertificates() && !status.getCoordination().getAuthentication()) {
+            status.addAlarms(AlarmCode.ACCEPTS_ANONYMOUS.word());
+        }
         if (!tls.getViolation().isEmpty()) {
             status.addAlarms(AlarmCode.CERTIFICATE_CONSTRAINT.word());
         }

@@ -1,0 +1,27 @@
+package io.raftctl.auth;
+
+import io.raftctl.cli.Syntax;
+import io.raftd.protocol.wire.AuthChange.Action;
+
+/** {@code raftctl auth disable} turns authentication off. */
+final class AuthDisableCommand extends ChangeVerb {
+
+    @Override
+    void declare(Syntax syntax) {
+        syntax.about(
+                "Stop asking for passwords",
+                "The users and roles stay, and certificates keep their roles.");
+        syntax.examples("raftctl auth disable --user root");
+    }
+
+    @Override
+    Plan plan(Accounts now) {
+        return now.list().getEnabled()
+                ? Plan.of(
+                                "turn authentication off",
+                                "Authentication is off",
+                                change(Action.DISABLE))
+                        .losing("Every client that needs no certificate can then do everything.")
+                : Plan.NOTHING;
+    }
+}

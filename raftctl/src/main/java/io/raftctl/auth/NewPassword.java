@@ -1,0 +1,78 @@
+package io.raftctl.auth;
+
+import io.raftctl.cli.Console;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.PasswordInput;
+import io.raftctl.cli.Syntax;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** The options from which {@code user add} and {@code user passwd} get the password to set. */
+final class NewPassword {
+    private static final String VARIABLE = "RAFTCTL_NEW_PASSWORD";
+
+    /** The limit of bcrypt. */
+    private static final int MAX_BYTES = 72;
+
+    private @Nullable Path file;
+    private boolean none;
+
+    void describe(Syntax syntax) {
+        syntax.option("--new-password-file")
+                .label("FILE")
+                .about("the password to set, or - for stdin; the default is " + VARIABLE
+                        + ", or else a prompt")
+                .takes(Path.class, path -> file = path);
+        syntax.option("--no-password")
+                .about("the user logs in only with a certificate that has its name")
+                .flag(on -> none = on);
+    }
+
+    /** Returns whether an option says where the password comes from. */
+    boolean isChosen() {
+        return none || file != null;
+    }
+
+    boolean isNone() {
+        if (none && file != null) {
+            throw Failure.usage("--no-password cannot be used with --new-password-file")
+                    .withNext("omit one of them");
+        }
+        return none;
+    }
+
+    /** Returns the password, which is empty with {@code --no-password}. */
+    String read(Console console, String user) {
+        if (isNone()) {
+            return "";
+        }
+        String variable = console.environment().getOrDefault(VARIABLE, "");
+        return checked(
+                file != null
+                        ? PasswordInput.read(console, file)
+                        : variable.isEmpty() ? askTwice(console, user) : variable);
+    }
+
+    private static String askTwice(Console console, String user) {
+        String typed = PasswordInput.ask(console, "New password of " + user + ": ");
+        if (typed == null) {
+            throw Failure.usage("no terminal to ask for the new password")
+                    .withNext("add --new-password-file FILE (- for stdin), or set " + VARIABLE);
+        }
+        if (!checked(typed).equals(PasswordInput.ask(console, "Type it again: "))) {
+            throw Failure.usage("the two passwords differ").unchanged().withNext("run again");
+        }
+        return typed;
+    }
+
+    static String checked(String password) {
+        int bytes = password.getBytes(StandardCharsets.UTF_8).length;
+        if (bytes == 0 || bytes > MAX_BYTES) {
+            throw Failure.usage("the new password has " + bytes + " bytes")
+                    .unchanged()
+                    .withNext("use 1 to " + MAX_BYTES + " bytes, or --no-password");
+        }
+        return password;
+    }
+}

@@ -1,0 +1,76 @@
+package io.raftctl.auth;
+
+import io.raftctl.cli.Syntax;
+import io.raftd.keys.KeyRange;
+import io.raftd.protocol.Txns;
+import io.raftd.protocol.wire.AuthChange.Action;
+import io.raftd.protocol.wire.KeyPermission;
+import io.raftd.text.InvalidInputException;
+
+import java.util.Locale;
+
+/** {@code raftctl role grant-permission} lets a role read or write some keys. */
+final class RoleGrantPermissionCommand extends ChangeVerb {
+    private final KeyArguments keys = new KeyArguments();
+    private String role = "";
+    private KeyPermission.Type type = KeyPermission.Type.READ;
+
+    @Override
+    void declare(Syntax syntax) {
+        syntax.about(
+                "Let a role read or write keys",
+                "This replaces the role's permission for just the same keys. Locks are keys below"
+                        + " /raftctl/locks/, and the jobs of 'raftctl once' below /raftctl/once/.");
+        syntax.parameter("ROLE")
+                .about("the role's name")
+                .takes(String.class, Accounts::name, typed -> role = typed);
+        syntax.parameter("ACCESS")
+                .about("read, write or readwrite")
+                .takes(
+                        KeyPermission.Type.class,
+                        RoleGrantPermissionCommand::access,
+                        typed -> type = typed);
+        keys.describe(syntax);
+        syntax.examples(
+                "raftctl role grant-permission app readwrite app/ --prefix",
+                "raftctl role grant-permission app read a n");
+    }
+
+    @Override
+    Plan plan(Accounts now) {
+        KeyRange range = keys.range();
+        KeyPermission wanted = KeyPermission.newBuilder()
+                .setType(type)
+                .setKeys(Txns.span(range))
+                .build();
+        KeyPermission.Type old = now.storedRole(role).getPermissionsList().stream()
+                .filter(each -> each.getKeys().equals(wanted.getKeys()))
+                .map(KeyPermission::getType)
+                .findAny()
+                .orElse(null);
+        if (old == type) {
+            return Plan.NOTHING;
+        }
+        String what =
+                "the role " + role + " " + RoleView.word(type) + " on " + KeyArguments.text(range);
+        return Plan.of(
+                        "grant " + what,
+                        "Granted " + what,
+                        change(Action.GRANT_PERMISSION).setRole(role).setPermission(wanted))
+                .losing(
+                        old == null || type == KeyPermission.Type.READWRITE
+                                ? null
+                                : "That replaces " + RoleView.word(old) + ".");
+    }
+
+    private static KeyPermission.Type access(String typed) {
+        return switch (typed.toLowerCase(Locale.ROOT)) {
+            case "read" -> KeyPermission.Type.READ;
+            case "write" -> KeyPermission.Type.WRITE;
+            case "readwrite", "read-write", "rw" -> KeyPermission.Type.READWRITE;
+            default ->
+                throw new InvalidInputException(
+                        "'" + typed + "' is no kind of access", "read, write or readwrite");
+        };
+    }
+}

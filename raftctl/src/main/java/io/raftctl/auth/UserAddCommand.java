@@ -1,0 +1,61 @@
+package io.raftctl.auth;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Syntax;
+import io.raftctl.cli.TypedPasswords;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.AccountList;
+import io.raftd.protocol.wire.AuthChange;
+import io.raftd.protocol.wire.AuthChange.Action;
+import io.raftd.text.Step;
+
+/** {@code raftctl user add} adds a user without any role. */
+final class UserAddCommand extends ChangeVerb {
+    private final NewPassword password = new NewPassword();
+    private String word = "";
+
+    @Override
+    void declare(Syntax syntax) {
+        syntax.about(
+                "Add a user",
+                "It has no right to any key until you grant it a role. As in etcdctl, USER may"
+                        + " be NAME:PASSWORD, which others can see in the list of processes.");
+        syntax.parameter("USER")
+                .about("the user's name")
+                .takes(String.class, typed -> word = typed);
+        password.describe(syntax);
+        syntax.examples(
+                "raftctl user add app",
+                "raftctl user add app --new-password-file app.txt",
+                "raftctl user add web --no-password");
+    }
+
+    @Override
+    Plan plan(Accounts now) {
+        String user = Accounts.name(password.isChosen() ? word : TypedPasswords.name(word));
+        AccountList.User existing = now.findUser(user).orElse(null);
+        if (existing == null) {
+            return Plan.of(
+                    "add the user " + user,
+                    "Added the user " + user,
+                    change(Action.ADD_USER).setUser(user));
+        }
+        if (password.isNone() && !existing.getHasPassword()) {
+            return Plan.NOTHING;
+        }
+        throw new Failure(ErrorCode.COMPARE_FAILED, "the user '" + user + "' exists already")
+                .unchanged()
+                .withNext(Step.of("to change its password:").command("user", "passwd", user));
+    }
+
+    @Override
+    AuthChange complete(AuthChange planned) {
+        String inline = password.isChosen() ? null : TypedPasswords.password(word);
+        return planned.toBuilder()
+                .setPassword(
+                        inline == null
+                                ? password.read(globals().console(), planned.getUser())
+                                : NewPassword.checked(inline))
+                .build();
+    }
+}
