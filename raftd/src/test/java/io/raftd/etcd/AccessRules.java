@@ -50,8 +50,8 @@ final class AccessRules {
     private static final Map<Right, String> RULES = Map.of(
             Right.NOTHING,
             "Authenticate Health/Check Health/Watch /version /metrics /health /livez /readyz"
-                    + " /livez/serializable_read /readyz/serializable_read /readyz/linearizable_read"
-                    + " /readyz/data_corruption",
+                    + " /livez/serializable_read /readyz/serializable_read"
+                    + " /readyz/linearizable_read /readyz/data_corruption",
             Right.LOGIN,
             "status barrier events_read trace_read activity_read log_stats snapshot_list"
                     + " archive_read MemberList Status Alarm",

@@ -170,9 +170,9 @@ class CommandCodecTest {
     @ValueSource(
             strings = {
                 "0 00 this raftd does not know command version 0",
-                "0 03 this raftd does not know command version 3",
+                "0 04 this raftd does not know command version 4",
                 "1 00 command kind 0 is not known to this version",
-                "1 0a command kind 10 is not known to this version",
+                "1 0d command kind 13 is not known to this version",
                 "25 00 the first incomplete sequence number is 258, but must be between 1"
                         + " and the command's sequence number 256",
                 "18 80 the first incomplete sequence number is 258, but must be between 1"

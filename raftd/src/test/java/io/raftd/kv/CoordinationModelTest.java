@@ -97,7 +97,7 @@ class CoordinationModelTest {
             compareStates();
             compareReads(draw);
         }
-        assertThat(causes).containsExactly(Cause.values());
+        assertThat(causes).isEqualTo(EnumSet.range(Cause.COMPACTED, Cause.FOREIGN_LEASE));
     }
 
     /**

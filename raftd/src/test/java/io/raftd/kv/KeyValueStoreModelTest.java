@@ -65,7 +65,8 @@ class KeyValueStoreModelTest {
                 assertSameItem(commands.key());
             }
         }
-        assertThat(rejections).isEqualTo(EnumSet.allOf(CommandResult.Rejected.class));
+        assertThat(rejections)
+                .isEqualTo(EnumSet.complementOf(EnumSet.of(CommandResult.Rejected.RIGHTS_CHANGED)));
         assertSameItems();
     }
 

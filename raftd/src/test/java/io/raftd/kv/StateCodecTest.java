@@ -189,7 +189,8 @@ class StateCodecTest {
                 assertSame(restored.get(restored.size() - 1), store);
             }
         }
-        assertThat(rejections).isEqualTo(EnumSet.allOf(CommandResult.Rejected.class));
+        assertThat(rejections)
+                .isEqualTo(EnumSet.complementOf(EnumSet.of(CommandResult.Rejected.RIGHTS_CHANGED)));
     }
 
     /** Deleted keys and expired sessions must leave no trace in a snapshot. */

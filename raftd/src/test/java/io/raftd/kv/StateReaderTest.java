@@ -91,7 +91,7 @@ class StateReaderTest {
         String most = " is not within 0 to " + Long.MAX_VALUE;
         return Stream.of(
                 refused(new RawState().int8(0), 0, "version 0 is not known to this version"),
-                refused(new RawState().int8(5), 0, "version 5 is not known to this version"),
+                refused(new RawState().int8(6), 0, "version 6 is not known to this version"),
                 refused(RawState.of(-1, 0, 0), 1, "applied index -1" + most),
                 refused(RawState.of(0, -1, 0), 9, "cluster time -1" + most),
                 refused(RawState.of(0, 0, -1), 17, "revision -1" + most),

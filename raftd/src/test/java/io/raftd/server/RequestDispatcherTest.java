@@ -120,7 +120,7 @@ class RequestDispatcherTest {
     }
 
     @ParameterizedTest
-    @EnumSource(CommandResult.Rejected.class)
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "RIGHTS_CHANGED")
     void rejectedWriteHasKnownOutcome(CommandResult.Rejected rejected) {
         ask(put(1, "k"), VALUE);
         server.write(rejected);

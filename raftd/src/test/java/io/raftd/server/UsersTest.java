@@ -46,8 +46,8 @@ class UsersTest {
         server.usableLevel = 4;
         server.commitIndex = 0;
         change("ADD_ROLE role: 'team'");
-        change(
-                "GRANT_PERMISSION role: 'team' permission {type: READWRITE keys {key: 'a/' end: 'a0'}}");
+        change("GRANT_PERMISSION role: 'team'"
+                + " permission {type: READWRITE keys {key: 'a/' end: 'a0'}}");
         change("GRANT_PERMISSION role: 'team' permission {type: WRITE keys {key: 'w'}}");
         change("GRANT_PERMISSION role: 'team' permission {type: READ keys {key: 'r'}}");
         for (String name : List.of("ann", "root")) {

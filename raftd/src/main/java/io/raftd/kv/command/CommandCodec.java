@@ -26,9 +26,9 @@ import java.util.UUID;
  * parentheses are in bytes.
  *
  * <pre>
- *   proposal         = version(1) kind(1) stamp [caller] [checked at(8)] [key | restore id(16)] body
+ *   proposal         = version(1) kind(1) stamp [caller] [checked at] [key | restore id(16)] body
  *   caller           = length(1) byte*                              from version 2 on
- *   checked at       = the revision of the users and roles          from version 3 on
+ *   checked at       = revision(8) of the users and roles           from version 3 on
  *   stamp            = session id(16) sequence(8) first incomplete(8) cluster time in ms(8)
  *   key              = length(2) byte*
  *   bytes            = length(4) byte*

@@ -161,7 +161,7 @@ public final class ResultEncoder {
                 like(
                         declined,
                         ErrorCode.REFUSED,
-                        "the user root needs the role root; next: raftctl user grant-role root root");
+                        "root needs the role root; next: raftctl user grant-role root root");
             case ROOT_IS_NEEDED ->
                 like(
                         declined,
