@@ -17,6 +17,7 @@ import io.raftctl.dashboard.DashboardCommand;
 import io.raftctl.debug.DebugCommand;
 import io.raftctl.doctor.DoctorCommand;
 import io.raftctl.drill.DrillCommand;
+import io.raftctl.etcd.ExportCommand;
 import io.raftctl.etcd.ImportCommand;
 import io.raftctl.events.ElectionsCommand;
 import io.raftctl.events.EventsCommand;
@@ -80,6 +81,7 @@ public final class Raftctl extends VerbGroup {
         if (name.is("leases")) return new LeasesCommand();
         if (name.is("undo")) return new UndoCommand();
         if (name.is("import")) return new ImportCommand();
+        if (name.is("export")) return new ExportCommand();
 
         name.heading("Administer");
         if (name.is("tls")) return new TlsCommand();

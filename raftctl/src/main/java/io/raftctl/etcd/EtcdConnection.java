@@ -6,6 +6,7 @@ import io.raftctl.cli.Failure;
 import io.raftd.client.ClientOptions;
 import io.raftd.etcd.client.GrpcClient;
 import io.raftd.etcd.grpc.GrpcException;
+import io.raftd.etcd.rpc.RpcCode;
 import io.raftd.etcd.wire.AuthenticateRequest;
 import io.raftd.etcd.wire.AuthenticateResponse;
 import io.raftd.protocol.Endpoint;
@@ -17,8 +18,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection through which {@code raftctl import etcd} sends read-only gRPC calls to an etcd
- * cluster. If one etcd member fails, the call is retried on the next member.
+ * The connection through which an import or an export calls an etcd cluster. If one member fails,
+ * the call is retried on the next member, so each call must be safe to repeat.
  */
 final class EtcdConnection implements AutoCloseable {
     /** This is twice the largest value that raftd takes, and fits a small heap. */
@@ -28,6 +29,13 @@ final class EtcdConnection implements AutoCloseable {
     private final @Nullable AuthenticateRequest login;
     private @Nullable GrpcClient client;
     private int current;
+    private boolean loggedIn;
+
+    /** Some calls to one member. */
+    @FunctionalInterface
+    interface Exchange<R> {
+        R with(GrpcClient member) throws GrpcException, InterruptedException;
+    }
 
     EtcdConnection(ClientOptions options, @Nullable AuthenticateRequest login) {
         this.options = options;
@@ -40,12 +48,17 @@ final class EtcdConnection implements AutoCloseable {
      * @throws GrpcException if etcd refuses the call
      */
     <R> R call(String method, Message request, Parser<R> parser) throws GrpcException {
+        return attempt(member -> member.call("/etcdserverpb." + method, request, parser));
+    }
+
+    /** Works like {@link #call}, and repeats the whole exchange if a member fails. */
+    <R> R attempt(Exchange<R> exchange) throws GrpcException {
         List<Failure.Endpoint> causes = new ArrayList<>();
         while (causes.size() < options.endpoints().size()) {
             Endpoint endpoint = options.endpoints().get(current);
             boolean reused = client != null;
             try {
-                return connect(endpoint).call("/etcdserverpb." + method, request, parser);
+                return exchange.with(connect(endpoint));
             } catch (IOException e) {
                 if (e instanceof GrpcException refusal && !isTemporary(refusal)) {
                     throw refusal;
@@ -83,12 +96,29 @@ final class EtcdConnection implements AutoCloseable {
             client = GrpcClient.connect(endpoint, options.tls(), options.timeout());
             client.limitResponses(MAX_RESPONSE_BYTES);
             if (login != null) {
-                AuthenticateResponse granted = client.call(
-                        "/etcdserverpb.Auth/Authenticate", login, AuthenticateResponse.parser());
-                client.setMetadata("token", granted.getToken());
+                logIn(client, login);
             }
         }
         return client;
+    }
+
+    private void logIn(GrpcClient member, AuthenticateRequest request)
+            throws GrpcException, InterruptedException {
+        try {
+            AuthenticateResponse granted = member.call(
+                    "/etcdserverpb.Auth/Authenticate", request, AuthenticateResponse.parser());
+            member.setMetadata("token", granted.getToken());
+            loggedIn = true;
+        } catch (GrpcException e) {
+            // This code says that authentication is off. etcdctl then goes on too.
+            if (e.status().code() != RpcCode.FAILED_PRECONDITION) {
+                throw e;
+            }
+        }
+    }
+
+    boolean isLoggedIn() {
+        return loggedIn;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.raftctl.etcd;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.TlsOptions;
 import io.raftd.client.ClientOptions;
@@ -12,29 +13,39 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ScopeType;
 
 /**
- * The command-line options that tell {@code raftctl import etcd} how to connect to etcd. The
- * options have the same names as in etcdctl.
+ * The command-line options that tell an import or an export how to connect to etcd. The options
+ * have the same names as in etcdctl.
  */
 final class EtcdOptions {
+    /** The default time for one request, to etcd or to raftd. */
+    static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private final String verb;
     private @Nullable String endpoints;
     private @Nullable Path ca;
     private @Nullable Path certificate;
     private @Nullable Path key;
     private @Nullable String user;
 
+    EtcdOptions(String verb) {
+        this.verb = verb;
+    }
+
     /**
      * Redefines the global options {@code --endpoints}, {@code --cacert}, {@code --cert},
-     * {@code --key} and {@code --user} so that they apply to etcd. Adds the option {@code --to},
-     * which takes the addresses of raftd's nodes.
+     * {@code --key} and {@code --user} so that they apply to etcd. Adds {@code raftdOption}, which
+     * takes the addresses of raftd's nodes.
      */
-    void adapt(CommandSpec spec) {
+    void adapt(CommandSpec spec, String raftdOption) {
         spec.addOption(spec.findOption("--endpoints").toBuilder()
-                .names("--to")
+                .names(raftdOption)
                 .inherited(false)
                 .scopeType(ScopeType.LOCAL)
                 .description("raftd's nodes (default: RAFTCTL_ENDPOINTS or the context)")
@@ -61,10 +72,20 @@ final class EtcdOptions {
                 .takes(String.class, name -> user = name);
     }
 
-    ClientOptions reach(Duration timeout, Duration dialTimeout) {
+    boolean isGiven() {
+        return Stream.of(endpoints, ca, certificate, key, user).anyMatch(Objects::nonNull);
+    }
+
+    EtcdConnection connect(Globals globals) {
+        return new EtcdConnection(
+                reach(globals.timeout(TIMEOUT), globals.connection().dialTimeout()),
+                login(globals.console().environment()));
+    }
+
+    private ClientOptions reach(Duration timeout, Duration dialTimeout) {
         if (endpoints == null) {
             throw Failure.usage("etcd's address is missing")
-                    .withNext(Step.run("import", "etcd", "--endpoints", "HOST:2379"));
+                    .withNext(Step.run(verb, "etcd", "--endpoints", "HOST:2379"));
         }
         if (ca == null
                 && (key != null || endpoints.toLowerCase(Locale.ROOT).contains("https://"))) {
@@ -80,8 +101,7 @@ final class EtcdOptions {
     }
 
     /** Returns the request that logs the user in, or null if no user was given. */
-    @Nullable
-    AuthenticateRequest login(Map<String, String> environment) {
+    private @Nullable AuthenticateRequest login(Map<String, String> environment) {
         if (user == null) {
             return null;
         }

@@ -6,6 +6,8 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cluster.KeyCursor;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.rpc.RpcCode;
+import io.raftd.etcd.wire.AuthStatusResponse;
+import io.raftd.etcd.wire.EmptyRequest;
 import io.raftd.etcd.wire.KeyValuePair;
 import io.raftd.etcd.wire.LeaseTimeToLiveRequest;
 import io.raftd.etcd.wire.LeaseTimeToLiveResponse;
@@ -23,10 +25,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Reads the keys of an etcd cluster for {@code raftctl import etcd}. All keys are read at the
- * revision that etcd had when this object was created, so they form a consistent snapshot.
+ * Reads the keys of a running etcd. All keys are read at the revision that etcd had when this
+ * object was created, so they form a consistent snapshot.
  */
-final class EtcdSource {
+final class EtcdSource implements KeySource {
     private static final long PAGE_BYTES = 4 << 20;
     private static final long MAX_PAGE_KEYS = 4096;
 
@@ -42,28 +44,47 @@ final class EtcdSource {
         start = countKeys(etcd, range);
     }
 
-    long revision() {
+    @Override
+    public long revision() {
         return start.getHeader().getRevision();
     }
 
-    long count() {
+    @Override
+    public long count() {
         return start.getCount();
     }
 
-    /** Asks etcd for its current revision. */
-    long latestRevision() {
+    @Override
+    public long latestRevision() {
         return countKeys(etcd, range).getHeader().getRevision();
     }
 
-    KeyCursor<KeyValue> keys() {
+    @Override
+    public KeyCursor<KeyValue> keys() {
         return KeyCursor.over(range, this::page);
     }
 
-    /**
-     * Returns the time to live with which a lease was granted, or 0 if the lease has ended. Later
-     * calls for the same lease return the same answer.
-     */
-    long ttlMs(long lease) {
+    @Override
+    public boolean isProtected() {
+        try {
+            return etcd.isLoggedIn()
+                    || etcd.call(
+                                    "Auth/AuthStatus",
+                                    EmptyRequest.getDefaultInstance(),
+                                    AuthStatusResponse.parser())
+                            .getEnabled();
+        } catch (GrpcException e) {
+            return switch (e.status().code()) {
+                case PERMISSION_DENIED -> true;
+                // The call is new in etcd 3.5.
+                case UNIMPLEMENTED -> false;
+                default -> throw refused(e);
+            };
+        }
+    }
+
+    @Override
+    public long ttlMs(long lease) {
         return ttls.computeIfAbsent(lease, id -> {
             try {
                 LeaseTimeToLiveResponse response = etcd.call(
@@ -124,12 +145,14 @@ final class EtcdSource {
                 .setRangeEnd(span.getEnd());
     }
 
-    private static KeyValue item(KeyValuePair pair) {
+    static KeyValue item(KeyValuePair pair) {
         return KeyValue.newBuilder()
                 .setKey(pair.getKey())
                 .setValue(pair.getValue())
                 .setLease(pair.getLease())
                 .setCreateRevision(pair.getCreateRevision())
+                .setModRevision(pair.getModRevision())
+                .setVersion(pair.getVersion())
                 .build();
     }
 
@@ -140,7 +163,7 @@ final class EtcdSource {
         }
     }
 
-    private static Failure refused(GrpcException e) {
+    static Failure refused(GrpcException e) {
         String message = "etcd answered: " + e.getMessage();
         return switch (e.status().code()) {
             // etcd reports a missing user or a wrong password as an invalid argument.

@@ -14,7 +14,8 @@ public final class ImportCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Copy the keys of a running etcd", "To import a file, use 'raftctl kv import'.");
+                "Copy the data of etcd",
+                "To import a file of 'raftctl kv export', use 'raftctl kv import'.");
         syntax.examples("raftctl import etcd --endpoints 127.0.0.1:2379");
     }
 

@@ -2,69 +2,155 @@ package io.raftctl.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.raftctl.cli.Globals;
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.ParserSettings;
 import io.raftctl.cli.Syntax;
 import io.raftctl.cli.Verb;
+import io.raftctl.offline.InputFile;
+import io.raftctl.offline.RewindableFile;
+import io.raftctl.snapshot.RestoreSteps;
 import io.raftd.client.ClusterClient;
 import io.raftd.keys.KeyRange;
-import java.time.Duration;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Implements {@code raftctl import etcd}, which copies the keys of a running etcd cluster to raftd.
- * No other subcommand needs the Netty library, so the launcher script adds Netty to the class path
- * only for this subcommand.
+ * Implements {@code raftctl import etcd}, which copies the data of etcd to raftd: exactly if it
+ * can, and otherwise by a merge.
  */
 final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserSettings {
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
-
-    private final EtcdOptions options = new EtcdOptions();
+    private final EtcdOptions options = new EtcdOptions("import");
+    private @Nullable Path file;
     private String prefix = "";
+    private boolean merge;
     private boolean dryRun;
 
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
-                "Copy the keys of a running etcd, and compare both sides",
-                "Copies the keys and their leases as they were at one moment. Asks for"
-                        + " confirmation before it overwrites a key, and deletes nothing. Stop"
-                        + " etcd's clients first, because later writes are not copied. The keys"
-                        + " get new revisions in raftd. --endpoints, --cacert, --cert and --key"
-                        + " refer to etcd. --to, --tls and --context refer to raftd.");
+                "Copy the data of a running etcd, or of its backup",
+                "A cluster that no client has written to gets an exact copy, with the revisions,"
+                        + " leases and users; it replaces an earlier import. Otherwise the keys"
+                        + " and their leases are merged with raftd's, and get new revisions. Asks"
+                        + " for confirmation before it replaces anything. Stop the writes to etcd"
+                        + " first, because later ones are not copied. --endpoints, --cacert,"
+                        + " --cert, --key and --user refer to etcd. --to, --tls and --context"
+                        + " refer to raftd.");
+        syntax.option("--file")
+                .label("FILE")
+                .about("read a backup of etcd, or its member/snap/db; - is stdin")
+                .takes(Path.class, path -> file = path);
         syntax.option("--prefix")
                 .label("PREFIX")
-                .about("copy only the keys with this prefix")
+                .about("merge only the keys with this prefix")
                 .takes(String.class, text -> prefix = text);
+        syntax.option("--merge")
+                .about("merge, even if an exact copy is possible")
+                .flag(on -> merge = on);
         syntax.option("--dry-run").about("only compare both sides").flag(on -> dryRun = on);
         syntax.examples(
                 "raftctl import etcd --endpoints 127.0.0.1:2379 --dry-run",
-                "raftctl import etcd --endpoints etcd1:2379 --cacert ca.pem --to node1:7001");
+                "raftctl import etcd --endpoints etcd1:2379 --cacert ca.pem --to node1:7001",
+                "raftctl import etcd --file backup.db");
     }
 
     @Override
     public void adapt(CommandSpec spec) {
-        options.adapt(spec);
+        options.adapt(spec, "--to");
     }
 
     @Override
-    public Integer call() {
-        Globals globals = globals();
-        KeyRange range = KeyRange.prefix(prefix.getBytes(UTF_8));
-        try (EtcdConnection etcd = new EtcdConnection(
-                        options.reach(
-                                globals.timeout(TIMEOUT), globals.connection().dialTimeout()),
-                        options.login(globals.console().environment()));
-                ClusterClient client = globals.clients().create(TIMEOUT);
-                ImportTarget target = new ImportTarget(client, range)) {
-            ImportReport report =
-                    new EtcdImport(globals, new EtcdSource(etcd, range), target).run(dryRun);
-            globals.output().print(report);
-            if (!globals.format().isJson()) {
-                report.notes().forEach(globals::say);
+    public Integer call() throws IOException {
+        try {
+            ImportReport report = file == null ? fromEtcd() : fromFile(file);
+            globals().output().print(report);
+            if (!globals().format().isJson()) {
+                report.notes().forEach(globals()::say);
             }
             return 0;
+        } catch (Failure e) {
+            throw e.reword(
+                    GeneralSteps.CHECK_ENDPOINTS,
+                    "check the network, and name raftd's nodes with --to");
         }
+    }
+
+    private ImportReport fromEtcd() throws IOException {
+        try (EtcdConnection etcd = options.connect(globals());
+                ClusterClient client = globals().clients().create(EtcdOptions.TIMEOUT);
+                ImportTarget target = new ImportTarget(client, range())) {
+            EtcdSource source = new EtcdSource(etcd, range());
+            String obstacle = obstacle(target);
+            if (obstacle == null) {
+                try (FileChannel copy =
+                        RewindableFile.temporary(SnapshotDownload.NAME, scratch())) {
+                    obstacle = new SnapshotDownload(globals(), scratch(), copy).from(etcd);
+                    if (obstacle == null) {
+                        return exactly(read(SnapshotDownload.NAME, copy), source, client, target);
+                    }
+                }
+            }
+            return new MergingImport(globals(), source, target, obstacle).run(dryRun);
+        }
+    }
+
+    private ImportReport fromFile(Path path) {
+        if (options.isGiven()) {
+            throw Failure.usage("--file cannot be used with the options for a running etcd")
+                    .withNext("name raftd's nodes with --to, and its certificates with --tls");
+        }
+        if (InputFile.isStream(path) && globals().console().isTerminal("STDIN")) {
+            throw Failure.usage("cannot read a backup from a terminal")
+                    .withNext("name a file, or pipe the backup into this command");
+        }
+        InputFile input = new InputFile(path, globals().console().in());
+        try (RewindableFile opened = RewindableFile.open(input, scratch());
+                ClusterClient client = globals().clients().create(EtcdOptions.TIMEOUT);
+                ImportTarget target = new ImportTarget(client, range())) {
+            EtcdSnapshot snapshot = read(input.name(), opened.channel());
+            if (!snapshot.hasChecksum()) {
+                globals()
+                        .say("warning: " + input.name() + " has no checksum, and lacks the"
+                                + " writes that its member had only in the log");
+            }
+            String obstacle = obstacle(target);
+            return obstacle == null
+                    ? exactly(snapshot, snapshot, client, target)
+                    : new MergingImport(globals(), snapshot, target, obstacle).run(dryRun);
+        }
+    }
+
+    /** Returns why the import has to merge, or null. */
+    private @Nullable String obstacle(ImportTarget target) {
+        if (merge || !prefix.isEmpty()) {
+            return merge ? "of --merge" : "of --prefix";
+        }
+        return target.obstacleToImport();
+    }
+
+    private EtcdSnapshot read(String name, FileChannel channel) {
+        try (CopyProgress progress = new CopyProgress(globals())) {
+            return EtcdSnapshot.read(name, channel, range(), progress);
+        }
+    }
+
+    private ImportReport exactly(
+            EtcdSnapshot snapshot, KeySource origin, ClusterClient client, ImportTarget target) {
+        RestoreSteps steps =
+                RestoreSteps.ofImport(globals(), client, globals().timeout(EtcdOptions.TIMEOUT));
+        return new ExactImport(globals(), snapshot, target, steps).run(origin, dryRun);
+    }
+
+    private KeyRange range() {
+        return KeyRange.prefix(prefix.getBytes(UTF_8));
+    }
+
+    private Path scratch() {
+        return RewindableFile.scratch(globals().console().environment());
     }
 }

@@ -3,10 +3,11 @@ package io.raftctl.etcd;
 import io.raftctl.output.Document;
 import io.raftctl.output.Json;
 import io.raftctl.output.TextPage;
+import io.raftd.protocol.wire.AccountList;
 import io.raftd.text.Phrases;
-
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result that {@code raftctl import etcd} prints: how many keys were copied from etcd to raftd,
@@ -16,31 +17,58 @@ import java.util.List;
  * @param latestRevision etcd's revision after the comparison
  */
 record ImportReport(
-        boolean dryRun, long written, long revision, long latestRevision, KeyComparison comparison)
+        boolean dryRun,
+        long written,
+        long revision,
+        long latestRevision,
+        KeyComparison comparison,
+        Method method)
         implements Document {
+    /**
+     * How the keys got into raftd, and what came with them.
+     *
+     * @param revision raftd's revision afterwards
+     * @param accounts the imported users and roles, or null
+     */
+    record Method(
+            boolean exact,
+            long revision,
+            int leases,
+            @Nullable AccountList accounts,
+            List<String> notes) {}
+
     @Override
     public void text(TextPage page) {
-        page.line(
-                dryRun
-                        ? "Compared with revision " + revision + " of etcd; nothing changed"
-                        : written == 0
-                                ? "unchanged"
-                                : "Imported " + Phrases.count(written, "key") + " from revision "
-                                        + revision + " of etcd");
-        if (dryRun || written > 0) {
-            comparison.lines().forEach(page::line);
+        if (dryRun) {
+            page.line("Compared with revision " + revision + " of etcd; nothing changed");
+        } else if (written == 0 && !method.exact) {
+            page.line("unchanged");
+            return;
+        } else {
+            page.line("Imported " + Phrases.count(written, "key") + " from revision " + revision
+                    + " of etcd");
+        }
+        comparison.lines().forEach(page::line);
+        if (method.exact) {
+            page.line((dryRun ? "Would keep:     " : "Kept:           ") + "all revisions, and "
+                    + Phrases.count(method.leases, "lease"));
+        }
+        if (method.accounts != null) {
+            page.line("Accounts:       " + EtcdAccounts.count(method.accounts)
+                    + ", with authentication " + (method.accounts.getEnabled() ? "on" : "off"));
         }
     }
 
     /** Returns the notes and warnings that the command prints to standard error. */
     List<String> notes() {
         List<String> notes = new ArrayList<>();
-        if (!dryRun && written == 0) {
+        if (!dryRun && written == 0 && !method.exact) {
             notes.addAll(comparison.lines());
         }
         if (comparison.expired.count() > 0) {
             notes.add("Left out " + comparison.expired + " whose lease has ended");
         }
+        notes.addAll(method.notes);
         if (latestRevision != revision) {
             notes.add("warning: etcd has changed, and is now at revision " + latestRevision);
             notes.add("  next: if etcd's clients still run, stop them and import again");
@@ -50,15 +78,21 @@ record ImportReport(
 
     @Override
     public void json(Json json) {
+        AccountList accounts =
+                method.accounts == null ? AccountList.getDefaultInstance() : method.accounts;
         json.put("dryRun", dryRun)
                 .put("written", written)
                 .put("etcdRevision", revision)
                 .put("etcdLatestRevision", latestRevision)
-                .put("leases", comparison.leases.size())
-                .put("equal", comparison.equal.count())
+                .put("leases", method.leases)
+                .put("equal", comparison.equal())
                 .put("different", comparison.different.count())
-                .put("onlyInEtcd", comparison.onlyInEtcd.count())
-                .put("onlyInRaftd", comparison.onlyInRaftd.count())
-                .put("expired", comparison.expired.count());
+                .put("onlyInEtcd", comparison.onlyInSource.count())
+                .put("onlyInRaftd", comparison.onlyInTarget.count())
+                .put("expired", comparison.expired.count())
+                .put("exact", method.exact)
+                .put("revision", method.revision)
+                .put("users", accounts.getUsersCount())
+                .put("roles", accounts.getRolesCount());
     }
 }

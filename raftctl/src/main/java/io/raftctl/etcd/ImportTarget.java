@@ -1,30 +1,36 @@
 package io.raftctl.etcd;
 
 import com.google.protobuf.ByteString;
-
 import io.raftctl.cli.Failure;
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.cluster.KeyTally;
 import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.keys.KeyRange;
+import io.raftd.kv.command.Command;
+import io.raftd.kv.command.CommandCodec;
+import io.raftd.kv.command.RestoreStep;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Txns;
+import io.raftd.protocol.Uuids;
+import io.raftd.protocol.wire.AccountList;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Rejection;
 import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Restore;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 import io.raftd.text.Phrases;
-
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes keys in the raftd cluster that is the target of an import from etcd. This object
@@ -58,6 +64,62 @@ final class ImportTarget implements AutoCloseable {
     KeyCursor<KeyValue> keys() {
         return KeyCursor.over(
                 range, span -> read(Txn.Range.newBuilder().setKeys(span)).getResults(0));
+    }
+
+    boolean isProtected() {
+        return RaftdSource.isProtected(client);
+    }
+
+    AccountList accounts() {
+        return Failure.check(RaftdSource.readAccounts(client)).response().getAccounts();
+    }
+
+    /** Returns why raftd takes no exact import, or null if it takes one. Changes nothing. */
+    @Nullable
+    String obstacleToImport() {
+        return obstacle(Restore.newBuilder().setCheckImport(Restore.Check.getDefaultInstance()));
+    }
+
+    /** Raises raftd's revision. Returns why that is not possible, or null if it is done. */
+    @Nullable
+    String advance(long revision) {
+        return obstacle(Restore.newBuilder()
+                .setAdvance(Restore.Advance.newBuilder().setRevision(revision)));
+    }
+
+    private @Nullable String obstacle(Restore.Builder step) {
+        // An older node reads the id before it finds that it does not know the step.
+        step.setId(Uuids.bytes(UUID.randomUUID()));
+        Outcome outcome =
+                client.call(Request.newBuilder().setRestore(step).build(), ByteString.EMPTY);
+        return switch (outcome.code()) {
+            case OK -> null;
+            case COMPARE_FAILED -> "clients have written to raftd";
+            case DENIED -> "you are not an admin of raftd";
+            case REFUSED -> "raftd's feature level is below " + RestoreStep.IMPORT_LEVEL;
+            case INVALID -> "raftd's release is too old";
+            default -> throw Failure.of(outcome);
+        };
+    }
+
+    /** Fails if a key or its value is beyond raftd's limits. */
+    void checkSize(KeyValue item) {
+        if (item.getKey().size() > Command.MAX_KEY_BYTES) {
+            throw new Failure(
+                            ErrorCode.TOO_LARGE,
+                            "the key " + KeyTally.quote(item.getKey()) + " has "
+                                    + item.getKey().size() + " bytes; the limit is "
+                                    + Command.MAX_KEY_BYTES)
+                    .withNext("delete the key in etcd, or leave it out with --prefix");
+        }
+        int limit = Math.min(client.maxRequest(), CommandCodec.MAX_PAIR_BYTES);
+        if (item.getKey().size() + item.getValue().size() > limit) {
+            throw new Failure(
+                            ErrorCode.TOO_LARGE,
+                            "the key " + KeyTally.quote(item.getKey()) + " and its value are"
+                                    + " larger than " + Phrases.size(limit))
+                    .withNext("restart the nodes with a larger --max-request");
+        }
     }
 
     private TxnResult read(Txn.Range.Builder read) {
@@ -128,10 +190,6 @@ final class ImportTarget implements AutoCloseable {
                 .setRelation(Txn.Compare.Relation.LESS)
                 .setNumber(checked + 1));
         batchBytes += bytes;
-    }
-
-    int maxRequest() {
-        return client.maxRequest();
     }
 
     void flush() {

@@ -9,96 +9,141 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the keys in etcd with the keys in raftd, for {@code raftctl import etcd}, and counts the
- * results. A key counts as equal if it has the same value and the same lease in both systems.
+ * Compares the keys of a source with those of a target, and counts the results. A key counts as
+ * equal if it has the same value and the same lease in both.
  */
 final class KeyComparison {
-    final KeyTally equal = new KeyTally();
     final KeyTally different = new KeyTally();
-    final KeyTally onlyInEtcd = new KeyTally();
-    final KeyTally onlyInRaftd = new KeyTally();
+    final KeyTally onlyInSource = new KeyTally();
+    final KeyTally onlyInTarget = new KeyTally();
 
-    /** The keys that existed in etcd at the imported revision, but whose lease has since ended. */
+    /** The keys that existed at the source's revision, but whose lease has since ended. */
     final KeyTally expired = new KeyTally();
 
-    /** The ids of the unexpired leases that are attached to etcd's keys. */
+    /** The ids of the unexpired leases that are attached to the source's keys. */
     final Set<Long> leases = new HashSet<>();
 
-    private KeyComparison() {}
-
     /**
-     * Compares both sides.
-     *
-     * @param unequal receives each key of etcd that is missing or different in raftd
-     * @param progress receives the number of etcd's keys compared so far
+     * An export may meet the keys that etcd had before the move. It must write those anew that have
+     * changed since, whatever their value, or their revision would go back.
      */
-    static KeyComparison of(
-            EtcdSource source,
-            ImportTarget target,
-            Consumer<KeyValue> unequal,
-            LongConsumer progress) {
-        KeyComparison result = new KeyComparison();
-        KeyCursor<KeyValue> etcd = source.keys();
-        KeyCursor<KeyValue> raftd = target.keys();
-        long done = 0;
-        for (KeyValue item; (item = etcd.peek()) != null; etcd.advance()) {
-            progress.accept(++done);
-            if (item.getLease() != 0) {
-                if (source.ttlMs(item.getLease()) == 0) {
-                    result.expired.add(item);
-                    continue;
-                }
-                result.leases.add(item.getLease());
-            }
-            KeyValue copy = result.seek(raftd, item.getKey());
-            if (copy != null
-                    && copy.getValue().equals(item.getValue())
-                    && copy.getLease() == item.getLease()) {
-                result.equal.add(item);
-            } else {
-                (copy == null ? result.onlyInEtcd : result.different).add(item);
-                unequal.accept(item);
-            }
-        }
-        for (KeyValue item; (item = raftd.peek()) != null; raftd.advance()) {
-            result.onlyInRaftd.add(item);
-        }
-        return result;
+    private final boolean export;
+
+    private long equal;
+
+    /** Receives the keys that the target lacks, has otherwise, or has alone. */
+    @FunctionalInterface
+    interface Differences {
+        void found(@Nullable KeyValue original, @Nullable KeyValue copy);
+    }
+
+    private KeyComparison(boolean export) {
+        this.export = export;
     }
 
     /**
-     * Advances the cursor over raftd's keys until it is past {@code key}. Returns raftd's copy of
-     * that key, or null if raftd does not have the key.
+     * Compares etcd with raftd.
+     *
+     * @param each receives each key of etcd
+     * @param unequal receives each key of etcd that is missing or different in raftd
      */
-    private @Nullable KeyValue seek(KeyCursor<KeyValue> raftd, ByteString key) {
-        for (KeyValue item;
-                (item = raftd.peek()) != null
-                        && ByteString.unsignedLexicographicalComparator()
-                                        .compare(item.getKey(), key)
-                                <= 0; ) {
-            raftd.advance();
-            if (item.getKey().equals(key)) {
-                return item;
+    static KeyComparison ofImport(
+            KeySource etcd,
+            KeyCursor<KeyValue> raftd,
+            Consumer<KeyValue> each,
+            Consumer<KeyValue> unequal) {
+        return new KeyComparison(false).compare(etcd, raftd, each, (original, copy) -> {
+            if (original != null) {
+                unequal.accept(original);
             }
-            onlyInRaftd.add(item);
+        });
+    }
+
+    /** Compares raftd with etcd. {@code each} receives each key of raftd. */
+    static KeyComparison ofExport(
+            KeySource raftd,
+            KeyCursor<KeyValue> etcd,
+            Consumer<KeyValue> each,
+            Differences differences) {
+        return new KeyComparison(true).compare(raftd, etcd, each, differences);
+    }
+
+    private KeyComparison compare(
+            KeySource source,
+            KeyCursor<KeyValue> copies,
+            Consumer<KeyValue> each,
+            Differences differences) {
+        for (KeyCursor<KeyValue> originals = source.keys(); originals.peek() != null; ) {
+            KeyValue item = originals.advance();
+            each.accept(item);
+            if (item.getLease() != 0) {
+                if (source.ttlMs(item.getLease()) == 0) {
+                    expired.add(item);
+                    continue;
+                }
+                leases.add(item.getLease());
+            }
+            KeyValue copy = seek(copies, item.getKey(), differences);
+            if (copy != null && isEqual(item, copy)) {
+                equal++;
+            } else {
+                (copy == null ? onlyInSource : different).add(item);
+                differences.found(item, copy);
+            }
+        }
+        seek(copies, null, differences);
+        return this;
+    }
+
+    private boolean isEqual(KeyValue item, KeyValue copy) {
+        return copy.getValue().equals(item.getValue())
+                && copy.getLease() == item.getLease()
+                && (!export || copy.getModRevision() >= item.getModRevision());
+    }
+
+    /**
+     * Advances the cursor over the target's keys until it is past {@code key}, or to its end.
+     * Returns the target's copy of that key, or null if it has none.
+     */
+    private @Nullable KeyValue seek(
+            KeyCursor<KeyValue> copies, @Nullable ByteString key, Differences differences) {
+        for (KeyValue copy; (copy = copies.peek()) != null; ) {
+            int order = key == null
+                    ? -1
+                    : ByteString.unsignedLexicographicalComparator().compare(copy.getKey(), key);
+            if (order >= 0) {
+                return order == 0 ? copies.advance() : null;
+            }
+            onlyInTarget.add(copies.advance());
+            differences.found(null, copy);
         }
         return null;
     }
 
-    /** Returns whether raftd has an equal copy of each of etcd's keys. */
+    long equal() {
+        return equal;
+    }
+
+    /** Returns whether the target has an equal copy of each key of the source. */
     boolean isComplete() {
-        return different.count() == 0 && onlyInEtcd.count() == 0;
+        return different.count() == 0 && onlyInSource.count() == 0;
+    }
+
+    /** Returns how both sides compare once the target has exactly the keys of the source. */
+    KeyComparison afterReplacing() {
+        KeyComparison after = new KeyComparison(export);
+        after.equal = equal + different.count() + onlyInSource.count();
+        return after;
     }
 
     List<String> lines() {
         return List.of(
-                "Equal:          " + Phrases.count(equal.count(), "key"),
+                "Equal:          " + Phrases.count(equal, "key"),
                 "Different:      " + different,
-                "Only in etcd:   " + onlyInEtcd,
-                "Only in raftd:  " + onlyInRaftd);
+                "Only in etcd:   " + (export ? onlyInTarget : onlyInSource),
+                "Only in raftd:  " + (export ? onlyInSource : onlyInTarget));
     }
 }

@@ -1,6 +1,4 @@
-/**
- * Implements {@code raftctl import etcd}, which copies the keys of a running etcd cluster to raftd.
- */
+/** Implements {@code raftctl import etcd} and {@code raftctl export etcd}. */
 @NullMarked
 package io.raftctl.etcd;
 

@@ -5,9 +5,7 @@ import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.RestoreStep.Pair;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
@@ -17,22 +15,9 @@ import java.util.function.Consumer;
 public final class RestoreSource {
     private final RewindableFile file;
     private final Contents contents;
-    private final RestoreStep.Begin totals;
+    private final RestoreTotals totals;
 
-    /** Keys in ascending order, with their values. */
-    public record Batch(List<byte[]> keys, List<byte[]> values) {
-        /** Splits this batch in two. The batch must have at least two keys. */
-        public List<Batch> halves() {
-            int middle = keys.size() / 2;
-            return List.of(part(0, middle), part(middle, keys.size()));
-        }
-
-        private Batch part(int from, int to) {
-            return new Batch(keys.subList(from, to), values.subList(from, to));
-        }
-    }
-
-    private RestoreSource(RewindableFile file, Contents contents, RestoreStep.Begin totals) {
+    private RestoreSource(RewindableFile file, Contents contents, RestoreTotals totals) {
         this.file = file;
         this.contents = contents;
         this.totals = totals;
@@ -51,7 +36,7 @@ public final class RestoreSource {
                 totals.add(item.key(), item.value());
             }
         });
-        return new RestoreSource(file, contents, totals.begin(new UUID(0, 0)));
+        return new RestoreSource(file, contents, totals);
     }
 
     public Contents contents() {
@@ -73,18 +58,9 @@ public final class RestoreSource {
         return RestoreStep.MAX_BYTES;
     }
 
-    /** Returns an order-independent digest of all keys and values. */
-    public long digest() {
-        return totals.digest();
-    }
-
-    /** Returns the batch's share of {@link #bytes()}. */
-    public static long bytes(Batch batch) {
-        long bytes = 0;
-        for (int i = 0; i < batch.keys.size(); i++) {
-            bytes += new Pair(batch.keys.get(i), batch.values.get(i)).bytes();
-        }
-        return bytes;
+    /** Returns what the restore announces. */
+    public RestoreTotals totals() {
+        return totals;
     }
 
     /**
@@ -93,16 +69,16 @@ public final class RestoreSource {
      * @throws DamageException if the file has changed since it was verified
      * @throws DirectoryException if the file is unreadable
      */
-    public void forEachBatch(Consumer<Batch> consumer) {
+    public void forEachBatch(Consumer<List<Pair>> consumer) {
         forEachBatch(consumer, key -> {});
     }
 
     /** Also passes the keys that no batch has, because they expire. */
-    public void forEachBatch(Consumer<Batch> consumer, Consumer<byte[]> expiring) {
-        Batches batches = new Batches(consumer);
+    public void forEachBatch(Consumer<List<Pair>> consumer, Consumer<byte[]> expiring) {
+        RestoreBatches batches = new RestoreBatches(consumer);
         Contents again = SnapshotFile.read(file, item -> {
             if (item.lease() == 0) {
-                batches.add(item.key(), item.value());
+                batches.add(new Pair(item.key(), item.value()));
             } else {
                 expiring.accept(item.key());
             }
@@ -111,35 +87,5 @@ public final class RestoreSource {
             throw file.modified();
         }
         batches.flush();
-    }
-
-    private static final class Batches {
-        private final Consumer<Batch> consumer;
-        private List<byte[]> keys = new ArrayList<>();
-        private List<byte[]> values = new ArrayList<>();
-        private long bytes;
-
-        Batches(Consumer<Batch> consumer) {
-            this.consumer = consumer;
-        }
-
-        void add(byte[] key, byte[] value) {
-            long more = new Pair(key, value).bytes();
-            if (bytes + more > RestoreStep.BATCH_BYTES) {
-                flush();
-            }
-            keys.add(key);
-            values.add(value);
-            bytes += more;
-        }
-
-        void flush() {
-            if (!keys.isEmpty()) {
-                consumer.accept(new Batch(keys, values));
-                keys = new ArrayList<>();
-                values = new ArrayList<>();
-                bytes = 0;
-            }
-        }
     }
 }

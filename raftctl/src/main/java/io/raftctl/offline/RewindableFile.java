@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 
 /**
  * An open snapshot file that can be read more than once. A restore reads the file once to verify
@@ -47,30 +48,50 @@ public final class RewindableFile implements Closeable {
         }
     }
 
+    /** Returns the directory for temporary files. */
+    public static Path scratch(Map<String, String> environment) {
+        String directory = environment.getOrDefault("TMPDIR", "");
+        return Path.of(directory.isEmpty() ? "/tmp" : directory);
+    }
+
     /**
-     * Copies the input to a temporary file. The file is unlinked as soon as it is open, so even a
-     * killed process leaves no data on the disk.
+     * Opens a file that only its owner can read. The file is unlinked as soon as it is open, so
+     * even a killed process leaves no data on the disk.
      */
-    private static FileChannel copy(String name, InputStream in, Path scratch) {
+    public static FileChannel temporary(String name, Path scratch) {
         try {
-            FileChannel copy = FileChannel.open(
+            return FileChannel.open(
                     Files.createTempFile(scratch, "raftctl-", ".snap"),
                     StandardOpenOption.READ,
                     StandardOpenOption.WRITE,
                     StandardOpenOption.DELETE_ON_CLOSE);
-            try {
-                in.transferTo(Channels.newOutputStream(copy));
-                return copy;
-            } catch (IOException e) {
-                copy.close();
-                throw e;
-            }
         } catch (IOException e) {
-            throw new DirectoryException(
-                    ErrorCode.FAILED,
-                    "cannot copy " + name + " to " + scratch + ": " + FileProblem.reason(e),
-                    "set TMPDIR to a directory with room for the snapshot");
+            throw cannotCopy(name, scratch, e);
         }
+    }
+
+    private static FileChannel copy(String name, InputStream in, Path scratch) throws IOException {
+        FileChannel copy = temporary(name, scratch);
+        try {
+            in.transferTo(Channels.newOutputStream(copy));
+            return copy;
+        } catch (IOException e) {
+            copy.close();
+            throw cannotCopy(name, scratch, e);
+        }
+    }
+
+    /** Explains why a temporary file cannot be written. */
+    public static DirectoryException cannotCopy(String name, Path scratch, IOException e) {
+        return new DirectoryException(
+                ErrorCode.FAILED,
+                "cannot copy " + name + " to " + scratch + ": " + FileProblem.reason(e),
+                "set TMPDIR to a directory with room for the snapshot");
+    }
+
+    /** Returns the open file. The caller must not close it. */
+    public FileChannel channel() {
+        return channel;
     }
 
     public InputFile input() {

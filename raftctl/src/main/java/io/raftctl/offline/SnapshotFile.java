@@ -121,17 +121,24 @@ public final class SnapshotFile {
 
     /** Reads up to the first key. The caller must close the stream. */
     public static SnapshotFile open(String name, InputStream in) throws IOException {
-        PushbackInputStream peeked = new PushbackInputStream(in, GZIP_MAGIC.length);
-        byte[] start = peeked.readNBytes(GZIP_MAGIC.length);
+        PushbackInputStream peeked = new PushbackInputStream(in, BoltFile.START_BYTES);
+        byte[] start = peeked.readNBytes(BoltFile.START_BYTES);
         peeked.unread(start);
         if (start.length == 0) {
             throw new DamageException(name + " is empty", List.of(), ANOTHER_COPY);
         }
-        if (Arrays.equals(start, GZIP_MAGIC)) {
+        if (Arrays.equals(Arrays.copyOf(start, GZIP_MAGIC.length), GZIP_MAGIC)) {
             throw new DamageException(
                     name + " is compressed with gzip",
                     List.of(),
                     "pipe it through gunzip, and give - as the file");
+        }
+        if (BoltFile.startsLike(start)) {
+            throw new DamageException(
+                    name + " is a backup of etcd, not of raftd",
+                    List.of(),
+                    List.of(Step.of("start a new cluster, and load the file with")
+                            .command("import", "etcd", "--file", "FILE")));
         }
         if (start[0] == '{') {
             throw new DamageException(

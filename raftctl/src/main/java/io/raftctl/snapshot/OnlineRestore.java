@@ -8,12 +8,17 @@ import io.raftctl.cluster.ClusterProbe;
 import io.raftctl.offline.InputFile;
 import io.raftctl.offline.RestoreSource;
 import io.raftd.client.view.ClusterView;
+import io.raftd.kv.command.RestoreStep;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.Page;
+import io.raftd.protocol.wire.Request;
+import io.raftd.protocol.wire.Restore;
+import io.raftd.protocol.wire.Restoring;
 import io.raftd.protocol.wire.Scan;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
@@ -94,24 +99,39 @@ final class OnlineRestore {
      * restore is aborted if a failure or an interrupt occurs before the commit.
      */
     private long restore(ClusterProbe probe, RestoreSource source, long revisionBefore) {
-        RestoreSteps steps = new RestoreSteps(probe, timeouts.begin(globals), revisionBefore);
+        RestoreSteps steps = new RestoreSteps("restore", probe.client(), timeouts.begin(globals));
         Interrupts interrupts = Interrupts.ofThisThread();
         try (interrupts;
                 ProgressReporter progress = globals.progress()) {
             stage(steps, source, progress);
-            return steps.commit(source);
+            Restoring.Builder event = Restoring.newBuilder()
+                    .setIndex(source.contents().index())
+                    .setKeys(source.keys());
+            return steps.commit(
+                    Request.newBuilder().setRestoring(event),
+                    Restore.Commit.newBuilder(),
+                    failure -> unknown(failure, Math.max(revisionBefore, steps.revision())));
         }
+    }
+
+    private static Failure unknown(Failure failure, long revision) {
+        List<String> details = new ArrayList<>(failure.details());
+        details.add("if it happened, every restored key has a CREATED revision above " + revision);
+        return failure.withDetails(details)
+                .withNext(
+                        Step.of("check with:").command("kv", "scan", "--limit", "1", "-o", "wide"),
+                        Step.note("or run this command again"));
     }
 
     private static void stage(RestoreSteps steps, RestoreSource source, ProgressReporter progress) {
         try {
-            steps.begin(source);
+            steps.begin(source.totals(), 0);
             TransferMeter meter = new TransferMeter(progress, "Sending the keys");
             meter.start(0);
             long[] sent = {0};
             source.forEachBatch(batch -> {
                 steps.send(batch);
-                sent[0] += RestoreSource.bytes(batch);
+                sent[0] += batch.stream().mapToLong(RestoreStep.Pair::bytes).sum();
                 meter.show(sent[0], source.bytes());
             });
         } catch (RuntimeException e) {

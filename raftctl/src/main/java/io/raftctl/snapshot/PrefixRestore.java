@@ -19,6 +19,7 @@ import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
 import io.raftd.client.view.UpgradeAdvice;
 import io.raftd.keys.KeyRange;
+import io.raftd.kv.command.RestoreStep;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.KeyValue;
@@ -232,13 +233,11 @@ final class PrefixRestore {
         Comparison run() {
             source.forEachBatch(
                     saved -> {
-                        for (int i = 0; i < saved.keys().size(); i++) {
-                            if (range.contains(saved.keys().get(i))) {
+                        for (RestoreStep.Pair pair : saved) {
+                            if (range.contains(pair.key())) {
                                 compare(
-                                        UnsafeByteOperations.unsafeWrap(
-                                                saved.keys().get(i)),
-                                        UnsafeByteOperations.unsafeWrap(
-                                                saved.values().get(i)));
+                                        UnsafeByteOperations.unsafeWrap(pair.key()),
+                                        UnsafeByteOperations.unsafeWrap(pair.value()));
                             }
                         }
                     },

@@ -4,37 +4,37 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 
 import io.raftctl.cli.Failure;
-import io.raftctl.cluster.ClusterProbe;
-import io.raftctl.offline.RestoreSource;
-import io.raftctl.offline.RestoreSource.Batch;
+import io.raftctl.cli.Globals;
+import io.raftd.client.ClusterClient;
 import io.raftd.client.Outcome;
+import io.raftd.kv.apply.RestoreTotals;
+import io.raftd.kv.command.RestoreStep;
 import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Uuids;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Restore;
-import io.raftd.protocol.wire.Restoring;
-import io.raftd.text.Step;
 import io.raftd.text.WireText;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 
 /**
- * Sends the requests that restore a running cluster from a snapshot: a {@code Begin} request,
- * batches of keys, and a {@code Commit} request.
+ * Sends the requests that restore a running cluster from a snapshot, or import one of etcd: a
+ * {@code Begin} request, batches of keys, and a {@code Commit} request.
  *
  * <p>Every request can be retried, because the cluster uses the restore's random id and the batch
  * number to detect duplicates. The cluster stages the batches: it stores them, but does not apply
  * them until the {@code Commit} request. A failure before the commit therefore changes no key.
  */
-final class RestoreSteps {
-
+public final class RestoreSteps {
     /** The timeout of the abort request that follows a failure. */
     private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(3);
 
-    private final ClusterProbe probe;
+    private final String activity;
+    private final ClusterClient client;
     private final TransferDeadline deadline;
     private final ByteString id = Uuids.bytes(UUID.randomUUID());
     private long next;
@@ -45,38 +45,75 @@ final class RestoreSteps {
      */
     private long revision;
 
-    RestoreSteps(ClusterProbe probe, TransferDeadline deadline, long revision) {
-        this.probe = probe;
+    RestoreSteps(String activity, ClusterClient client, TransferDeadline deadline) {
+        this.activity = activity;
+        this.client = client;
         this.deadline = deadline;
-        this.revision = revision;
     }
 
-    void begin(RestoreSource source) {
+    /** Returns the steps of an import, which fails after {@code --timeout} without progress. */
+    public static RestoreSteps ofImport(Globals globals, ClusterClient client, Duration timeout) {
+        return new RestoreSteps(
+                "import",
+                client,
+                new TransferDeadline(globals, timeout, "--timeout", SnapshotTimeouts.NO_LIMIT));
+    }
+
+    long revision() {
+        return revision;
+    }
+
+    /** Begins an import of a store at a revision, or a restore if that is 0. */
+    public void begin(RestoreTotals totals, long importedRevision) {
+        deadline.recordProgress();
         Restore.Begin.Builder begin = Restore.Begin.newBuilder()
-                .setItems(source.keys())
-                .setBytes(source.bytes())
-                .setDigest(source.digest());
-        stage(step().setBegin(begin).build(), ByteString.EMPTY);
+                .setItems(totals.items())
+                .setBytes(totals.bytes())
+                .setDigest(totals.digest())
+                .setRevision(importedRevision);
+        stage(
+                (importedRevision == 0 ? step().setBegin(begin) : step().setBeginImport(begin))
+                        .build(),
+                ByteString.EMPTY);
+    }
+
+    /** Sends the leases of an import, which precede its keys. */
+    public void sendLeases(List<RestoreStep.Lease> leases) {
+        for (int from = 0; from < leases.size(); from += RestoreStep.BATCH_LEASES) {
+            Restore.Batch.Builder wire = Restore.Batch.newBuilder().setNumber(next++);
+            leases.subList(from, Math.min(leases.size(), from + RestoreStep.BATCH_LEASES))
+                    .forEach(lease ->
+                            wire.addLeasesBuilder().setId(lease.id()).setTtlMs(lease.ttlMs()));
+            stage(step().setBatch(wire).build(), ByteString.EMPTY);
+        }
     }
 
     /** Sends a batch. If the node rejects the batch as too large, sends each half separately. */
-    void send(Batch batch) {
+    public void send(List<RestoreStep.Pair> batch) {
         Restore.Batch.Builder wire = Restore.Batch.newBuilder().setNumber(next);
-        ByteString values = ByteString.EMPTY;
-        for (int i = 0; i < batch.keys().size(); i++) {
-            byte[] value = batch.values().get(i);
-            wire.addKeys(UnsafeByteOperations.unsafeWrap(batch.keys().get(i)));
-            wire.addValueBytes(value.length);
-            values = values.concat(UnsafeByteOperations.unsafeWrap(value));
+        List<ByteString> values = new ArrayList<>();
+        for (RestoreStep.Pair pair : batch) {
+            wire.addKeys(UnsafeByteOperations.unsafeWrap(pair.key()));
+            wire.addValueBytes(pair.value().length);
+            values.add(UnsafeByteOperations.unsafeWrap(pair.value()));
+            RestoreStep.Origin origin = pair.origin();
+            if (origin != null) {
+                wire.addOriginsBuilder()
+                        .setCreateRevision(origin.createRevision())
+                        .setModRevision(origin.modRevision())
+                        .setVersion(origin.version())
+                        .setLease(origin.lease());
+            }
         }
         try {
-            stage(step().setBatch(wire).build(), values);
+            stage(step().setBatch(wire).build(), ByteString.copyFrom(values));
             next++;
         } catch (Failure e) {
-            if (e.code() != ErrorCode.TOO_LARGE || batch.keys().size() == 1) {
+            if (e.code() != ErrorCode.TOO_LARGE || batch.size() == 1) {
                 throw e;
             }
-            batch.halves().forEach(this::send);
+            send(batch.subList(0, batch.size() / 2));
+            send(batch.subList(batch.size() / 2, batch.size()));
         }
     }
 
@@ -85,7 +122,7 @@ final class RestoreSteps {
     }
 
     private Outcome call(Restore step, ByteString body, Duration timeout) {
-        return probe.client().call(Request.newBuilder().setRestore(step).build(), body, timeout);
+        return client.call(Request.newBuilder().setRestore(step).build(), body, timeout);
     }
 
     private void stage(Restore step, ByteString body) {
@@ -119,27 +156,25 @@ final class RestoreSteps {
 
     /**
      * Commits the restore and returns the revision of the restored keys. Fails with UNKNOWN_OUTCOME
-     * if the commit may have taken effect without being confirmed.
+     * if the commit may have taken effect without being confirmed; {@code advice} adds the way out.
      */
-    long commit(RestoreSource source) {
-        Request commit = Request.newBuilder()
-                .setRestore(step().setCommit(Restore.Commit.getDefaultInstance()))
-                .setRestoring(Restoring.newBuilder()
-                        .setIndex(source.contents().index())
-                        .setKeys(source.keys()))
-                .build();
+    public long commit(
+            Request.Builder request, Restore.Commit.Builder step, UnaryOperator<Failure> advice) {
+        Request commit = request.setRestore(step().setCommit(step)).build();
+        // A commit that turns authentication on takes the right to repeat it.
+        boolean locksOut = step.getAccounts().getEnabled();
         boolean mayBeCommitted = false;
         while (true) {
-            Outcome outcome =
-                    probe.client().call(commit, ByteString.EMPTY, deadline.requestTimeout());
+            Outcome outcome = client.call(commit, ByteString.EMPTY, deadline.requestTimeout());
             if (outcome.ok()) {
                 return outcome.response().getWritten().getRevision();
             }
-            mayBeCommitted |= outcome.code() == ErrorCode.UNKNOWN_OUTCOME;
+            mayBeCommitted |= outcome.code() == ErrorCode.UNKNOWN_OUTCOME
+                    || locksOut && outcome.code() == ErrorCode.DENIED;
             try {
                 retryOrFail(outcome);
             } catch (Failure e) {
-                throw mayBeCommitted ? unknown(e) : abort(e);
+                throw mayBeCommitted ? advice.apply(unknown(e)) : abort(e);
             }
         }
     }
@@ -147,22 +182,16 @@ final class RestoreSteps {
     private Failure unknown(Failure cause) {
         return new Failure(
                         ErrorCode.UNKNOWN_OUTCOME,
-                        "the restore may have happened",
+                        "the " + activity + " may have happened",
                         cause.endpoints())
-                .withDetails(List.of(
-                        String.valueOf(cause.getMessage()),
-                        "if it happened, every restored key has a CREATED revision above "
-                                + revision))
-                .withNext(
-                        Step.of("check with:").command("kv", "scan", "--limit", "1", "-o", "wide"),
-                        Step.note("or run this command again"));
+                .withDetails(List.of(String.valueOf(cause.getMessage())));
     }
 
     /**
      * Aborts an uncommitted restore and returns the exception to throw. If the abort request
      * reaches no leader, the staged keys expire later.
      */
-    RuntimeException abort(RuntimeException cause) {
+    public RuntimeException abort(RuntimeException cause) {
         boolean interrupted = Thread.interrupted();
         boolean dropped = call(
                         step().setAbort(Restore.Abort.getDefaultInstance()).build(),
@@ -185,7 +214,10 @@ final class RestoreSteps {
         if (!dropped) {
             details.add("the cluster discards the uploaded keys after ten minutes");
         }
-        return new Failure(code, "the restore stopped; no key has changed", failure.endpoints())
+        return new Failure(
+                        code,
+                        "the " + activity + " stopped; no key has changed",
+                        failure.endpoints())
                 .withDetails(details)
                 .withNext(failure.next());
     }

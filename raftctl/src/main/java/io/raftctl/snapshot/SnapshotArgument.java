@@ -51,8 +51,8 @@ final class SnapshotArgument {
 
     /** Opens the file, to be read more than once. */
     RewindableFile open(Globals globals) {
-        String scratch = globals.console().environment().getOrDefault("TMPDIR", "");
-        return RewindableFile.open(input(globals), Path.of(scratch.isEmpty() ? "/tmp" : scratch));
+        return RewindableFile.open(
+                input(globals), RewindableFile.scratch(globals.console().environment()));
     }
 
     InputFile input(Globals globals) {

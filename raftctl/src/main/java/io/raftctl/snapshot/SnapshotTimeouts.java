@@ -11,7 +11,7 @@ import java.time.Duration;
  */
 final class SnapshotTimeouts {
     /** A duration longer than any system's uptime. */
-    private static final Duration NO_LIMIT = Duration.ofDays(10_000);
+    static final Duration NO_LIMIT = Duration.ofDays(10_000);
 
     private Duration stallTimeout = Duration.ofSeconds(30);
 

@@ -28,10 +28,16 @@ final class TransferDeadline {
     private final Duration stallTimeout;
     private final Duration timeout;
     private final Deadline overall;
+    private final String stallOption;
     private Deadline stall;
 
     /** Starts both timeouts now. */
     TransferDeadline(Globals globals, Duration stallTimeout, Duration timeout) {
+        this(globals, stallTimeout, "--stall-timeout", timeout);
+    }
+
+    TransferDeadline(Globals globals, Duration stallTimeout, String stallOption, Duration timeout) {
+        this.stallOption = stallOption;
         this.globals = globals;
         this.stallTimeout = stallTimeout;
         this.timeout = timeout;
@@ -70,7 +76,7 @@ final class TransferDeadline {
             throw expired(last, "timed out after ", timeout, "--timeout");
         }
         if (stall.isOver()) {
-            throw expired(last, "no progress for ", stallTimeout, "--stall-timeout");
+            throw expired(last, "no progress for ", stallTimeout, stallOption);
         }
     }
 

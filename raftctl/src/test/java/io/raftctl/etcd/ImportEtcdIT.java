@@ -3,6 +3,7 @@ package io.raftctl.etcd;
 import static io.raftctl.e2e.ProcessCluster.BOUND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Cli;
@@ -11,6 +12,7 @@ import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.playground.LoopbackPorts;
 import io.raftd.etcd.client.GrpcClient;
+import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.wire.KeyValuePair;
 import io.raftd.etcd.wire.LeaseGrantRequest;
 import io.raftd.etcd.wire.LeaseGrantResponse;
@@ -27,6 +29,9 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +40,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests {@code raftctl import etcd}. The source of the import is a second raftd, which serves
- * etcd's API. In the suite {@code etcd}, the tests also import from a real etcd.
+ * Tests {@code raftctl import etcd} and {@code export etcd}. The other side is a generated backup,
+ * or a second raftd, which serves etcd's API. In the suite {@code etcd}, it is a real etcd.
  */
 class ImportEtcdIT {
     @RegisterExtension
@@ -90,15 +95,17 @@ class ImportEtcdIT {
         }
     }
 
-    private static List<KeyValuePair> contents(GrpcClient client) throws Exception {
+    private static RangeResponse all(GrpcClient client) throws Exception {
         ByteString all = ByteString.fromHex("00");
-        return client
-                .call(
-                        "/etcdserverpb.KV/Range",
-                        RangeRequest.newBuilder().setKey(all).setRangeEnd(all).build(),
-                        RangeResponse.parser())
-                .getKvsList()
-                .stream()
+        return client.call(
+                "/etcdserverpb.KV/Range",
+                RangeRequest.newBuilder().setKey(all).setRangeEnd(all).build(),
+                RangeResponse.parser());
+    }
+
+    /** Returns the keys without their revisions. */
+    private static List<KeyValuePair> contents(GrpcClient client) throws Exception {
+        return all(client).getKvsList().stream()
                 .map(pair -> pair.toBuilder()
                         .clearCreateRevision()
                         .clearModRevision()
@@ -178,10 +185,13 @@ class ImportEtcdIT {
                     Different:      0 keys
                     Only in etcd:   0 keys
                     Only in raftd:  1 key ('extra')
-                    """, ""));
+                    """, """
+                    The keys get new revisions and versions, because clients have written to raftd
+                    Raised raftd's revision from 3 to etcd's 308, which emptied raftd's history
+                    """));
             daemons.look("kv", "del", "extra");
             assertThat(contents(raftd).equals(contents(etcd))).isTrue();
-            assertThat(created("lock/bb")).isLessThan(created("lock/aa"));
+            assertThat(created("lock/bb")).isGreaterThan(308).isLessThan(created("lock/aa"));
             assertThat(run(from).out()).isEqualTo("unchanged\n");
 
             assertLaterChangesInEtcdAreReported(etcd, from);
@@ -224,6 +234,82 @@ class ImportEtcdIT {
         return new Ended(result.exit(), result.out(), result.err());
     }
 
+    private Ended importFile(byte[] file, String options) throws IOException {
+        Path path = Files.write(programs.directory().resolve("etcd.db"), file);
+        return run(("--file " + path + " " + options).strip());
+    }
+
+    @Test
+    @Tag("smoke")
+    void importsABackupExactlyUntilAClientWrites() throws Exception {
+        SampleDatabase etcd = new SampleDatabase(5_000_000).lease(7, 600).lease(8, 600);
+        etcd.put("a", "1", 0).put("b", "x".repeat(300_000), 7).put("a", "2", 0).put("c", "", 0);
+        try (GrpcClient raftd = connect(daemons)) {
+            byte[] damaged = etcd.backup();
+            damaged[damaged.length / 2]++;
+            assertFailed(importFile(damaged, ""), 9, "the checksum does not match");
+            assertThat(importFile(etcd.backup(), "--dry-run").out()).contains("Would keep:");
+            assertThat(all(raftd).getHeader().getRevision()).isEqualTo(1);
+
+            assertThat(importFile(etcd.backup(), "").out())
+                    .startsWith("Imported 3 keys from revision 5000004 of etcd")
+                    .contains("all revisions, and 2 leases");
+            assertThat(all(raftd).getKvsList().equals(etcd.keys())).isTrue();
+
+            etcd.delete("c");
+            assertFailed(importFile(etcd.backup(), ""), 2, "Replace the keys of the last import");
+            assertThat(importFile(etcd.file(), "--yes").err()).contains("has no checksum");
+            assertThat(all(raftd).getKvsList().equals(etcd.keys())).isTrue();
+            assertThat(all(raftd).getHeader().getRevision()).isEqualTo(5_000_005);
+
+            byte[] tooLong = new SampleDatabase(1).put("k".repeat(4097), "", 0).backup();
+            assertFailed(importFile(tooLong, "--yes"), 2, "has 4097 bytes");
+
+            put(raftd, bytes("mine"), ByteString.EMPTY, 8);
+            etcd.bump(100).put("d", "", 0).user("root", "root").authentication(true);
+            assertThat(importFile(etcd.backup(), "").err())
+                    .contains("clients have written", "the keys are open to every client");
+            assertThat(contents(raftd)).hasSize(4);
+            assertThat(created("d")).isEqualTo(5_000_107);
+        }
+    }
+
+    @Test
+    void exportsToAStoreWithAHigherRevision() throws Exception {
+        try (GrpcClient raftd = connect(daemons);
+                GrpcClient etcd = connect(source)) {
+            fill(raftd);
+            grant(raftd, 0xcc);
+            String[] export = {"export", "etcd", "--endpoints", source.endpoints(), "--yes"};
+            assertFailed(daemons.inside(export), 6, "below raftd's 308", "--bump-revision 1000308");
+
+            // The old store has an equal key, an outdated one, and the lock's queue the other way.
+            SampleDatabase old = new SampleDatabase(1).lease(0xaa, 600).lease(0xbb, 600);
+            old.put("app/0", "v0", 0).put("app/1", "v1", 0).put("app/2", "old", 0);
+            old.put("gone", "", 0)
+                    .put("lock/aa", "", 0xaa)
+                    .put("lock/bb", "", 0xbb)
+                    .bump(1000);
+            importFile(old.backup(), "--to " + source.endpoints());
+            assertFailed(
+                    daemons.inside(Arrays.copyOf(export, 4)),
+                    2,
+                    "Overwrite 3 keys and delete 1 key in etcd?");
+
+            assertThat(daemons.inside(export).out()).isEqualTo("""
+                    Exported revision 308 of raftd, with 3 leases
+                    Written:  305 keys
+                    Deleted:  1 key ('gone')
+                    Equal:    2 keys
+                    """);
+            assertThat(contents(etcd).equals(contents(raftd))).isTrue();
+            assertThat(source.look("kv", "get", "lock/aa").get("createRevision").getAsLong())
+                    .isEqualTo(all(etcd).getHeader().getRevision());
+            assertThat(daemons.look(export).get("written").getAsInt()).isZero();
+            put(etcd, bytes("session"), ByteString.EMPTY, 0xcc);
+        }
+    }
+
     @Test
     void explainsWrongOptions() throws IOException {
         try (Socket deaf = new Socket()) {
@@ -236,6 +322,8 @@ class ImportEtcdIT {
             assertFailed(run(to + " --endpoints https://" + address), 2, "add --cacert");
             assertFailed(run(both + " --user root"), 2, "ETCDCTL_PASSWORD");
             assertFailed(run(both + " --user root:secret"), 2, "takes no password");
+            assertFailed(run(both + " --file db"), 2, "--file cannot be used");
+            assertFailed(run(to + " --file missing.db"), 7, "missing.db does not exist");
             assertFailed(run(both), 3, "cannot reach etcd", address);
         }
     }
@@ -254,11 +342,22 @@ class ImportEtcdIT {
                         GrpcClient.connect(Endpoint.parse(url), TlsCredentials.load(files), BOUND);
                 GrpcClient raftd = connect(daemons)) {
             fill(etcd);
-            List<KeyValuePair> expected = contents(etcd);
+            List<KeyValuePair> expected = all(etcd).getKvsList();
             put(etcd, bytes("z".repeat(5000)), ByteString.EMPTY, 0);
             assertFailed(run(from), 2, "has 5000 bytes");
             assertThat(contents(raftd)).isEmpty();
-            for (String words : List.of("del --prefix z", "user add root:secret", "auth enable")) {
+            programs.run(ClientPrograms.ETCDCTL, from + " del --prefix z");
+
+            // etcd has authentication off, and needs no password.
+            assertThat(logIn(from, "unused").out()).startsWith("Imported 307 keys");
+            assertThat(all(raftd).getKvsList().equals(expected)).isTrue();
+            for (String words : List.of(
+                    "user add root:secret",
+                    "user add shop:pw",
+                    "role add shop",
+                    "role grant-permission shop --prefix read app/",
+                    "user grant-role shop shop",
+                    "auth enable")) {
                 programs.run(ClientPrograms.ETCDCTL, from + " " + words);
             }
 
@@ -269,13 +368,31 @@ class ImportEtcdIT {
             Ended ended = logIn(from.replace(url, daemons.endpoints() + "," + url), "secret");
 
             assertThat(ended.out()).as(ended.err()).startsWith("Imported 307 keys");
-            assertThat(contents(raftd).equals(expected)).isTrue();
-            assertThat(programs.run(
-                            ClientPrograms.ETCDCTL,
-                            "lease timetolive aa --endpoints",
-                            daemons.endpoints()))
+            assertThat(ended.out()).contains("with authentication on");
+            String shop = " --user shop:pw --endpoints " + daemons.endpoints();
+            assertThat(programs.run(ClientPrograms.ETCDCTL, "get app/7" + shop)).contains("v7");
+            assertThat(programs.run(ClientPrograms.ETCDCTL, "lease timetolive aa" + shop))
                     .contains("TTL(600s)");
+            assertThatThrownBy(() -> contents(raftd)).isInstanceOf(GrpcException.class);
+            assertRaftdTakesItsOwnLogin(from);
         }
+    }
+
+    private void assertRaftdTakesItsOwnLogin(String from) {
+        assertFailed(logIn(from, "secret"), 8);
+        Map<String, String> environment = new HashMap<>(daemons.environment());
+        environment.putAll(Map.of("RAFTCTL_USER", "root", "RAFTCTL_PASSWORD", "secret"));
+        environment.put("ETCDCTL_PASSWORD", "pw");
+        Ended shop = Launchers.inside(
+                environment, List.of(("import etcd --user shop --prefix app/ " + from).split(" ")));
+        assertThat(shop.out()).as(shop.err()).isEqualTo("unchanged\n");
+        assertThat(shop.err()).contains("only raftd's own rules protect the keys");
+
+        environment.put("ETCDCTL_PASSWORD", "secret");
+        Ended root = Launchers.inside(
+                environment, List.of(("import etcd --user root --yes " + from).split(" ")));
+        assertThat(root.err()).contains("etcd's users and roles replace raftd's 2 users");
+        assertThat(root.exit()).isZero();
     }
 
     private TlsFiles startEtcd(String clients, String peers) throws Exception {

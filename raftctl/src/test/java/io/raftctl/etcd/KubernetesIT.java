@@ -5,16 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.raftctl.e2e.Launchers.Ended;
 import io.raftctl.e2e.OperatedCluster;
 import io.raftctl.etcd.ClientPrograms.Started;
 import io.raftctl.playground.LoopbackPorts;
+import io.raftd.fixture.LiveNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +51,8 @@ class KubernetesIT {
     void apiServerStoresListsAndWatches(boolean cache) throws Exception {
         daemons.bootstrap(3);
         daemons.awaitHealthy();
-        startServer(cache);
+        startServer(
+                daemons.endpoints(), "--watch-cache=" + cache + " --etcd-compaction-interval=20s");
         kubectl("create namespace shop").finish();
         for (String name : List.of("a", "b", "c")) {
             kubectl("create configmap " + name + " --from-literal=v=1").finish();
@@ -90,6 +96,97 @@ class KubernetesIT {
         }
     }
 
+    /** Follows the manual's page on the move. No program of Kubernetes is restarted. */
+    @Test
+    void controllersKeepWorkingThroughTheMoveAndTheWayBack() throws Exception {
+        String address = daemons.address(1);
+        String aside = daemons.address(2);
+        Started etcd = startEtcd("old", address);
+        startServer(address, "");
+        kubectl("create namespace shop").finish();
+        Started controllers = startControllers();
+        kubectl("create deployment web --image=none").finish();
+        scaleTo(2);
+        etcdctl(address, "put session alive --lease", grant(address));
+
+        etcd.process().destroy();
+        etcd.process().waitFor();
+        daemons.add("n1", "--bootstrap", daemons.bootstrapList(1));
+        LiveNode node = daemons.move("n1", 2);
+        node.start();
+        daemons.awaitLeader();
+        daemons.succeed("import", "etcd", "--file", programs.directory() + "/old/member/snap/db");
+        node.stop();
+        daemons.move("n1", 1).start();
+        scaleTo(4);
+
+        String lease = grant(address);
+        etcdctl(address, "put later alive --lease", lease);
+        node.stop();
+        daemons.move("n1", 2).start();
+        daemons.awaitLeader();
+        String spare = daemons.address(3);
+        etcd = startEtcd("old", spare);
+        Ended refused = daemons.ctl("export", "etcd", "--endpoints", spare, "--yes");
+        Matcher bump = Pattern.compile("etcdutl (.*) DIR").matcher(refused.err());
+        assertThat(bump.find()).as(refused.err()).isTrue();
+        etcdctl(spare, "snapshot save etcd.db");
+        etcd.kill();
+        programs.run(
+                Path.of(ClientPrograms.ETCD).resolveSibling("etcdutl").toString(),
+                bump.group(1) + " new");
+        etcd = startEtcd("new", spare);
+        daemons.succeed("export", "etcd", "--endpoints", spare, "--from", aside, "--yes");
+        etcd.process().destroy();
+        etcd.process().waitFor();
+        startEtcd("new", address);
+        scaleTo(6);
+
+        assertThat(etcdctl(address, "lease timetolive --keys", lease)).contains("600s", "[later]");
+        assertThat(etcdctl(address, "get session")).contains("alive");
+        assertThat(controllers.process().isAlive()).isTrue();
+    }
+
+    private Started startEtcd(String data, String address) throws Exception {
+        Started etcd = programs.start(
+                ClientPrograms.ETCD, """
+                --data-dir=%s --listen-client-urls=http://%2$s --advertise-client-urls=http://%2$s
+                --listen-peer-urls=http://%3$s --initial-advertise-peer-urls=http://%3$s
+                --initial-cluster=default=http://%3$s
+                """.formatted(data, address, daemons.address(4)));
+        eventually(() -> etcdctl(address, "endpoint health"));
+        return etcd;
+    }
+
+    private String etcdctl(String address, String words, String... more) throws Exception {
+        return programs.run(ClientPrograms.ETCDCTL, "--endpoints=" + address + " " + words, more);
+    }
+
+    private String grant(String address) throws Exception {
+        return etcdctl(address, "lease grant 600").split(" ")[1];
+    }
+
+    /** A controller manager that holds a leader's lease would exit during the outage. */
+    private Started startControllers() throws IOException {
+        Files.writeString(programs.directory().resolve("controllers"), """
+                current-context: test
+                contexts: [{name: test, context: {cluster: test, user: test}}]
+                users: [{name: test, user: {token: "%s"}}]
+                clusters:
+                - name: test
+                  cluster: {server: "https://127.0.0.1:%d", certificate-authority: apiserver.crt}
+                """.formatted(token, port));
+        return programs.start(BIN.resolve("kube-controller-manager").toString(), """
+                --kubeconfig=controllers --secure-port=0 --leader-elect=false
+                --controllers=deployment,replicaset,serviceaccount
+                """);
+    }
+
+    private void scaleTo(int replicas) {
+        eventually(() -> kubectl("scale deployment web --replicas=" + replicas).finish());
+        eventually(() -> assertThat(kubectl("get pods -o name").finish()).hasLineCount(replicas));
+    }
+
     private void assertEventExpires() throws Exception {
         Files.writeString(programs.directory().resolve("event.yml"), """
                 apiVersion: v1
@@ -101,21 +198,21 @@ class KubernetesIT {
         eventually(() -> assertRefused("get event sold", "NotFound"));
     }
 
-    private void startServer(boolean cache) throws Exception {
+    private void startServer(String endpoints, String options) throws Exception {
         programs.run("openssl", "genrsa -out accounts.key 2048");
         Files.writeString(
                 programs.directory().resolve("tokens"), token + ",admin,1,system:masters\n");
         Files.writeString(programs.directory().resolve("kubeconfig"), "");
         programs.start(BIN.resolve("kube-apiserver").toString(), """
-                --etcd-servers=http://%s --secure-port=%d --watch-cache=%b
+                --etcd-servers=http://%s --secure-port=%d %s
                 --bind-address=127.0.0.1 --advertise-address=127.0.0.1
                 --endpoint-reconciler-type=none --service-cluster-ip-range=10.0.0.0/24
                 --cert-dir=. --token-auth-file=tokens --authorization-mode=RBAC
                 --service-account-issuer=https://127.0.0.1 --service-account-key-file=accounts.key
                 --service-account-signing-key-file=accounts.key
-                --etcd-compaction-interval=20s --event-ttl=5s
+                --event-ttl=5s
                 """.formatted(
-                        daemons.endpoints().replace(",", ",http://"), port, cache));
+                        endpoints.replace(",", ",http://"), port, options));
         awaitReady();
     }
 

@@ -140,7 +140,7 @@ class SnapshotFileTest {
         List<byte[]> restored = new ArrayList<>();
         try (RewindableFile file = RewindableFile.open(input(path), dir)) {
             RestoreSource source = RestoreSource.read(file);
-            source.forEachBatch(batch -> restored.addAll(batch.keys()));
+            source.forEachBatch(batch -> batch.forEach(pair -> restored.add(pair.key())));
             assertThat(source.contents().keys()).isEqualTo(5);
             assertThat(source.keys()).isEqualTo(3);
         }

@@ -349,7 +349,7 @@ public final class KeyValueStore implements StateMachine {
     }
 
     public StoreReader reader() {
-        return new StoreReader(keys, this::viewBytes);
+        return new StoreReader(keys, this::viewBytes, restores.isWrittenTo());
     }
 
     @Override

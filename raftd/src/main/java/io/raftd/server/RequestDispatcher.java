@@ -211,8 +211,9 @@ public final class RequestDispatcher {
 
     private void dispatch(Arrival arrival, Request request, byte[] body) {
         switch (request.getOpCase()) {
-            case PUT, DELETE, COMPARE_AND_SET, INCREMENT, RESTORE ->
+            case PUT, DELETE, COMPARE_AND_SET, INCREMENT ->
                 calls.propose(arrival, request, command(request, body));
+            case RESTORE -> RestoreRequests.execute(calls, arrival, request, body);
             case GET -> {
                 Get get = request.getGet();
                 if (get.getKey().isEmpty()) {
@@ -266,7 +267,6 @@ public final class RequestDispatcher {
                 new Command.Increment(
                         request.getIncrement().getKey().toByteArray(),
                         request.getIncrement().getBy());
-            case RESTORE -> RestoreRequests.step(request.getRestore(), body);
             case COMPARE_AND_SET -> compareAndSet(request.getCompareAndSet(), body);
             default -> throw new IllegalStateException(request.getOpCase() + " is not a write");
         };

@@ -78,8 +78,8 @@ public final class Restores {
     }
 
     /** Returns whether a client has changed a key. The start of the history takes revision 1. */
-    private boolean isWrittenTo() {
-        return keys.revision() > 1 && keys.revision() != importedAt;
+    public boolean isWrittenTo() {
+        return keys.revision() > (keys.keepsHistory() ? 1 : 0) && keys.revision() != importedAt;
     }
 
     /** Returns a task whose changes do not keep another import from replacing the last one. */
@@ -148,7 +148,8 @@ public final class Restores {
     Task<CommandResult> commit(Commit commit) {
         Restored previous = last;
         if (previous != null && previous.id.equals(commit.id())) {
-            return quota -> new Written(previous.before + 1, true, 0);
+            boolean imported = previous.before == 0 && importedAt > 0;
+            return quota -> new Written(imported ? importedAt : previous.before + 1, true, 0);
         }
         StagedRestore staged = staged(commit.id());
         if (staged == null) {
@@ -166,7 +167,10 @@ public final class Restores {
         Declined.Cause refusal = accounts != null && accounts.isEnabled()
                 ? AccountEdit.lackOfRoot(accounts.users())
                 : null;
-        if (refusal != null || isWrittenTo()) {
+        // The importer cannot have meant to undo a protection that it has not seen.
+        boolean unprotects =
+                accounts != null && !accounts.isEnabled() && keys.accounts().isEnabled();
+        if (refusal != null || unprotects || isWrittenTo()) {
             abandon();
             return new Declined(
                     refusal == null ? Declined.Cause.WRITTEN_TO : refusal, keys.revision());

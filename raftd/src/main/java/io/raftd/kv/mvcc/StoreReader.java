@@ -19,8 +19,10 @@ public final class StoreReader implements StateMachine.Answer {
     private final KeySpace keys;
     private final KeySpace live;
     private final LongSupplier viewBytes;
+    private final boolean writtenTo;
 
-    public StoreReader(KeySpace live, LongSupplier viewBytes) {
+    public StoreReader(KeySpace live, LongSupplier viewBytes, boolean writtenTo) {
+        this.writtenTo = writtenTo;
         keys = live.visible();
         this.live = live;
         this.viewBytes = viewBytes;
@@ -28,6 +30,11 @@ public final class StoreReader implements StateMachine.Answer {
 
     public long revision() {
         return keys.revision();
+    }
+
+    /** Returns whether a client has changed a key, so that the store takes no import. */
+    public boolean isWrittenTo() {
+        return writtenTo;
     }
 
     /** Returns the oldest revision at which a watch can start. */

@@ -124,7 +124,7 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
                 : of(ResultEncoder.rejected(ErrorCode.DENIED, denial.cause(), denial.message()));
     }
 
-    static ClientResponse refused(Refusal refusal) {
+    public static ClientResponse refused(Refusal refusal) {
         ClientResponse answer = failed(code(refusal.reason()), refusal.message());
         Member leader = refusal.leader();
         if (leader != null) {

@@ -2,8 +2,11 @@ package io.raftd.server.store;
 
 import com.google.protobuf.ByteString;
 import io.raftd.kv.command.Command;
+import io.raftd.kv.command.CommandResult;
+import io.raftd.kv.command.Declined;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.RestoreStep;
+import io.raftd.kv.mvcc.StoreReader;
 import io.raftd.memory.MemoryPlan;
 import io.raftd.names.EventType;
 import io.raftd.node.NodeStatus;
@@ -32,8 +35,24 @@ import org.jspecify.annotations.Nullable;
 public final class RestoreRequests {
     private RestoreRequests() {}
 
-    /** Decodes one step. Throws IllegalArgumentException if the step is malformed. */
-    public static Command step(io.raftd.protocol.wire.Restore wire, byte[] body) {
+    /** Executes one step. Throws IllegalArgumentException if the step is malformed. */
+    public static void execute(
+            StoreCalls calls, ClientRequest.Arrival arrival, Request request, byte[] body) {
+        if (request.getRestore().hasCheckImport()) {
+            calls.readAtLevel(arrival, RestoreStep.IMPORT_LEVEL, RestoreRequests::checkImport);
+        } else {
+            calls.propose(arrival, request, step(request.getRestore(), body));
+        }
+    }
+
+    private static ClientResponse checkImport(StoreReader store) {
+        return ClientResponse.written(
+                store.isWrittenTo()
+                        ? new Declined(Declined.Cause.WRITTEN_TO, store.revision())
+                        : new CommandResult.Written(store.revision(), false, 0));
+    }
+
+    private static Command step(io.raftd.protocol.wire.Restore wire, byte[] body) {
         UUID id = wire.hasAdvance() ? new UUID(0, 0) : Uuids.uuid(wire.getId());
         return switch (wire.getStepCase()) {
             case BEGIN ->
@@ -66,7 +85,7 @@ public final class RestoreRequests {
                                 : null);
             case ADVANCE -> new MvccCommand.Advance(wire.getAdvance().getRevision());
             case ABORT -> new RestoreStep.Abort(id);
-            case STEP_NOT_SET ->
+            case CHECK_IMPORT, STEP_NOT_SET ->
                 throw new IllegalArgumentException(
                         "this raftd does not support that restore step; next: upgrade raftd");
         };

@@ -19,6 +19,8 @@ import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.CallerName;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Session;
+import io.raftd.raft.model.Configuration;
+import io.raftd.raft.model.ReplicaId;
 import io.raftd.read.Readers;
 import io.raftd.server.call.ClientOutput;
 import io.raftd.server.call.ClientRequest;
@@ -95,10 +97,7 @@ public record StoreCalls(
                 logged(caller, command).toByteArray(),
                 caller.getCheckedAt());
         if (isBeyondLevel(command)) {
-            arrival.answer(ClientResponse.failed(
-                    ErrorCode.REFUSED,
-                    "this needs feature level " + command.featureLevel()
-                            + "; next: raftctl feature-level raise"));
+            arrival.answer(needsLevel(command.featureLevel()));
             return;
         }
         byte[] encoded = CommandCodec.encode(proposal);
@@ -120,6 +119,36 @@ public record StoreCalls(
                     return traced ? locate(written, node.get()) : written;
                 });
         pending.submit(inbox, new Input.Propose(encoded, proposal.featureLevel(), visits, pending));
+    }
+
+    private static ClientResponse needsLevel(int level) {
+        return ClientResponse.failed(
+                ErrorCode.REFUSED,
+                "this needs feature level " + level + "; next: raftctl feature-level raise");
+    }
+
+    /**
+     * Reads the store, unless a write of this feature level would be refused. Only the leader knows
+     * that, so another node names the leader.
+     */
+    void readAtLevel(Arrival arrival, int level, Function<StoreReader, ClientResponse> answer) {
+        read(arrival, StoreReader.QUERY, false, store -> {
+            NodeStatus now = node.get();
+            ReplicaId leader = now.leader();
+            if (now.self().equals(leader)) {
+                return level > levels.get().usable()
+                        ? needsLevel(level)
+                        : answer.apply((StoreReader) store);
+            }
+            Configuration members = now.membership().configuration();
+            return ClientResponse.refused(
+                    leader == null || members == null
+                            ? new Refusal(Refusal.Reason.NO_LEADER, "no leader")
+                            : new Refusal(
+                                    Refusal.Reason.NOT_LEADER,
+                                    leader.node() + " leads",
+                                    members.member(leader)));
+        });
     }
 
     /** Only an operator raises an older cluster beyond level 2, because that has no way back. */

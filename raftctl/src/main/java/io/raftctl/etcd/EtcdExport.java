@@ -1,0 +1,107 @@
+package io.raftctl.etcd;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.KeyValue;
+import io.raftd.text.Phrases;
+import io.raftd.text.Step;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Gives etcd the keys and leases of raftd, in two passes. The first finds out what would change,
+ * and the second changes it. Written keys get new revisions, which are above all of raftd's.
+ */
+record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
+    /** Leaves room for the writes that raftd takes while the operator raises etcd's revision. */
+    private static final long SPARE_REVISIONS = 1_000_000;
+
+    /** Exports. With {@code allLeases}, that includes the leases without a key in the range. */
+    ExportReport run(boolean allLeases, boolean dryRun) {
+        EtcdSource before = target.contents();
+        checkRevision(before.revision());
+        KeyComparison comparison = compare("Checking", before, (original, copy) -> {});
+        Set<Long> leases = allLeases ? source.leases() : comparison.leases;
+        if (!dryRun) {
+            confirm(comparison);
+            try {
+                comparison = copy(leases);
+            } catch (Failure e) {
+                throw target.changed() == 0
+                        ? e
+                        : MergingImport.partlyDone("export", target.changed(), e);
+            } finally {
+                if (target.changed() > 0) {
+                    globals.invocation().changed();
+                }
+            }
+        }
+        return new ExportReport(
+                dryRun,
+                source.revision(),
+                source.latestRevision(),
+                comparison,
+                leases.size(),
+                source.isProtected() && !before.isProtected());
+    }
+
+    private void checkRevision(long etcdRevision) {
+        if (etcdRevision >= source.revision()) {
+            return;
+        }
+        throw new Failure(
+                        ErrorCode.REFUSED,
+                        "etcd is at revision " + etcdRevision + ", below raftd's "
+                                + source.revision())
+                .withDetails(List.of("clients that remember a revision would miss changes"))
+                .withNext(
+                        Step.of("save it: etcdctl snapshot save etcd.db"),
+                        Step.of("start each member anew from: etcdutl snapshot restore etcd.db"
+                                + " --bump-revision " + (source.revision() + SPARE_REVISIONS)
+                                + " --mark-compacted --data-dir DIR"));
+    }
+
+    private void confirm(KeyComparison comparison) {
+        long different = comparison.different.count();
+        long surplus = comparison.onlyInTarget.count();
+        if (different + surplus > 0) {
+            globals.confirmation()
+                    .ask(
+                            "Overwrite " + Phrases.count(different, "key") + " and delete "
+                                    + Phrases.count(surplus, "key") + " in etcd?",
+                            comparison.lines().toArray(String[]::new));
+        }
+    }
+
+    /** Returns what was different. The leases come first, so that no compared key expires. */
+    private KeyComparison copy(Set<Long> leases) {
+        leases.forEach(id -> target.keepLease(id, source.ttlMs(id)));
+        LockQueues queues = new LockQueues();
+        KeyComparison found = compare("Copying", target.contents(), (original, copy) -> {
+            if (original != null && !queues.offer(original)) {
+                target.put(original);
+            } else if (copy != null) {
+                // That includes an old key of a queue, which would keep its old place.
+                target.delete(copy.getKey());
+            }
+        });
+        target.flush();
+        for (KeyValue item : queues.oldestFirst()) {
+            target.put(item);
+            target.flush();
+        }
+        return found;
+    }
+
+    private KeyComparison compare(
+            String activity, EtcdSource etcd, KeyComparison.Differences differences) {
+        try (CopyProgress progress = new CopyProgress(globals)) {
+            Consumer<KeyValue> each = progress.keys(activity, source.count())
+                    .andThen(item -> target.renewDueLeases());
+            return KeyComparison.ofExport(source, etcd.keys(), each, differences);
+        }
+    }
+}

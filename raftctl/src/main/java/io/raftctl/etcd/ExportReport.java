@@ -1,0 +1,81 @@
+package io.raftctl.etcd;
+
+import io.raftctl.output.Document;
+import io.raftctl.output.Json;
+import io.raftctl.output.TextPage;
+import io.raftd.text.Phrases;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The result that {@code raftctl export etcd} prints.
+ *
+ * @param revision the revision of raftd at which the keys were read
+ * @param latestRevision raftd's revision after the export
+ * @param before how both sides compared before the export
+ * @param unprotected whether raftd protects the keys, and etcd does not
+ */
+record ExportReport(
+        boolean dryRun,
+        long revision,
+        long latestRevision,
+        KeyComparison before,
+        int leases,
+        boolean unprotected)
+        implements Document {
+    private long written() {
+        return dryRun ? 0 : before.different.count() + before.onlyInSource.count();
+    }
+
+    private long deleted() {
+        return dryRun ? 0 : before.onlyInTarget.count();
+    }
+
+    @Override
+    public void text(TextPage page) {
+        if (dryRun) {
+            page.line("Compared with revision " + revision + " of raftd; nothing changed");
+            before.lines().forEach(page::line);
+            return;
+        }
+        page.line("Exported revision " + revision + " of raftd, with "
+                + Phrases.count(leases, "lease"));
+        page.line("Written:  " + Phrases.count(written(), "key"));
+        page.line("Deleted:  " + before.onlyInTarget);
+        page.line("Equal:    " + Phrases.count(before.equal(), "key"));
+    }
+
+    /** Returns the notes and warnings that the command prints to standard error. */
+    List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        if (before.expired.count() > 0) {
+            notes.add("Left out " + before.expired + " whose lease has ended");
+        }
+        if (unprotected) {
+            notes.add("warning: an export leaves out users and roles, and etcd has"
+                    + " authentication off");
+            notes.add("  next: add the users and roles with etcdctl, then: etcdctl auth enable");
+        }
+        if (latestRevision != revision) {
+            notes.add("warning: raftd has changed, and is now at revision " + latestRevision);
+            notes.add("  next: if raftd's clients still run, stop them and export again");
+        }
+        return notes;
+    }
+
+    @Override
+    public void json(Json json) {
+        json.put("dryRun", dryRun)
+                .put("written", written())
+                .put("deleted", deleted())
+                .put("revision", revision)
+                .put("latestRevision", latestRevision)
+                .put("leases", leases)
+                .put("equal", before.equal())
+                .put("different", before.different.count())
+                .put("onlyInEtcd", before.onlyInTarget.count())
+                .put("onlyInRaftd", before.onlyInSource.count())
+                .put("expired", before.expired.count());
+    }
+}

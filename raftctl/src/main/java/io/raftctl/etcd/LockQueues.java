@@ -1,0 +1,34 @@
+package io.raftctl.etcd;
+
+import com.google.protobuf.ByteString;
+
+import io.raftd.protocol.wire.KeyValue;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Holds back the keys of locks and elections during a copy that gives keys new revisions.
+ *
+ * <p>Each client that holds or awaits a lock has one key in the lock's queue. The key with the
+ * lowest creation revision holds the lock. To preserve that order, these keys are written oldest
+ * first, each in its own transaction and thus at its own revision.
+ */
+final class LockQueues {
+    private final List<KeyValue> queued = new ArrayList<>();
+
+    /** Takes a key if it belongs to a queue. Such a key ends with its lease's id in hexadecimal. */
+    boolean offer(KeyValue item) {
+        return item.getLease() != 0
+                && item.getKey()
+                        .endsWith(ByteString.copyFromUtf8(Long.toHexString(item.getLease())))
+                && queued.add(item);
+    }
+
+    List<KeyValue> oldestFirst() {
+        return queued.stream()
+                .sorted(Comparator.comparingLong(KeyValue::getCreateRevision))
+                .toList();
+    }
+}

@@ -1,0 +1,135 @@
+package io.raftctl.etcd;
+
+import io.raftctl.cli.Failure;
+import io.raftctl.cli.Globals;
+import io.raftd.protocol.ErrorCode;
+import io.raftd.protocol.wire.KeyValue;
+import io.raftd.text.Phrases;
+import io.raftd.text.Step;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Adds the keys of etcd to those of raftd, in three passes. The first pass finds out what would
+ * change. The second pass copies the keys, which get new revisions above etcd's. The third pass
+ * verifies that raftd has an equal copy of each key.
+ *
+ * @param reason why the import cannot be exact
+ */
+record MergingImport(Globals globals, KeySource source, ImportTarget target, String reason) {
+    ImportReport run(boolean dryRun) {
+        try {
+            long checked = target.revision();
+            KeyComparison comparison = compare("Checking", target::checkSize);
+            List<String> notes = new ArrayList<>();
+            if (!comparison.isComplete()) {
+                notes.add("The keys get new revisions and versions, because " + reason);
+            }
+            if (!dryRun && !comparison.isComplete()) {
+                if (comparison.different.count() > 0) {
+                    globals.confirmation()
+                            .ask(
+                                    "Overwrite " + comparison.different + " in raftd?",
+                                    comparison.lines().toArray(String[]::new));
+                }
+                comparison.leases.forEach(id -> target.keepLease(id, source.ttlMs(id)));
+                if (checked < source.revision()) {
+                    notes.addAll(raiseRevision(checked));
+                }
+                copy(checked);
+                globals.invocation().changed();
+                comparison = verify();
+            }
+            notes.addAll(usersLeftOut());
+            return new ImportReport(
+                    dryRun,
+                    target.written(),
+                    source.revision(),
+                    source.latestRevision(),
+                    comparison,
+                    new ImportReport.Method(
+                            false, target.revision(), comparison.leases.size(), null, notes));
+        } catch (Failure failure) {
+            throw explain(failure);
+        }
+    }
+
+    /** Returns what to tell the operator. */
+    private List<String> raiseRevision(long from) {
+        String obstacle = target.advance(source.revision());
+        if (obstacle == null) {
+            globals.invocation().changed();
+            return List.of("Raised raftd's revision from " + from + " to etcd's "
+                    + source.revision() + ", which emptied raftd's history");
+        }
+        return List.of(
+                "warning: raftd's revision " + from + " cannot be raised to etcd's "
+                        + source.revision() + ", because " + obstacle,
+                "  next: restart every client that remembers a revision, and reset fencing tokens");
+    }
+
+    private List<String> usersLeftOut() {
+        if (!source.isProtected()) {
+            return List.of();
+        }
+        return List.of(
+                "warning: a merge leaves out etcd's users and roles, so "
+                        + (target.isProtected()
+                                ? "only raftd's own rules protect the keys"
+                                : "the keys are open to every client of raftd"),
+                "  next: add the users and roles to raftd, and turn authentication on");
+    }
+
+    private void copy(long checked) {
+        LockQueues queues = new LockQueues();
+        compare("Copying", item -> {
+            if (!queues.offer(item)) {
+                target.put(item, checked);
+            }
+        });
+        target.flush();
+        for (KeyValue item : queues.oldestFirst()) {
+            target.put(item, checked);
+            target.flush();
+        }
+    }
+
+    private KeyComparison verify() {
+        KeyComparison comparison = compare("Comparing", item -> {});
+        if (!comparison.isComplete()) {
+            throw new Failure(ErrorCode.COMPARE_FAILED, "raftd differs from etcd after the copy")
+                    .withDetails(comparison.lines())
+                    .withNext("stop the clients that write these keys to raftd");
+        }
+        return comparison;
+    }
+
+    private KeyComparison compare(String activity, Consumer<KeyValue> unequal) {
+        try (CopyProgress progress = new CopyProgress(globals)) {
+            return KeyComparison.ofImport(
+                    source, target.keys(), progress.keys(activity, source.count()), unequal);
+        }
+    }
+
+    private Failure explain(Failure failure) {
+        if (target.written() == 0) {
+            return failure;
+        }
+        globals.invocation().changed();
+        return partlyDone("import", target.written(), failure);
+    }
+
+    /** Explains the failure of a copy that has changed some keys, and can be continued. */
+    static Failure partlyDone(String copy, long keys, Failure cause) {
+        return new Failure(
+                        ErrorCode.PARTLY_DONE,
+                        "the " + copy + " stopped after " + Phrases.count(keys, "key") + ": "
+                                + cause.getMessage(),
+                        cause.endpoints())
+                .withDetails(cause.details())
+                .withNext(cause.next())
+                .then(Step.of("run this command again to continue"));
+    }
+}
