@@ -136,6 +136,7 @@ _raftctl_takes() {
     'leases revoke:--owner') values='' ;;
     'undo:--prefix') values='' ;;
     'undo:--by') values='' ;;
+    'import etcd:--file') values='@files' ;;
     'import etcd:--prefix') values='' ;;
     'import etcd:--to') values='' ;;
     'import etcd:--endpoints') values='' ;;
@@ -143,6 +144,13 @@ _raftctl_takes() {
     'import etcd:--cert') values='@files' ;;
     'import etcd:--key') values='@files' ;;
     'import etcd:--user') values='' ;;
+    'export etcd:--prefix') values='' ;;
+    'export etcd:--from') values='' ;;
+    'export etcd:--endpoints') values='' ;;
+    'export etcd:--cacert') values='@files' ;;
+    'export etcd:--cert') values='@files' ;;
+    'export etcd:--key') values='@files' ;;
+    'export etcd:--user') values='' ;;
     'tls init:--days') values='' ;;
     'tls init:--san') values='' ;;
     'tls node:--days') values='' ;;
@@ -255,7 +263,7 @@ _raftctl_place() {
     verbs='' options='-e --endpoints --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --cacert --cert --key --user --password-file -h --help' arguments=() rest=''
     case $1 in
     '')
-        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events clients log trace debug wait elect once locks leases undo import tls user role auth feature-level read-lease recover drill bench context shell completion version help'
+        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events clients log trace debug wait elect once locks leases undo import export tls user role auth feature-level read-lease recover drill bench context shell completion version help'
         ;;
     'status')
         options+=' --watch --interval'
@@ -525,7 +533,13 @@ _raftctl_place() {
         verbs='etcd'
         ;;
     'import etcd')
-        options='--prefix --dry-run --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --password-file -h --help --to --endpoints --cacert --cert --key --user'
+        options='--file --prefix --merge --dry-run --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --password-file -h --help --to --endpoints --cacert --cert --key --user'
+        ;;
+    'export')
+        verbs='etcd'
+        ;;
+    'export etcd')
+        options='--prefix --dry-run --context -o --output -w --write-out -y --yes -q --quiet --timeout --dial-timeout --no-headers --color --cluster --tls --password-file -h --help --from --endpoints --cacert --cert --key --user'
         ;;
     'tls')
         verbs='init node client renew rotate-ca show'
@@ -701,7 +715,7 @@ _raftctl_place() {
         arguments=('bash zsh fish')
         ;;
     'help')
-        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events clients log trace debug wait elect once locks leases undo import tls user role auth feature-level read-lease recover drill bench context shell completion version help exit-codes recovery'
+        verbs='status doctor dashboard elections kv lock member leader restart snapshot playground health events clients log trace debug wait elect once locks leases undo import export tls user role auth feature-level read-lease recover drill bench context shell completion version help exit-codes recovery'
         ;;
     'help elections')
         verbs='history watch'
@@ -737,6 +751,9 @@ _raftctl_place() {
         verbs='revoke'
         ;;
     'help import')
+        verbs='etcd'
+        ;;
+    'help export')
         verbs='etcd'
         ;;
     'help tls')
