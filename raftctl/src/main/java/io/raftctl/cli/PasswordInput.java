@@ -37,9 +37,13 @@ public final class PasswordInput {
 
     private PasswordInput() {}
 
-    /** Returns the only line of a file. The file {@code -} is standard input. */
+    /** Returns the only line of a file. The file {@code -} is standard input, without echo. */
     public static String read(Console console, Path file) {
         boolean stdin = file.toString().equals("-");
+        String typed = stdin && console.isTerminal("STDIN") ? ask(console, "Password: ") : null;
+        if (typed != null) {
+            return typed;
+        }
         String name = stdin ? "standard input" : file.toString();
         String text;
         try (TextFile in = stdin ? new TextFile(console.in(), name) : TextFile.open(file)) {

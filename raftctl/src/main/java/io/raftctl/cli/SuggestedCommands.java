@@ -42,7 +42,12 @@ public record SuggestedCommands(@Nullable String endpoints, List<String> options
             target = words.subList(0, 2);
             words = words.subList(2, words.size());
         }
-        return needsOptions(words) ? step.command(target, options, words) : step;
+        // A user who lacks a role is told how an admin, who is somebody else, can grant it.
+        boolean forAdmin = Collections.indexOfSubList(words, List.of("user", "grant-role")) == 0;
+        int login = forAdmin ? options.indexOf("--user") : -1;
+        return needsOptions(words)
+                ? step.command(target, login < 0 ? options : options.subList(0, login), words)
+                : step;
     }
 
     /** Advice to run {@code restart} repeats the typed line, which has its options already. */

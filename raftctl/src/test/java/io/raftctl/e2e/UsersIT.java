@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -117,6 +118,7 @@ class UsersIT {
             expect(user("root:wrong"), verb + " --timeout 1h | 8 | password is wrong");
         }
         expect(root, AS_ROOT);
+        expect(daemons, "--user app:one snapshot take | 8 | run: raftctl user grant-role app");
         aLockPassesOnItsPasswordFile();
 
         try (RaftdClient app = RaftdClient.connect(daemons.endpoints(), new Login("app", "one"));
@@ -155,6 +157,7 @@ class UsersIT {
     }
 
     @Test
+    @Tag("gate")
     void aClientWithOnlyTheCaLogsInThroughARelay() throws Exception {
         SecuredCluster admin = SecuredCluster.prepare(daemons, directory);
         daemons.bootstrap(
