@@ -182,8 +182,7 @@ class EtcdHttpIT {
         assertThat(curl(address() + "/v3/cluster/member/add -d {}"))
                 .contains("'code':12")
                 .endsWith("next: raftctl member add'}501");
-        assertThat(curl(address() + "/v3/auth/user/add -d {}"))
-                .endsWith("next: raftctl tls --help'}501");
+        assertThat(curl(address() + "/v3/auth/user/add -d {}")).endsWith("name is empty'}400");
 
         GrpcClient client = connect(null);
         ByteString large = ByteString.copyFromUtf8("large");

@@ -39,12 +39,24 @@ class EtcdLibrariesIT {
     /** jetcd needs other versions of Netty and protobuf, so it gets its own class path and JVM. */
     @Test
     void jetcdWorks() throws Exception {
+        assertThat(jetcd("JetcdClient.java", follower()).finish()).isEqualTo("passed\n");
+    }
+
+    @Test
+    void jetcdLogsInAndOutlivesTheLeader() throws Exception {
+        ProtectedCluster root = ProtectedCluster.start(daemons, "app/");
+        ClientPrograms.Started client = jetcd("JetcdLogin.java", root.endpoints());
+        client.awaitOutput("ready");
+        daemons.get(root.awaitLeader()).kill();
+        root.look("kv", "put", "app/signal", "go");
+        assertThat(client.finish()).isEqualTo("ready\npassed\n");
+    }
+
+    private ClientPrograms.Started jetcd(String program, String endpoints) throws Exception {
         programs.provide("jetcd.xml");
-        programs.provide("JetcdClient.java");
+        programs.provide(program);
         programs.run("mvn", "-B -q -f jetcd.xml");
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-
-        assertThat(programs.run(java, "-cp target/dependency/* JetcdClient.java " + follower()))
-                .isEqualTo("passed\n");
+        return programs.start(java, "-cp target/dependency/* " + program + " " + endpoints);
     }
 }

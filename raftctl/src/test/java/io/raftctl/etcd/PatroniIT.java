@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Tests raftd as the store for Patroni, a failover manager for PostgreSQL. Patroni manages two
- * PostgreSQL servers, and calls raftd through etcd's JSON API.
+ * PostgreSQL servers, and calls raftd through etcd's JSON API, with a password.
  */
 @Tag("etcd")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -37,13 +37,13 @@ class PatroniIT {
     @RegisterExtension
     final ClientPrograms programs = new ClientPrograms();
 
+    private final ProtectedCluster root = new ProtectedCluster(daemons);
     private final List<Integer> ports = LoopbackPorts.free(4);
     private final Map<Integer, Started> patronis = new HashMap<>();
 
     @Test
     void switchoverAndFailoverKeepTheData() throws Exception {
-        daemons.bootstrap(3);
-        daemons.awaitHealthy();
+        ProtectedCluster.start(daemons, "/service/");
         start(0);
         awaitPrimary(0);
         sql(0, "create table t as select 1 as n");
@@ -60,14 +60,14 @@ class PatroniIT {
         awaitReplica(0);
 
         // When raftd's leader fails, Patroni must keep the same PostgreSQL server as primary.
-        String leaderKey = daemons.look("kv", "get", "/service/pair/leader")
+        String leaderKey = root.look("kv", "get", "/service/pair/leader")
                 .get("createRevision")
                 .getAsString();
-        daemons.get(daemons.awaitLeader()).kill();
+        daemons.get(root.awaitLeader()).kill();
         Path log = requireNonNull(patronis.get(1)).err();
         long before = renewals(log);
         eventually(() -> assertThat(renewals(log)).isGreaterThan(before + 10));
-        assertThat(daemons.look("kv", "get", "/service/pair/leader")
+        assertThat(root.look("kv", "get", "/service/pair/leader")
                         .get("createRevision")
                         .getAsString())
                 .isEqualTo(leaderKey);
@@ -106,7 +106,7 @@ class PatroniIT {
         return """
             scope: pair
             name: %1$s
-            etcd3: {hosts: "%2$s"}
+            etcd3: {hosts: "%2$s", username: app, password: pw, use_proxies: true}
             restapi: {listen: "127.0.0.1:%3$d", connect_address: "127.0.0.1:%3$d"}
             watchdog: {mode: "off"}
             bootstrap:
@@ -165,7 +165,7 @@ class PatroniIT {
 
     private void awaitPrimary(int node) {
         eventually(() -> assertThat(
-                        daemons.inside("kv", "get", "/service/pair/leader").out())
+                        root.inside("kv", "get", "/service/pair/leader").out())
                 .isEqualTo("pg" + node + "\n"));
         eventually(() -> assertThat(sql(node, "select pg_is_in_recovery()")).isEqualTo("f"));
     }
@@ -177,7 +177,7 @@ class PatroniIT {
     private void awaitReplica(int node) {
         eventually(() -> assertThat(sql(1 - node, "select state from pg_stat_replication"))
                 .isEqualTo("streaming"));
-        eventually(() -> assertThat(daemons.inside("kv", "get", "/service/pair/members/pg" + node)
+        eventually(() -> assertThat(root.inside("kv", "get", "/service/pair/members/pg" + node)
                         .out())
                 .contains("\"running\"", "\"replica\""));
     }

@@ -220,14 +220,20 @@ final class RandomUsers {
             case 15 -> call("revoke", ofLease, () -> client.revoke(lease));
             case 16 -> call("keep alive", ofLease, () -> client.keepAlive(lease));
             case 17 -> call("time to live", ofLease, () -> keysOf(ofLease));
-            default -> call("watch", range, () -> watch(range));
+            default -> {
+                // etcd checks only the first key of a watch without an end.
+                if (!range.getRangeEnd().equals(copyFromUtf8("\0"))) {
+                    call("watch", range, () -> watch(range));
+                }
+            }
         }
     }
 
     private static <T extends Message> T draw(Supplier<T> requests) {
         return Stream.generate(requests)
                 .filter(RandomUsers::hasNoEmptyRange)
-                .filter(request -> !(request instanceof TxnRequest txn) || writesNoKeyTwice(txn))
+                .filter(request -> !(request instanceof TxnRequest txn)
+                        || txn.toString().contains("key:") && writesNoKeyTwice(txn))
                 .findFirst()
                 .orElseThrow();
     }

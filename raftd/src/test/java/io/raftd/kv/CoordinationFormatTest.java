@@ -8,7 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.raftd.accounts.Permission;
 import io.raftd.keys.KeyRange;
+import io.raftd.kv.command.AccountChange;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandCodec;
 import io.raftd.kv.command.Comparison;
@@ -148,6 +150,11 @@ class CoordinationFormatTest {
 
     @Test
     void storedEnumsKeepTheirOrder() {
+        assertThat(List.of(AccountChange.Action.values()))
+                .hasToString(
+                        "[ENABLE, DISABLE, ADD_USER, DELETE_USER, SET_PASSWORD, GRANT_ROLE,"
+                                + " REVOKE_ROLE, ADD_ROLE, DELETE_ROLE, GRANT_PERMISSION, REVOKE_PERMISSION]");
+        assertThat(List.of(Permission.Type.values())).hasToString("[READ, WRITE, READWRITE]");
         assertThat(List.of(Target.values()))
                 .hasToString("[VERSION, CREATE_REVISION, MOD_REVISION, VALUE, LEASE]");
         assertThat(List.of(Relation.values())).hasToString("[EQUAL, GREATER, LESS, NOT_EQUAL]");
