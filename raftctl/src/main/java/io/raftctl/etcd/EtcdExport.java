@@ -26,6 +26,7 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
         KeyComparison comparison = compare("Checking", before, (original, copy) -> {});
         Set<Long> leases = allLeases ? source.leases() : comparison.leases;
         if (!dryRun) {
+            checkNotNew(comparison);
             confirm(comparison);
             try {
                 comparison = copy(leases);
@@ -62,6 +63,17 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
                         Step.of("start each member anew from: etcdutl snapshot restore etcd.db"
                                 + " --bump-revision " + (source.revision() + SPARE_REVISIONS)
                                 + " --mark-compacted --data-dir DIR"));
+    }
+
+    /** A new cluster at the wrong address must not empty etcd, even with {@code --yes}. */
+    private void checkNotNew(KeyComparison comparison) {
+        if (source.revision() <= 1 && source.count() == 0 && comparison.onlyInTarget.count() > 0) {
+            throw new Failure(
+                            ErrorCode.REFUSED,
+                            "raftd has never had a key, so the export would only delete etcd's "
+                                    + comparison.onlyInTarget)
+                    .withNext("check --from; to copy from etcd, use 'raftctl import etcd'");
+        }
     }
 
     private void confirm(KeyComparison comparison) {

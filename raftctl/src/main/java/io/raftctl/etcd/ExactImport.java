@@ -8,6 +8,7 @@ import io.raftctl.offline.RestoreBatches;
 import io.raftctl.snapshot.RestoreSteps;
 import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.kv.command.RestoreStep;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.wire.AccountList;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.protocol.wire.Request;
@@ -93,6 +94,10 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
                 CopyProgress progress = new CopyProgress(globals)) {
             stage(totals, leases, progress.keys("Sending", source.count()));
             return steps.commit(Request.newBuilder(), commit, cause -> unknown(cause, accounts));
+        } catch (Failure e) {
+            throw e.code() == ErrorCode.COMPARE_FAILED
+                    ? e.withNext("import into a new cluster, or run this command again to merge")
+                    : e;
         }
     }
 

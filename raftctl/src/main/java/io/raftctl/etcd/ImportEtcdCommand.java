@@ -115,8 +115,8 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
             EtcdSnapshot snapshot = read(input.name(), opened.channel());
             if (!snapshot.hasChecksum()) {
                 globals()
-                        .say("warning: " + input.name() + " has no checksum, and lacks the"
-                                + " writes that its member had only in the log");
+                        .say("warning: " + input.name() + " has no checksum, and after a crash"
+                                + " of etcd it may lack the last writes");
             }
             String obstacle = obstacle(target);
             return obstacle == null

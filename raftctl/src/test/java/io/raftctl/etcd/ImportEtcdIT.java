@@ -283,6 +283,11 @@ class ImportEtcdIT {
             String[] export = {"export", "etcd", "--endpoints", source.endpoints(), "--yes"};
             assertFailed(daemons.inside(export), 6, "below raftd's 308", "--bump-revision 1000308");
 
+            assertFailed(
+                    source.inside("export", "etcd", "--endpoints", daemons.endpoints(), "--yes"),
+                    6,
+                    "would only delete etcd's 307 keys");
+
             // The old store has an equal key, an outdated one, and the lock's queue the other way.
             SampleDatabase old = new SampleDatabase(1).lease(0xaa, 600).lease(0xbb, 600);
             old.put("app/0", "v0", 0).put("app/1", "v1", 0).put("app/2", "old", 0);
@@ -379,7 +384,7 @@ class ImportEtcdIT {
     }
 
     private void assertRaftdTakesItsOwnLogin(String from) {
-        assertFailed(logIn(from, "secret"), 8);
+        assertFailed(logIn(from, "secret"), 8, "RAFTCTL_USER");
         Map<String, String> environment = new HashMap<>(daemons.environment());
         environment.putAll(Map.of("RAFTCTL_USER", "root", "RAFTCTL_PASSWORD", "secret"));
         environment.put("ETCDCTL_PASSWORD", "pw");

@@ -1,5 +1,8 @@
 package io.raftd.kv;
 
+import io.raftd.kv.command.RestoreStep;
+import io.raftd.kv.apply.RestoreTotals;
+import java.util.UUID;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -211,6 +214,39 @@ class HistoryFilesTest {
                     .isEqualTo(50);
         }
         assertThat(crashes).isGreaterThan(20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void historyBeginsAfterAnImportAndAfterAnAdvance(boolean trimmed) throws IOException {
+        start(trimmed);
+        byte[] empty = node.snapshot();
+        UUID id = new UUID(1, 1);
+        RestoreStep.Pair pair = new RestoreStep.Pair(
+                TestLog.bytes("k0"), new byte[9], new RestoreStep.Origin(7, 70, 3, 0));
+        RestoreTotals totals = new RestoreTotals();
+        totals.add(pair);
+        long sequence = 0;
+        for (Command step : List.of(
+                totals.beginImport(id, 5_000_000),
+                new RestoreStep.Batch(id, 0, List.of(pair)),
+                new RestoreStep.Commit(id))) {
+            entries.add(log.command(new SessionStamp(id, ++sequence, sequence, 0), step));
+            node.apply(entries.get(entries.size() - 1));
+        }
+        keys.put("k0", new Item(pair.key(), pair.value(), 7, 70, 3));
+        for (long skipped : List.of(5_000_000L, 9_000_000_000L)) {
+            apply(new MvccCommand.Advance(skipped));
+            revision = skipped;
+            states.put(revision, List.copyOf(keys.values()));
+            write(200);
+            assertThat(verify(restart(node.disk.powerLost(), empty))).isEqualTo(skipped + 1);
+            byte[] snapshot = node.snapshot();
+            write(50);
+            node = restart(node.disk.powerLost(), snapshot);
+            assertThat(verify(node)).isEqualTo(skipped + 1);
+            assertThat(node.warnings).isEmpty();
+        }
     }
 
     enum Damage {
