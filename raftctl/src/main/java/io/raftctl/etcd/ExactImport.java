@@ -1,6 +1,7 @@
 package io.raftctl.etcd;
 
 import io.raftctl.cli.Failure;
+import io.raftctl.cli.GeneralSteps;
 import io.raftctl.cli.Globals;
 import io.raftctl.cli.Interrupts;
 import io.raftctl.cluster.KeyCursor;
@@ -130,7 +131,7 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
     }
 
     private static Failure unknown(Failure failure, @Nullable AccountList accounts) {
-        Step again = Step.of("run this command again");
+        Step again = GeneralSteps.RUN_AGAIN;
         return accounts != null && accounts.getEnabled()
                 ? failure.withNext(
                         again,

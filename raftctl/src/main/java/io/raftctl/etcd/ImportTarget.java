@@ -44,6 +44,7 @@ final class ImportTarget implements AutoCloseable {
     private static final long RENEWAL_MS = 400;
 
     private final ClusterClient client;
+    private final RaftdCalls raftd;
     private final KeyRange range;
     private final Set<Long> leases = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService renewer = Executors.newSingleThreadScheduledExecutor();
@@ -53,25 +54,26 @@ final class ImportTarget implements AutoCloseable {
 
     ImportTarget(ClusterClient client, KeyRange range) {
         this.client = client;
+        raftd = new RaftdCalls(client);
         this.range = range;
     }
 
     long revision() {
-        return read(Txn.Range.newBuilder().setKeys(Txns.span(range)).setLimit(1))
+        return raftd.read(Txn.Range.newBuilder().setKeys(Txns.span(range)).setLimit(1))
                 .getRevision();
     }
 
     KeyCursor<KeyValue> keys() {
         return KeyCursor.over(
-                range, span -> read(Txn.Range.newBuilder().setKeys(span)).getResults(0));
+                range, span -> raftd.read(Txn.Range.newBuilder().setKeys(span)).getResults(0));
     }
 
     boolean isProtected() {
-        return RaftdSource.isProtected(client);
+        return raftd.isProtected();
     }
 
     AccountList accounts() {
-        return Failure.check(RaftdSource.readAccounts(client)).response().getAccounts();
+        return raftd.accounts();
     }
 
     /** Returns why raftd takes no exact import, or null if it takes one. Changes nothing. */
@@ -90,8 +92,7 @@ final class ImportTarget implements AutoCloseable {
     private @Nullable String obstacle(Restore.Builder step) {
         // An older node reads the id before it finds that it does not know the step.
         step.setId(Uuids.bytes(UUID.randomUUID()));
-        Outcome outcome =
-                client.call(Request.newBuilder().setRestore(step).build(), ByteString.EMPTY);
+        Outcome outcome = raftd.attempt(Request.newBuilder().setRestore(step));
         return switch (outcome.code()) {
             case OK -> null;
             case COMPARE_FAILED -> "clients have written to raftd";
@@ -120,12 +121,6 @@ final class ImportTarget implements AutoCloseable {
                                     + " larger than " + Phrases.size(limit))
                     .withNext("restart the nodes with a larger --max-request");
         }
-    }
-
-    private TxnResult read(Txn.Range.Builder read) {
-        return Failure.check(call(Txn.newBuilder().addThen(Txn.Op.newBuilder().setRange(read))))
-                .response()
-                .getTxn();
     }
 
     /**

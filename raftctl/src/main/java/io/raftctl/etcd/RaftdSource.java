@@ -1,20 +1,14 @@
 package io.raftctl.etcd;
 
-import com.google.protobuf.ByteString;
-
-import io.raftctl.cli.Failure;
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.cluster.PinnedRange;
 import io.raftd.client.ClusterClient;
-import io.raftd.client.Outcome;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.Txns;
-import io.raftd.protocol.wire.AuthRead;
 import io.raftd.protocol.wire.KeyValue;
 import io.raftd.protocol.wire.LeaseList;
 import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Request;
-import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
 
@@ -25,42 +19,25 @@ import java.util.Set;
 
 /** Reads the keys and leases of raftd for an export, as they are when this object is created. */
 final class RaftdSource implements KeySource {
-    private final ClusterClient client;
+    private final RaftdCalls raftd;
     private final KeyRange range;
     private final TxnResult start;
     private final Map<Long, Long> ttls = new HashMap<>();
 
     RaftdSource(ClusterClient client, KeyRange range) {
-        this.client = client;
+        raftd = new RaftdCalls(client);
         this.range = range;
         start = countKeys();
         LeaseOp.Read.Builder read = LeaseOp.Read.newBuilder();
         LeaseList page;
         do {
-            page = call(Request.newBuilder().setLease(LeaseOp.newBuilder().setRead(read)))
+            page = raftd.call(Request.newBuilder().setLease(LeaseOp.newBuilder().setRead(read)))
                     .getLeases();
             for (LeaseList.Entry lease : page.getLeasesList()) {
                 ttls.put(lease.getId(), lease.getTtlMs());
                 read.setAfterId(lease.getId());
             }
         } while (page.getMore());
-    }
-
-    /** Returns whether a cluster has authentication on, or at least limits this caller. */
-    static boolean isProtected(ClusterClient client) {
-        Outcome outcome = readAccounts(client);
-        return switch (outcome.code()) {
-            case DENIED -> true;
-            // A release without users does not know the request.
-            case INVALID -> false;
-            default -> Failure.check(outcome).response().getAccounts().getEnabled();
-        };
-    }
-
-    static Outcome readAccounts(ClusterClient client) {
-        return client.call(
-                Request.newBuilder().setAuthRead(AuthRead.getDefaultInstance()).build(),
-                ByteString.EMPTY);
     }
 
     /** Returns the ids of all leases, also of those without a key. */
@@ -85,7 +62,8 @@ final class RaftdSource implements KeySource {
 
     @Override
     public KeyCursor<KeyValue> keys() {
-        return new PinnedRange("export", revision(), page -> read(page).getResults(0)).keys(range);
+        return new PinnedRange("export", revision(), page -> raftd.read(page).getResults(0))
+                .keys(range);
     }
 
     @Override
@@ -95,22 +73,13 @@ final class RaftdSource implements KeySource {
 
     @Override
     public boolean isProtected() {
-        return isProtected(client);
+        return raftd.isProtected();
     }
 
     private TxnResult countKeys() {
-        return read(Txn.Range.newBuilder()
+        return raftd.read(Txn.Range.newBuilder()
                 .setKeys(Txns.span(range))
                 .setDetail(Txn.Range.Detail.NONE)
                 .setCount(true));
-    }
-
-    private TxnResult read(Txn.Range.Builder read) {
-        Txn.Builder txn = Txn.newBuilder().addThen(Txn.Op.newBuilder().setRange(read));
-        return call(Request.newBuilder().setTxn(txn)).getTxn();
-    }
-
-    private Response call(Request.Builder request) {
-        return Failure.check(client.call(request.build(), ByteString.EMPTY)).response();
     }
 }

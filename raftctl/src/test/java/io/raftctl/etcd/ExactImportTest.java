@@ -21,8 +21,7 @@ import org.junit.jupiter.api.Test;
 class ExactImportTest {
     private final FakeCluster cluster = new FakeCluster();
     private final List<Restore.Commit> commits = new CopyOnWriteArrayList<>();
-    private final SampleDatabase etcd =
-            new SampleDatabase(1).put("k", "v", 0).user("root", "root");
+    private final SampleDatabase etcd = new SampleDatabase(1).put("k", "v", 0).user("root", "root");
 
     @AfterEach
     void close() {
@@ -34,7 +33,8 @@ class ExactImportTest {
                 .addResults(TxnResult.OpResult.getDefaultInstance())
                 .build();
         cluster.on(
-                OpCase.TXN, (node, request, body) -> Answer.of(Response.newBuilder().setTxn(empty)));
+                OpCase.TXN,
+                (node, request, body) -> Answer.of(Response.newBuilder().setTxn(empty)));
         cluster.on(
                 OpCase.AUTH_READ,
                 (node, request, body) -> Answer.of(Response.newBuilder().setAccounts(present)));
@@ -45,7 +45,8 @@ class ExactImportTest {
                     return Answer.failed(atCommit, "not now");
                 }
             }
-            return Answer.of(Response.newBuilder().setWritten(Written.newBuilder().setRevision(9)));
+            return Answer.of(
+                    Response.newBuilder().setWritten(Written.newBuilder().setRevision(9)));
         });
         return cluster.cli().stdin(etcd.backup()).run("import", "etcd", "--file", "-");
     }

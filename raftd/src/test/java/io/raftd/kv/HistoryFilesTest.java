@@ -1,13 +1,11 @@
 package io.raftd.kv;
 
-import io.raftd.kv.command.RestoreStep;
-import io.raftd.kv.apply.RestoreTotals;
-import java.util.UUID;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.raftd.keys.KeyRange;
+import io.raftd.kv.apply.RestoreTotals;
 import io.raftd.kv.command.Change;
 import io.raftd.kv.command.Command;
 import io.raftd.kv.command.CommandResult;
@@ -16,6 +14,7 @@ import io.raftd.kv.command.Item;
 import io.raftd.kv.command.MvccCommand;
 import io.raftd.kv.command.Query;
 import io.raftd.kv.command.QueryResult;
+import io.raftd.kv.command.RestoreStep;
 import io.raftd.kv.command.SessionStamp;
 import io.raftd.kv.command.Transaction;
 import io.raftd.kv.command.TransactionOp;
@@ -34,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
