@@ -1,5 +1,6 @@
 package io.raftctl.dashboard;
 
+import io.raftd.client.ClientOptions;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
@@ -29,24 +30,24 @@ final class ClusterKeyReader implements KeyReader, Closeable {
     private final ClusterClient client;
     private final ByteString root;
     private final UiEventQueue answers;
-    private final ExecutorService threads = Executors.newCachedThreadPool(work -> {
-        Thread thread = new Thread(work, "keys");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = Background.threads("keys");
     private @Nullable Future<?> listing;
     private @Nullable Future<?> reading;
 
     ClusterKeyReader(Globals globals, UiEventQueue answers) {
         this.answers = answers;
-        root = prefixOf(globals.clients().reach(Globals.REQUEST_TIMEOUT).tls());
+        root = prefixOf(globals.clients().reach(Globals.REQUEST_TIMEOUT));
         client = globals.clients().create();
     }
 
-    private static ByteString prefixOf(@Nullable TlsCredentials tls) {
+    /** A login replaces the rights of a certificate. */
+    static ByteString prefixOf(ClientOptions options) {
+        TlsCredentials tls = options.tls();
+        if (tls == null || tls.chain().isEmpty() || options.login() != null) {
+            return ByteString.EMPTY;
+        }
         try {
-            return ByteString.copyFromUtf8(
-                    tls == null ? "" : CertificateClaims.of(tls.chain().get(0)).prefix());
+            return ByteString.copyFromUtf8(CertificateClaims.of(tls.chain().get(0)).prefix());
         } catch (TlsException malformed) {
             // The nodes refuse such a certificate, and the dashboard shows their reason.
             return ByteString.EMPTY;

@@ -41,11 +41,7 @@ final class DashboardProbe implements Closeable {
     private final ClusterProbe probe;
     private final StatusBoard board = new StatusBoard();
     private final Map<String, NodeFeed> feeds = new TreeMap<>();
-    private final ExecutorService threads = Executors.newCachedThreadPool(work -> {
-        Thread thread = new Thread(work, "probe");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService threads = Background.threads("probe");
     private @Nullable String logDenial;
     private boolean polled;
 
