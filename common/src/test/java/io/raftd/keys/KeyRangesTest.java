@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -32,7 +33,7 @@ class KeyRangesTest {
     }
 
     /** Has a key in every gap between the keys that {@link #key} makes. */
-    private static TreeSet<byte[]> world() {
+    private static NavigableSet<byte[]> world() {
         TreeSet<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
         byte[] bytes = {0, 1, 2, 3, (byte) 0xff};
         for (byte a : bytes) {
@@ -52,7 +53,7 @@ class KeyRangesTest {
                     Stream.generate(this::range).limit(random.nextInt(5)).toList();
             KeyRanges set = KeyRanges.of(ranges);
             KeyRange asked = range();
-            TreeSet<byte[]> keys = world();
+            NavigableSet<byte[]> keys = world();
             keys.removeIf(key -> !asked.contains(key));
             boolean expected = keys.stream()
                     .allMatch(key -> ranges.stream().anyMatch(range -> range.contains(key)));

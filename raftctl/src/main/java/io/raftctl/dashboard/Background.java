@@ -1,7 +1,8 @@
 package io.raftctl.dashboard;
 
-import java.util.concurrent.Executors;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
 /** Makes the threads that wait for nodes. They do not keep the process alive. */
 final class Background {
     private Background() {}

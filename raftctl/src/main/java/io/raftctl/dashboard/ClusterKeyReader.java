@@ -1,6 +1,5 @@
 package io.raftctl.dashboard;
 
-import io.raftd.client.ClientOptions;
 import com.google.protobuf.ByteString;
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
@@ -9,6 +8,7 @@ import io.raftctl.dashboard.model.UiEvent;
 import io.raftctl.dashboard.terminal.UiEventQueue;
 import io.raftctl.kv.Branch;
 import io.raftctl.kv.KeyStory;
+import io.raftd.client.ClientOptions;
 import io.raftd.client.ClusterClient;
 import io.raftd.tls.CertificateClaims;
 import io.raftd.tls.TlsCredentials;
@@ -16,7 +16,6 @@ import io.raftd.tls.TlsException;
 import java.io.Closeable;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -47,7 +46,8 @@ final class ClusterKeyReader implements KeyReader, Closeable {
             return ByteString.EMPTY;
         }
         try {
-            return ByteString.copyFromUtf8(CertificateClaims.of(tls.chain().get(0)).prefix());
+            return ByteString.copyFromUtf8(
+                    CertificateClaims.of(tls.chain().get(0)).prefix());
         } catch (TlsException malformed) {
             // The nodes refuse such a certificate, and the dashboard shows their reason.
             return ByteString.EMPTY;

@@ -102,6 +102,7 @@ public final class AccountsFormat {
         return users;
     }
 
+    @SuppressWarnings("EnumOrdinal") // the enum documents that its order is fixed
     private static Map<String, List<Permission>> roles(ByteBuffer in) {
         Map<String, List<Permission>> roles = new TreeMap<>();
         for (int left = in.getInt(); left > 0; left--) {

@@ -1,5 +1,6 @@
 package io.raftd.etcd;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -269,7 +270,7 @@ class AccessIT {
             try (var stream = client.grpc().stream(method.path(), EmptyResponse.parser())) {
                 stream.send(AccessRules.request(method, key));
                 stream.halfClose();
-                return EtcdTestClient.next(stream).toByteString().toStringUtf8();
+                return new String(EtcdTestClient.next(stream).toByteArray(), ISO_8859_1);
             } catch (GrpcException e) {
                 return String.valueOf(e.getMessage());
             }
@@ -360,7 +361,7 @@ class AccessIT {
             List<X509Certificate> chain = Pem.read(files.certificate()).certificates();
             store.setKeyEntry(
                     "own",
-                    Pem.read(files.key()).key(chain.get(0)),
+                    Pem.read(requireNonNull(files.key())).key(chain.get(0)),
                     password,
                     chain.toArray(X509Certificate[]::new));
         }

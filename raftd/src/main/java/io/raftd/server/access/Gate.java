@@ -129,7 +129,7 @@ public final class Gate {
      * @param late runs instead if that takes too long
      */
     public void confirm(Caller caller, Request request, Decision then, Runnable late) {
-        if (caller == Caller.NODE) {
+        if (caller.equals(Caller.NODE)) {
             then.made(caller, null);
         } else if (mayBeAhead(caller, request)) {
             long committed = node.get().log().commitIndex();
@@ -159,7 +159,7 @@ public final class Gate {
 
     private void recheck(Caller before, Request request, Decision then) {
         Caller now = refresh(before);
-        if (now == before) {
+        if (now.accounts() == before.accounts()) {
             then.made(now, null);
         } else {
             decide(now, caller -> Permissions.denial(caller, request), then);
