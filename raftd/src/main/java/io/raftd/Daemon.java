@@ -215,8 +215,13 @@ final class Daemon {
                 this::answerOnLoop,
                 this.fatal);
         NodeTls tls = access.tls();
-        HandshakeInfo local =
-                new HandshakeInfo(this::status, version, maxRequest, options.capabilities(), tls);
+        HandshakeInfo local = new HandshakeInfo(
+                this::status,
+                version,
+                maxRequest,
+                options.capabilities(),
+                tls,
+                this::rightsRevision);
         links = new PeerLinks(sockets, local, timeout.toMillis(), peerEvents(), this.fatal);
         InjectedFaults faults = instruments.faults();
         tracer = instrument(links, opened.recovered().self(), instruments);
@@ -231,6 +236,8 @@ final class Daemon {
         tracer.onCommit(((LongConsumer) commits::record).andThen(metrics::markCommitted));
         DiskThread snapshots = new DiskThread("raftd-snapshots", this.fatal);
         services = storeServices();
+        RightsRevisionFile rights = new RightsRevisionFile(config.data(), background);
+        services.gate().remember(rights.read(), rights::save);
         logins = new PasswordLogins(
                 services.gate(), access.passwords(), config.limits().tokenTtl());
         Ports ports = new Ports(
@@ -308,6 +315,10 @@ final class Daemon {
                 (fields, inTerm) -> journal.record(EventType.SLOW_WRITE, inTerm, fields));
         peers.timeWith(made);
         return made;
+    }
+
+    private long rightsRevision() {
+        return services.gate().accounts().restrictedAt();
     }
 
     private long electionDeadline() {

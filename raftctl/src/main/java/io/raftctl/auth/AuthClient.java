@@ -16,6 +16,7 @@ import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Reads and changes the users and roles of a cluster. Its methods throw a {@link Failure}. */
 final class AuthClient implements AutoCloseable {
@@ -58,14 +59,24 @@ final class AuthClient implements AutoCloseable {
         return outcome;
     }
 
+    /** A node names the members that hold the cluster back, unless its own release does. */
+    private static Stream<String> tooOld(Status status) {
+        if (status.getMaxFeatureLevel() >= FEATURE_LEVEL) {
+            return Stream.empty();
+        }
+        return status.getHeldBackByCount() == 0
+                ? Stream.of(status.getNode())
+                : status.getHeldBackByList().stream().map(Status.Laggard::getNode);
+    }
+
     private void checkUpgraded() {
         Request query =
                 Request.newBuilder().setStatus(StatusQuery.getDefaultInstance()).build();
         List<String> old = client.askAll(query).stream()
                 .filter(reply -> reply.outcome().ok())
                 .map(reply -> reply.outcome().response().getStatus())
-                .filter(status -> status.getMaxFeatureLevel() < FEATURE_LEVEL)
-                .map(Status::getNode)
+                .flatMap(AuthClient::tooOld)
+                .distinct()
                 .sorted()
                 .toList();
         if (!old.isEmpty()) {

@@ -32,7 +32,11 @@ final class UserAddCommand extends ChangeVerb {
 
     @Override
     Plan plan(Accounts now) {
-        String user = Accounts.name(password.isChosen() ? word : TypedPasswords.name(word));
+        String user = Accounts.name(TypedPasswords.name(word));
+        if (password.isChosen() && !user.equals(word)) {
+            throw Failure.usage("a password follows '" + user + ":', but an option sets it too")
+                    .withNext("give only one of them");
+        }
         AccountList.User existing = now.findUser(user).orElse(null);
         if (existing == null) {
             return Plan.of(
@@ -50,7 +54,7 @@ final class UserAddCommand extends ChangeVerb {
 
     @Override
     AuthChange complete(AuthChange planned) {
-        String inline = password.isChosen() ? null : TypedPasswords.password(word);
+        String inline = TypedPasswords.password(word);
         return planned.toBuilder()
                 .setPassword(
                         inline == null

@@ -12,8 +12,9 @@ import java.util.stream.Stream;
  * @param passwordSetAt the revision of the accounts that set the password. Tokens name it.
  */
 public record User(List<String> roles, String hash, long passwordSetAt) {
+    /** Each step of the cost doubles the time for which a login keeps all others waiting. */
     private static final Pattern BCRYPT =
-            Pattern.compile("\\$2[aby]\\$(0[4-9]|[12][0-9]|3[01])\\$[./A-Za-z0-9]{53}");
+            Pattern.compile("\\$2[aby]\\$(0[4-9]|1[0-5])\\$[./A-Za-z0-9]{53}");
 
     public User {
         roles = roles.stream().distinct().sorted().toList();
@@ -23,7 +24,8 @@ public record User(List<String> roles, String hash, long passwordSetAt) {
     /** Throws IllegalArgumentException unless the text is empty or a hash. */
     public static void checkHash(String hash) {
         if (!hash.isEmpty() && !BCRYPT.matcher(hash).matches()) {
-            throw new IllegalArgumentException("the hash of the password is not one of bcrypt");
+            throw new IllegalArgumentException(
+                    "the hash of a password must be bcrypt's, with a cost from 4 to 15");
         }
     }
 

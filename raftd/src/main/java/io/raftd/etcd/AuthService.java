@@ -27,6 +27,7 @@ import io.raftd.protocol.wire.AuthRead;
 import io.raftd.protocol.wire.KeyPermission;
 import io.raftd.protocol.wire.KeySpan;
 import io.raftd.protocol.wire.Request;
+import io.raftd.security.Denial;
 import io.raftd.server.access.PasswordLogins;
 import java.util.Base64;
 import java.util.function.Function;
@@ -59,6 +60,7 @@ final class AuthService {
                         .setToken(token)
                         .build());
             case NOT_ENABLED -> call.fail(EtcdErrors.NO_AUTHENTICATION);
+            case TOO_EARLY -> call.fail(EtcdErrors.of(Denial.OLD_RIGHTS));
             case WRONG -> call.fail(EtcdErrors.WRONG_LOGIN);
             case BUSY -> call.fail(RpcStatus.BUSY.because("too many logins are waiting"));
         }

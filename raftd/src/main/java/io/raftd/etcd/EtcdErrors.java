@@ -84,6 +84,8 @@ final class EtcdErrors {
             case LEASE_EXISTS -> error(RpcCode.FAILED_PRECONDITION, "lease already exists");
             case KEY_NOT_FOUND -> KEY_NOT_FOUND;
             case DUPLICATE_KEY -> invalid("duplicate key given in txn request");
+            case OLD_RIGHTS ->
+                new RpcStatus(RpcCode.UNAVAILABLE, "raftd: " + response.getMessage());
             case NO_LOGIN -> NO_USER;
             case INVALID_LOGIN -> error(RpcCode.UNAUTHENTICATED, "invalid auth token");
             case USER_EXISTS -> unmet("user name already exists");

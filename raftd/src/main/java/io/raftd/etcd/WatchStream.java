@@ -139,8 +139,11 @@ final class WatchStream implements RpcListener {
                 Permissions.denial(backend.gate().refresh(call.caller()), Permissions.watch(span));
         if (denial == null) {
             create(request, span);
-        } else {
+        } else if (denial.isFinal()) {
             refuse(EtcdErrors.cancelReason(EtcdErrors.of(denial)));
+        } else {
+            call.fail(EtcdErrors.of(denial));
+            return;
         }
         authorizing = false;
         call.rpc().pauseInput(false);

@@ -86,7 +86,7 @@ public final class MonitoringPages implements NodeMonitor {
     }
 
     /**
-     * Builds a page that this class {@link #paths}. Waits for the event loop and for the disk.
+     * Builds the page of one of the {@link #paths}. Waits for the event loop and for the disk.
      *
      * @param parameters the parts of the query, such as {@code exclude=NOSPACE}
      */

@@ -16,18 +16,21 @@ import org.jspecify.annotations.Nullable;
  * @param accounts the users and roles from which the rights were derived
  * @param name what the log calls the caller: its user, its certificate, or else its IP address
  * @param rights null if the caller must log in, or its login does not hold
+ * @param provisional whether the node knows that there are newer users and roles
  */
 public record Caller(
         Credentials credentials,
         Accounts accounts,
         CallerName name,
-        @Nullable Rights rights) {
+        @Nullable Rights rights,
+        boolean provisional) {
     /** The node itself, which may do everything. */
     public static final Caller NODE = new Caller(
             Credentials.ANYONE,
             Accounts.NONE,
             CallerName.getDefaultInstance(),
-            Rights.of(AccessRole.ADMIN));
+            Rights.of(AccessRole.ADMIN),
+            false);
 
     public String host() {
         return credentials.host();

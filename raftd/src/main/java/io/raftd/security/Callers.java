@@ -23,14 +23,14 @@ public final class Callers {
 
     private record Named(CallerName name, @Nullable Rights rights) {}
 
-    public Caller identify(Credentials credentials, Accounts accounts) {
+    public Caller identify(Credentials credentials, Accounts accounts, boolean provisional) {
         if (accounts != known || byToken.size() >= MAX_TOKENS) {
             known = accounts;
             byToken.clear();
             byUser.clear();
         }
         Named named = find(credentials);
-        return new Caller(credentials, accounts, named.name, named.rights);
+        return new Caller(credentials, accounts, named.name, named.rights, provisional);
     }
 
     private Named find(Credentials credentials) {

@@ -16,9 +16,20 @@ import org.slf4j.LoggerFactory;
 public record Denial(Rejection.Cause cause, String action, String message, String reason) {
     private static final Logger log = LoggerFactory.getLogger(Denial.class);
 
+    /** Is no verdict on the caller, who should try again or at another node. */
+    public static final Denial OLD_RIGHTS = new Denial(
+            Rejection.Cause.OLD_RIGHTS,
+            "",
+            "this node has yet to apply the newest users and roles",
+            "");
+
+    public boolean isFinal() {
+        return cause != Rejection.Cause.OLD_RIGHTS;
+    }
+
     /** Records the denial. etcd's clients are told little, so the node's log says why. */
     public void record(Caller caller) {
-        if (caller.record(action, ErrorCode.DENIED, reason)) {
+        if (isFinal() && caller.record(action, ErrorCode.DENIED, reason)) {
             log.warn("refused a request from {}: {}", caller.host(), reason);
         }
     }

@@ -21,4 +21,7 @@ public interface Logins {
             Consumer<FrameException> refused);
 
     Caller identify(Credentials credentials);
+
+    /** Notes that a peer has applied this revision of the users and roles. */
+    void expectRights(long revision);
 }

@@ -4,12 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import at.favre.lib.crypto.bcrypt.BCrypt;
+import com.google.protobuf.ByteString;
 import io.raftd.accounts.Accounts;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * Hashes and checks passwords with bcrypt, as etcd does. Use this class only on the event loop.
  *
  * <p>Some clients log in for every stream, so a success is remembered for its host and user. One
- * wrong guess forgets it, and so the memory is no faster way to guess.
+ * new guess forgets it, and so the memory is no faster way to guess. A password that is known to be
+ * wrong is no new guess: clients that still have an old one must not keep the others out.
  */
 public final class Passwords {
     /** bcrypt ignores the rest. */
@@ -39,7 +44,10 @@ public final class Passwords {
     /** A keyed digest of the hash and the right password, least recently used first. */
     private final Map<LoginQueue.Lane, byte[]> remembered = new LinkedHashMap<>(16, 0.75f, true);
 
+    private final Set<Guess> wrong = new LinkedHashSet<>();
     private byte @Nullable [] key;
+
+    private record Guess(LoginQueue.Lane lane, ByteString digest) {}
 
     public Passwords(LoginQueue queue) {
         this.queue = queue;
@@ -76,9 +84,10 @@ public final class Passwords {
         byte[] typed = password.getBytes(UTF_8);
         byte[] bytes = Arrays.copyOf(typed, Math.min(typed.length, MAX_BYTES));
         String own = hashOf(lane.user(), accounts);
-        byte[] digest = digest(own, bytes);
-        if (recalls(lane, digest)) {
-            then.accept(Verdict.RIGHT);
+        Guess guess = new Guess(lane, ByteString.copyFrom(digest(own, bytes)));
+        Verdict known = recall(guess);
+        if (known != null) {
+            then.accept(known);
             return;
         }
         String hash = own.isEmpty() ? hashOf(Accounts.ROOT, accounts) : own;
@@ -86,13 +95,14 @@ public final class Passwords {
         queue.add(
                 lane,
                 () -> {
-                    if (!wanted.getAsBoolean() || recalls(lane, digest)) {
-                        then.accept(wanted.getAsBoolean() ? Verdict.RIGHT : Verdict.BUSY);
+                    Verdict meanwhile = wanted.getAsBoolean() ? recall(guess) : Verdict.BUSY;
+                    if (meanwhile != null) {
+                        then.accept(meanwhile);
                         return null;
                     }
                     return () -> {
                         boolean right = matches(bytes, hash) && possible;
-                        return () -> then.accept(checked(lane, right ? digest : null));
+                        return () -> then.accept(checked(guess, right));
                     };
                 },
                 () -> then.accept(Verdict.BUSY));
@@ -117,23 +127,29 @@ public final class Passwords {
         return Tokens.sign(key, hash + " " + HexFormat.of().formatHex(password));
     }
 
-    private boolean recalls(LoginQueue.Lane lane, byte[] digest) {
-        boolean same = MessageDigest.isEqual(remembered.get(lane), digest);
-        if (!same) {
-            remembered.remove(lane);
-        }
-        return same;
-    }
-
-    private Verdict checked(LoginQueue.Lane lane, byte @Nullable [] rightDigest) {
-        queue.report(lane, rightDigest != null);
-        if (rightDigest == null) {
+    private @Nullable Verdict recall(Guess guess) {
+        if (wrong.contains(guess)) {
             return Verdict.WRONG;
         }
-        remembered.put(lane, rightDigest);
-        if (remembered.size() > MAX_REMEMBERED) {
-            remembered.remove(remembered.keySet().iterator().next());
+        if (MessageDigest.isEqual(remembered.get(guess.lane), guess.digest.toByteArray())) {
+            return Verdict.RIGHT;
         }
-        return Verdict.RIGHT;
+        remembered.remove(guess.lane);
+        return null;
+    }
+
+    private Verdict checked(Guess guess, boolean right) {
+        queue.report(guess.lane, right);
+        if (right) {
+            remembered.put(guess.lane, guess.digest.toByteArray());
+        } else {
+            wrong.add(guess);
+        }
+        for (Set<?> memory : List.of(remembered.keySet(), wrong)) {
+            if (memory.size() > MAX_REMEMBERED) {
+                memory.remove(memory.iterator().next());
+            }
+        }
+        return right ? Verdict.RIGHT : Verdict.WRONG;
     }
 }

@@ -121,6 +121,9 @@ public final class Permissions {
 
     /** Returns why the caller may not make a call that names no keys, or null if it may. */
     public static @Nullable Denial denial(Caller caller, Need need, String action) {
+        if (need != Need.LOGIN && mustWait(caller, need == Need.WHOLE_STATE)) {
+            return Denial.OLD_RIGHTS;
+        }
         Rights rights = caller.rights();
         if (rights == null) {
             return unknown(caller, action);
@@ -131,6 +134,9 @@ public final class Permissions {
 
     /** Returns why the caller may not send the request, or null if it may. */
     public static @Nullable Denial denial(Caller caller, Request request) {
+        if (caller.provisional() && !request.hasStatus() && mustWait(caller, readsFiles(request))) {
+            return Denial.OLD_RIGHTS;
+        }
         Rights rights = caller.rights();
         if (rights == null) {
             return unknown(caller, Actions.of(request));
@@ -163,6 +169,13 @@ public final class Permissions {
                         describe(caller) + " allows only keys that start with '" + prefix + "'",
                         stepWithin(prefix, request, needed)),
                 OUTSIDE_PREFIX);
+    }
+
+    /** Returns whether the newer users and roles, of which the node knows, could forbid a call. */
+    private static boolean mustWait(Caller caller, boolean wholeState) {
+        Rights fixed = caller.credentials().fixedRights();
+        return caller.provisional()
+                && (fixed == null || wholeState && !fixed.include(AccessRole.ADMIN));
     }
 
     /** Records that the store has refused the use of a lease, whose keys only it knows. */

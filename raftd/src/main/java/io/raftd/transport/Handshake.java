@@ -132,6 +132,7 @@ final class Handshake extends SimpleChannelInboundHandler<Frame> {
             case PEER -> {
                 checkCluster(hello);
                 admitNode(ctx, FrameKind.MESSAGE, hello);
+                listener.admission.logins().expectRights(hello.getRightsRevision());
             }
             case BIRTH -> admitNode(ctx, FrameKind.BIRTH, hello);
             default ->

@@ -14,6 +14,7 @@ import io.raftd.raft.model.Member;
 import io.raftd.raft.model.ReplicaId;
 import io.raftd.security.NodeTls;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,13 +27,15 @@ import org.jspecify.annotations.Nullable;
  * @param maxRequestBytes the maximum combined size of a key and its value
  * @param capabilities the capabilities that this node announces to other members
  * @param tls the node's TLS layer, or null if the node does not use TLS
+ * @param rightsRevision supplies the field of that name in a HELLO
  */
 public record HandshakeInfo(
         Supplier<NodeStatus> status,
         String version,
         int maxRequestBytes,
         PeerCapabilities capabilities,
-        @Nullable NodeTls tls) {
+        @Nullable NodeTls tls,
+        LongSupplier rightsRevision) {
     ReplicaId self() {
         return status.get().self();
     }
@@ -87,6 +90,7 @@ public record HandshakeInfo(
                 .setDisk(Uuids.bytes(now.self().disk()))
                 .setAddress(now.address())
                 .setVersion(version)
+                .setRightsRevision(rightsRevision.getAsLong())
                 .setJoining(now.cluster() == null && now.state() != MemberState.DAMAGED)
                 .setFeatureLevel(capabilities.featureLevel())
                 .setMaxStateBytes(capabilities.maxStateBytes());

@@ -29,7 +29,8 @@ class ClientTableTest {
         return new Callers()
                 .identify(
                         new Credentials("host" + host, false, null, null, forwards, null),
-                        Accounts.NONE);
+                        Accounts.NONE,
+                        false);
     }
 
     private static void answer(ClientMeter meter, ErrorCode code) {

@@ -18,6 +18,9 @@ import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.FrameKind;
 import io.raftd.protocol.wire.Hello;
 import io.raftd.protocol.wire.KeySpan;
+import io.raftd.protocol.wire.LogRead;
+import io.raftd.protocol.wire.Rejection;
+import io.raftd.protocol.wire.Request;
 import io.raftd.security.Permissions;
 import java.io.EOFException;
 import java.io.IOException;
@@ -140,6 +143,29 @@ class RevocationIT {
             root.grant("ann", "team");
         }
         assertNoPasswordIsStored();
+    }
+
+    /** Without its commit hint and its peers, a node cannot apply the change that protected it. */
+    @Test
+    @Tag("gate")
+    void nodeDoesNotGoBackToTheTimeBeforeAuthentication() throws Exception {
+        protectedCluster();
+        new AuthCalls(grpc(follower)).logIn("root");
+        cluster.nodes().forEach(id -> cluster.get(id).stop());
+        Files.delete(cluster.get(follower).data().resolve("commit"));
+        cluster.get(follower).start();
+        WireConnection own = kept(WireConnection.to(cluster.get(follower).address()));
+        own.greet(Hello.newBuilder().setPurpose(Hello.Purpose.CLIENT));
+        Request log =
+                Request.newBuilder().setLogRead(LogRead.newBuilder().setFrom(1)).build();
+        own.send(FrameKind.REQUEST, 1, log);
+        assertThat(own.answer(1).getRejection().getCause()).isEqualTo(Rejection.Cause.OLD_RIGHTS);
+
+        cluster.get(leader).start();
+        await().atMost(EtcdTestClient.BOUND).untilAsserted(() -> {
+            own.send(FrameKind.REQUEST, 2, log);
+            assertThat(own.answer(2).getRejection().getCause()).isEqualTo(Rejection.Cause.NO_LOGIN);
+        });
     }
 
     private void assertNoPasswordIsStored() throws IOException {

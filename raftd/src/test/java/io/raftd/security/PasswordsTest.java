@@ -92,8 +92,18 @@ class PasswordsTest {
     }
 
     @Test
+    void clientsWithAnOldPasswordKeepNobodyOut() {
+        assertLogin("ann", "old", Verdict.WRONG, 1);
+        assertLogin("ann", "pw", Verdict.RIGHT, 1);
+        IntStream.range(0, 20).forEach(i -> assertLogin("ann", "old", Verdict.WRONG, 0));
+        assertLogin("ann", "pw", Verdict.RIGHT, 0);
+        accounts = accounts("old");
+        assertLogin("ann", "old", Verdict.RIGHT, 1);
+    }
+
+    @Test
     void repeatedFailuresSlowDownOnlyThatUserAtThatHost() {
-        IntStream.range(0, 20).forEach(i -> ask("host", "ann", "guess"));
+        IntStream.range(0, 20).forEach(i -> ask("host", "ann", "guess" + i));
         assertThat(finish()).isEqualTo(LoginQueue.FREE_FAILURES);
         assertLogin("ann", "pw", Verdict.BUSY, 0);
         assertLogin("root", LONG, Verdict.RIGHT, 1);

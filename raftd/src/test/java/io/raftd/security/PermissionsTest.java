@@ -30,7 +30,10 @@ class PermissionsTest {
     private static Caller certified(AccessRole role, String prefix) {
         var certificate = new Credentials.Certified(CERTIFICATE, Rights.of(role, prefix));
         return new Callers()
-                .identify(new Credentials("", true, certificate, null, false, null), Accounts.NONE);
+                .identify(
+                        new Credentials("", true, certificate, null, false, null),
+                        Accounts.NONE,
+                        false);
     }
 
     /** Tries every kind of request, with {@code key} in its key or prefix field. */

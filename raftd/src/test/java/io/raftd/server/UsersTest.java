@@ -22,7 +22,9 @@ import io.raftd.security.Tokens;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -231,6 +233,26 @@ class UsersTest {
     }
 
     @Test
+    void nodeThatHasHadNewerRightsGoesByNoneUntilALeaderConfirmsItsOwn() throws IOException {
+        List<Long> saved = new ArrayList<>();
+        server.services.gate().remember(accounts().restrictedAt() + 1, saved::add);
+        server.leader = null;
+        call(ann, "status {}", ErrorCode.OK);
+        for (String request : List.of("scan {stale: true}", "log_read {from: 1}", "diagnose {}")) {
+            send(root, request);
+            turn();
+            server.now += TimeUnit.SECONDS.toNanos(3);
+            turn();
+            ServerFixture.expect(root, 1, ErrorCode.BUSY);
+        }
+        server.leader = ServerFixture.N1;
+        call(root, "scan {stale: true}", ErrorCode.OK);
+        long confirmed = accounts().restrictedAt();
+        change("DELETE_USER user: 'ann'");
+        assertThat(saved).containsExactly(confirmed, accounts().revision());
+    }
+
+    @Test
     void newLeaderChangesNoMembersBeforeItHasAppliedItsTerm() throws IOException {
         call(root, "change_members {remove {node: 'n2'}}", ErrorCode.NO_LEADER);
     }
@@ -302,6 +324,9 @@ class UsersTest {
         refused("ADD_USER user: '" + "x".repeat(256) + "'", ErrorCode.INVALID);
         refused("ADD_USER user: 'bob' password: '" + "x".repeat(73) + "'", ErrorCode.INVALID);
         refused("ADD_USER user: 'bob' password_hash: 'plain'", ErrorCode.INVALID);
+        refused(
+                "ADD_USER user: 'bob' password_hash: '" + HASH.replace("04", "16") + "'",
+                ErrorCode.INVALID);
         refused(
                 "GRANT_PERMISSION role: 'team' permission {keys {key: 'b' end: 'a'}}",
                 ErrorCode.INVALID);

@@ -71,8 +71,8 @@ public final class SimServer {
                 Runnable::run,
                 machine::wallTimeMs);
         diskWarnings = new DiskWarnings(this::record);
-        handshake =
-                new HandshakeInfo(node::status, VERSION, MAX_REQUEST, machine.capabilities(), null);
+        handshake = new HandshakeInfo(
+                node::status, VERSION, MAX_REQUEST, machine.capabilities(), null, () -> 0);
         Housekeeping housekeeping = new Housekeeping(
                 new Housekeeping.Options(Path.of("no-data"), Duration.ZERO, null),
                 List.of(),

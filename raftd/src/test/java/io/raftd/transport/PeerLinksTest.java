@@ -370,7 +370,8 @@ class PeerLinksTest {
                                 "test",
                                 1,
                                 TestNode.CAPABILITIES,
-                                null)));
+                                null,
+                                () -> 0)));
                 awaitProblem("it stopped answering");
                 port.accept().close();
             }
@@ -408,7 +409,8 @@ class PeerLinksTest {
                         "test",
                         1 << 20,
                         TestNode.CAPABILITIES,
-                        null);
+                        null,
+                        () -> 0);
                 accepted.getOutputStream().write(TestClient.welcome(local));
                 long before = usedBytes();
                 await().atMost(SOON).until(() -> {

@@ -130,7 +130,7 @@ final class TestNode implements AutoCloseable {
         this.self = self;
         this.cluster.set(cluster);
         announced = "127.0.0.1:" + port;
-        HandshakeInfo local = new HandshakeInfo(this::status, "test", 1 << 20, own, tls);
+        HandshakeInfo local = new HandshakeInfo(this::status, "test", 1 << 20, own, tls, () -> 0);
         links = onLoop(
                 () -> new PeerLinks(sockets, local, electionTimeoutMs, events(), failures::add));
         onLoop(() -> {

@@ -28,17 +28,19 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks callers against this node's copy of the users and roles, which may lag behind. Three rules
+ * Checks callers against this node's copy of the users and roles, which may lag behind. These rules
  * make the outcome that of the newest copy:
  *
  * <ul>
  *   <li>Before it denies anything, the node catches up with the leader.
  *   <li>A read is checked again when its answer is ready ({@link #confirm}).
  *   <li>A write names the copy that allowed it, and the store drops it if a right has gone since.
+ *   <li>A node that has had a newer copy, or has met a peer with one, does not go by its own.
  * </ul>
  *
  * Use this class only on the event loop.
@@ -56,6 +58,11 @@ public final class Gate {
     private Accounts announced = Accounts.NONE;
     private boolean choosingKey;
 
+    /** The copy counts once it is {@link Accounts#restrictedAt} this revision or a later one. */
+    private long expected;
+
+    private LongConsumer saveExpected = revision -> {};
+
     /** Receives a decision. {@code denial} is null if the caller may go on. */
     public interface Decision {
         void made(Caller caller, @Nullable Denial denial);
@@ -72,13 +79,37 @@ public final class Gate {
     }
 
     public Caller identify(Credentials credentials) {
-        return callers.identify(credentials, accounts());
+        return callers.identify(credentials, accounts(), isBehind());
+    }
+
+    /** Starts with the expected revision of the last run, and saves each change of it. */
+    public void remember(long saved, LongConsumer save) {
+        expected = saved;
+        saveExpected = save;
+    }
+
+    /** Notes that the cluster has reached this revision of the users and roles. */
+    void expect(long revision) {
+        if (revision > expected) {
+            setExpected(revision);
+        }
+    }
+
+    private void setExpected(long revision) {
+        expected = revision;
+        saveExpected.accept(revision);
+    }
+
+    boolean isBehind() {
+        return expected > 0 && accounts().restrictedAt() < expected;
     }
 
     /** Returns the same caller with the rights that it has now. */
     public Caller refresh(Caller caller) {
         Accounts now = accounts();
-        return now == caller.accounts() ? caller : callers.identify(caller.credentials(), now);
+        return now == caller.accounts() && caller.provisional() == (now.restrictedAt() < expected)
+                ? caller
+                : identify(caller.credentials());
     }
 
     /** Applies a rule, at once if it allows the caller. A denial is recorded in the audit trail. */
@@ -159,7 +190,7 @@ public final class Gate {
 
     private void recheck(Caller before, Request request, Decision then) {
         Caller now = refresh(before);
-        if (now.accounts() == before.accounts()) {
+        if (now.accounts() == before.accounts() && !now.provisional()) {
             then.made(now, null);
         } else {
             decide(now, caller -> Permissions.denial(caller, request), then);
@@ -169,9 +200,14 @@ public final class Gate {
     /** Runs an action once this node has all that is committed, or has tried for long enough. */
     public void catchUp(Runnable then) {
         boolean[] answered = {false};
+        long awaited = expected;
         Reply<StateMachine.Answer> reply = new Reply<>() {
             @Override
             public void done(StateMachine.Answer unused) {
+                // After a recovery, the cluster itself can have less than this node once had.
+                if (expected == awaited && isBehind()) {
+                    setExpected(accounts().restrictedAt());
+                }
                 answered[0] = true;
             }
 
@@ -184,7 +220,7 @@ public final class Gate {
         long committed = now.log().commitIndex();
         answered[0] = now.leader() == null
                 || !inbox.offer(new Input.Read(StoreReader.QUERY, false, reply, Runnable::run));
-        BooleanSupplier current = () -> answered[0] && hasApplied(committed);
+        BooleanSupplier current = () -> answered[0] && hasApplied(committed) && !isBehind();
         if (current.getAsBoolean()) {
             then.run();
         } else {
@@ -202,6 +238,7 @@ public final class Gate {
         Accounts accounts = accounts();
         if (accounts != announced) {
             announced = accounts;
+            expect(accounts.restrictedAt());
             listeners.forEach(Runnable::run);
         }
         if (accounts.isEnabled() && accounts.signingKey().length == 0) {
@@ -252,7 +289,8 @@ public final class Gate {
         }
 
         boolean ends(long now) {
-            long reached = Math.min(committed, store.reader().appliedIndex());
+            long index = store.reader().appliedIndex();
+            long reached = isBehind() ? index : Math.min(committed, index);
             if (reached > applied || store.reader().isDiscarded()) {
                 applied = reached;
                 deadline = now + PATIENCE_NS;

@@ -6,6 +6,7 @@ import io.raftd.protocol.FrameException;
 import io.raftd.security.AuditTrail;
 import io.raftd.security.Caller;
 import io.raftd.security.Credentials;
+import io.raftd.security.Denial;
 import io.raftd.security.LoginQueue;
 import io.raftd.security.Logins;
 import io.raftd.security.Passwords;
@@ -27,7 +28,9 @@ public record PasswordLogins(Gate gate, Passwords passwords, Duration tokenTtl) 
         DONE,
         NOT_ENABLED,
         WRONG,
-        BUSY
+        BUSY,
+        /** The node has yet to get the newest users, or a key for tokens. */
+        TOO_EARLY
     }
 
     /** Passes on the outcome and a token for any node, by the newest passwords. */
@@ -58,6 +61,8 @@ public record PasswordLogins(Gate gate, Passwords passwords, Duration tokenTtl) 
                     refused.accept(new FrameException(
                             ErrorCode.DENIED,
                             "the user name or the password is wrong; next: check both"));
+                case TOO_EARLY ->
+                    refused.accept(new FrameException(ErrorCode.BUSY, Denial.OLD_RIGHTS.message()));
                 case BUSY ->
                     refused.accept(
                             new FrameException(ErrorCode.BUSY, "too many logins are waiting"));
@@ -71,6 +76,11 @@ public record PasswordLogins(Gate gate, Passwords passwords, Duration tokenTtl) 
     @Override
     public Caller identify(Credentials credentials) {
         return gate.identify(credentials);
+    }
+
+    @Override
+    public void expectRights(long revision) {
+        gate.expect(revision);
     }
 
     private final class Attempt {
@@ -104,10 +114,11 @@ public record PasswordLogins(Gate gate, Passwords passwords, Duration tokenTtl) 
 
         void run() {
             Accounts accounts = gate.accounts();
-            if (!accounts.isEnabled()) {
+            if (gate.isBehind() && !mayBeStale
+                    || accounts.isEnabled() && accounts.signingKey().length == 0) {
+                then.accept(Outcome.TOO_EARLY, "");
+            } else if (!accounts.isEnabled()) {
                 then.accept(Outcome.NOT_ENABLED, "");
-            } else if (accounts.signingKey().length == 0) {
-                then.accept(Outcome.BUSY, "");
             } else {
                 passwords.check(
                         lane, password, accounts, wanted, verdict -> checked(verdict, accounts));
@@ -128,7 +139,7 @@ public record PasswordLogins(Gate gate, Passwords passwords, Duration tokenTtl) 
         }
 
         private void again(Accounts tried) {
-            if (gate.accounts() == tried) {
+            if (gate.accounts() == tried && !gate.isBehind()) {
                 refuse(tried);
             } else {
                 run();

@@ -121,7 +121,10 @@ public record ClientResponse(Response.Builder header, ByteString encoded, byte[]
     public static ClientResponse denied(Denial denial) {
         return denial.cause() == Rejection.Cause.UNSPECIFIED
                 ? failed(ErrorCode.DENIED, denial.message())
-                : of(ResultEncoder.rejected(ErrorCode.DENIED, denial.cause(), denial.message()));
+                : of(ResultEncoder.rejected(
+                        denial.isFinal() ? ErrorCode.DENIED : ErrorCode.BUSY,
+                        denial.cause(),
+                        denial.message()));
     }
 
     public static ClientResponse refused(Refusal refusal) {
