@@ -231,7 +231,7 @@ public final class BoltFile {
                 throw damaged(node.offset, "the page is neither a branch nor a leaf");
             }
             ByteBuffer elements = node.part(HEADER, (long) count * HEADER);
-            long next = HEADER + elements.limit();
+            long next = (long) HEADER + elements.limit();
             for (int at = 0; at < elements.limit(); at += HEADER) {
                 int fields = type == LEAF ? at + Integer.BYTES : at;
                 if (HEADER + at + Integer.toUnsignedLong(elements.getInt(fields)) != next) {

@@ -163,7 +163,7 @@ class KubernetesIT {
     }
 
     private String grant(String address) throws Exception {
-        return etcdctl(address, "lease grant 600").split(" ")[1];
+        return etcdctl(address, "lease grant 600").split(" ", -1)[1];
     }
 
     /** A controller manager that holds a leader's lease would exit during the outage. */

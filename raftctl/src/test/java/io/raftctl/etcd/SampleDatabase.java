@@ -114,7 +114,8 @@ final class SampleDatabase {
     }
 
     private SampleDatabase add(String bucket, byte[] key, byte[] value) {
-        buckets.computeIfAbsent(bucket, same -> new TreeMap<>()).put(key, value);
+        buckets.computeIfAbsent(bucket, same -> new TreeMap<>(Arrays::compareUnsigned))
+                .put(key, value);
         return this;
     }
 
@@ -172,9 +173,10 @@ final class SampleDatabase {
     }
 
     private long nextPage() {
-        return 2 + pages.size() / PAGE;
+        return 2L + pages.size() / PAGE;
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // buffer() allocates it
     private static byte[] node(long id, List<Element> elements) {
         boolean leaf = elements.isEmpty() || elements.get(0).child == 0;
         int data = HEADER * (1 + elements.size());
@@ -198,6 +200,7 @@ final class SampleDatabase {
         return node.array();
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // buffer() allocates it
     private byte[] meta(long id, long root) {
         ByteBuffer page = buffer(PAGE).putLong(id).putLong(4);
         page.putInt(0xED0CDAED).putInt(2).putInt(PAGE).putInt(0);

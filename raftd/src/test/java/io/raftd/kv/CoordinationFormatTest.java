@@ -151,9 +151,9 @@ class CoordinationFormatTest {
     @Test
     void storedEnumsKeepTheirOrder() {
         assertThat(List.of(AccountChange.Action.values()))
-                .hasToString(
-                        "[ENABLE, DISABLE, ADD_USER, DELETE_USER, SET_PASSWORD, GRANT_ROLE,"
-                                + " REVOKE_ROLE, ADD_ROLE, DELETE_ROLE, GRANT_PERMISSION, REVOKE_PERMISSION]");
+                .hasToString("[ENABLE, DISABLE, ADD_USER, DELETE_USER, SET_PASSWORD, GRANT_ROLE,"
+                        + " REVOKE_ROLE, ADD_ROLE, DELETE_ROLE, GRANT_PERMISSION,"
+                        + " REVOKE_PERMISSION]");
         assertThat(List.of(Permission.Type.values())).hasToString("[READ, WRITE, READWRITE]");
         assertThat(List.of(Target.values()))
                 .hasToString("[VERSION, CREATE_REVISION, MOD_REVISION, VALUE, LEASE]");
