@@ -318,7 +318,7 @@ final class Daemon {
     }
 
     private long rightsRevision() {
-        return services.gate().accounts().restrictedAt();
+        return services.gate().rightsRevision();
     }
 
     private long electionDeadline() {

@@ -2,9 +2,14 @@ package io.raftctl.etcd;
 
 import com.google.protobuf.ByteString;
 
+import io.raftctl.cli.Failure;
+import io.raftctl.cluster.KeyTally;
+import io.raftd.accounts.Accounts;
+import io.raftd.accounts.User;
 import io.raftd.etcd.wire.RolePermission;
 import io.raftd.etcd.wire.StoredRole;
 import io.raftd.etcd.wire.StoredUser;
+import io.raftd.protocol.ErrorCode;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.AccountList;
 import io.raftd.protocol.wire.KeySpan;
@@ -41,6 +46,27 @@ final class EtcdAccounts {
             }
         }
         return result.build();
+    }
+
+    /** Fails for a user or role that raftd cannot store, before anything is sent. */
+    static void check(AccountList accounts) {
+        for (AccountList.User user : accounts.getUsersList()) {
+            check("user", user.getName(), user.getPasswordHash());
+        }
+        accounts.getRolesList().forEach(role -> check("role", role.getName(), ""));
+    }
+
+    private static void check(String kind, String name, String hash) {
+        try {
+            Accounts.checkName(name);
+            User.checkHash(hash);
+        } catch (IllegalArgumentException e) {
+            throw new Failure(
+                            ErrorCode.INVALID,
+                            "etcd's " + kind + " " + KeyTally.quote(ByteString.copyFromUtf8(name))
+                                    + ": " + e.getMessage())
+                    .withNext("replace that " + kind + " in etcd, or leave all out with --merge");
+        }
     }
 
     static boolean isEmpty(AccountList accounts) {

@@ -1,5 +1,7 @@
 package io.raftctl.etcd;
 
+import com.google.protobuf.ByteString;
+
 import io.raftctl.cli.Failure;
 import io.raftctl.cli.Globals;
 import io.raftd.protocol.ErrorCode;
@@ -7,6 +9,7 @@ import io.raftd.protocol.wire.KeyValue;
 import io.raftd.text.Phrases;
 import io.raftd.text.Step;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -22,14 +25,21 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
     /** Exports. With {@code allLeases}, that includes the leases without a key in the range. */
     ExportReport run(boolean allLeases, boolean dryRun) {
         EtcdSource before = target.contents();
+        if (before.clusterId() == source.clusterId()) {
+            throw Failure.usage("--endpoints names raftd itself")
+                    .withNext("give etcd's addresses in --endpoints, and raftd's in --from");
+        }
         checkRevision(before.revision());
-        KeyComparison comparison = compare("Checking", before, (original, copy) -> {});
-        Set<Long> leases = allLeases ? source.leases() : comparison.leases;
+        KeyComparison comparison = compare("Checking", before, item -> {}, (original, copy) -> {});
+        Set<Long> leases = new HashSet<>(comparison.leases);
+        leases.addAll(allLeases ? source.leases() : Set.of());
+        boolean compacted = true;
         if (!dryRun) {
             checkNotNew(comparison);
             confirm(comparison);
             try {
                 comparison = copy(leases);
+                compacted = allLeases && (target.changed() == 0 || target.compact());
             } catch (Failure e) {
                 throw target.changed() == 0
                         ? e
@@ -46,7 +56,8 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
                 source.latestRevision(),
                 comparison,
                 leases.size(),
-                source.isProtected() && !before.isProtected());
+                source.isProtected() && !before.isProtected(),
+                compacted);
     }
 
     private void checkRevision(long etcdRevision) {
@@ -92,16 +103,25 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
     private KeyComparison copy(Set<Long> leases) {
         leases.forEach(id -> target.keepLease(id, source.ttlMs(id)));
         LockQueues queues = new LockQueues();
-        KeyComparison found = compare("Copying", target.contents(), (original, copy) -> {
-            if (original != null && !queues.offer(original)) {
-                target.put(original);
-            } else if (copy != null) {
-                // That includes an old key of a queue, which would keep its old place.
-                target.delete(copy.getKey());
-            }
-        });
+        Set<ByteString> changedQueues = new HashSet<>();
+        KeyComparison found =
+                compare("Copying", target.contents(), queues::offer, (original, copy) -> {
+                    if (original != null && LockQueues.isQueued(original)) {
+                        changedQueues.add(LockQueues.queueOf(original));
+                    } else if (original != null) {
+                        target.put(original);
+                    } else if (copy != null) {
+                        target.delete(copy.getKey());
+                    }
+                });
+        // An old key would keep its old place, so a queue that has changed is written as a whole.
+        List<KeyValue> queued = queues.oldestFirst().stream()
+                .filter(item -> changedQueues.contains(LockQueues.queueOf(item)))
+                .filter(item -> found.leases.contains(item.getLease()))
+                .toList();
+        queued.forEach(item -> target.delete(item.getKey()));
         target.flush();
-        for (KeyValue item : queues.oldestFirst()) {
+        for (KeyValue item : queued) {
             target.put(item);
             target.flush();
         }
@@ -109,9 +129,13 @@ record EtcdExport(Globals globals, RaftdSource source, ExportTarget target) {
     }
 
     private KeyComparison compare(
-            String activity, EtcdSource etcd, KeyComparison.Differences differences) {
+            String activity,
+            EtcdSource etcd,
+            Consumer<KeyValue> visitor,
+            KeyComparison.Differences differences) {
         try (CopyProgress progress = new CopyProgress(globals)) {
             Consumer<KeyValue> each = progress.keys(activity, source.count())
+                    .andThen(visitor)
                     .andThen(item -> target.renewDueLeases());
             return KeyComparison.ofExport(source, etcd.keys(), each, differences);
         }

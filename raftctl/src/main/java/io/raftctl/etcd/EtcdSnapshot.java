@@ -236,6 +236,23 @@ final class EtcdSnapshot implements KeySource {
         });
     }
 
+    /** Returns whether there are no such keys, or one of them has the same origin here. */
+    boolean continues(KeyCursor<KeyValue> imported) {
+        boolean none = imported.peek() == null;
+        try {
+            while (imported.peek() != null) {
+                KeyValue old = imported.advance();
+                Extent place = index.get(old.getKey().toByteArray());
+                if (place != null && item(place).getCreateRevision() == old.getCreateRevision()) {
+                    return true;
+                }
+            }
+        } catch (IOException e) {
+            throw unreadable(name, e);
+        }
+        return none;
+    }
+
     /** In etcd, a key whose lease is missing never expires. */
     private KeyValue item(Extent place) throws IOException {
         KeyValue item;

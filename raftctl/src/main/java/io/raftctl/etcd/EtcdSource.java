@@ -145,6 +145,10 @@ final class EtcdSource implements KeySource {
                 .setRangeEnd(span.getEnd());
     }
 
+    long clusterId() {
+        return start.getHeader().getClusterId();
+    }
+
     static KeyValue item(KeyValuePair pair) {
         return KeyValue.newBuilder()
                 .setKey(pair.getKey())

@@ -35,13 +35,25 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
         KeyComparison comparison = check(totals);
         AccountList present = target.accounts();
         AccountList accounts = replacement(present);
-        long revision = Math.max(source.revision(), target.revision());
+        if (accounts != null) {
+            EtcdAccounts.check(accounts);
+        }
+        long replaced = comparison.different.count() + comparison.onlyInTarget.count();
+        long revision = Math.max(
+                source.revision(),
+                target.revision() + (comparison.isComplete() && replaced == 0 ? 0 : 1));
         if (!dryRun) {
             confirm(comparison, accounts == null ? AccountList.getDefaultInstance() : present);
             revision = send(totals, leases, accounts);
             globals.invocation().changed();
         }
         List<String> notes = notes(revision, present, accounts);
+        if (!dryRun && replaced > 0) {
+            notes.add(
+                    0,
+                    "Of the last import, overwrote " + comparison.different + " and deleted "
+                            + comparison.onlyInTarget);
+        }
         return new ImportReport(
                 dryRun,
                 dryRun ? 0 : source.count(),
@@ -143,13 +155,15 @@ record ExactImport(Globals globals, EtcdSnapshot source, ImportTarget target, Re
     private List<String> notes(long revision, AccountList present, @Nullable AccountList accounts) {
         List<String> notes = new ArrayList<>();
         if (revision > source.revision()) {
-            notes.add("raftd stays at revision " + revision + ", which it had reached before;"
+            notes.add("raftd is at revision " + revision + ", because it never goes back;"
                     + " watchers have to read their keys again");
         }
         if (accounts == null && !EtcdAccounts.isEmpty(source.accounts())) {
             notes.add("warning: the import leaves out etcd's "
                     + EtcdAccounts.count(source.accounts())
                     + ", because only raftd has authentication on");
+        } else if (accounts == null && !EtcdAccounts.isEmpty(present)) {
+            notes.add("raftd keeps its " + EtcdAccounts.count(present));
         }
         if (accounts != null && !EtcdAccounts.isEmpty(present)) {
             notes.add("warning: etcd's users and roles replace raftd's "

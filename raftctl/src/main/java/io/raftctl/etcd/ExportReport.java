@@ -15,6 +15,7 @@ import java.util.List;
  * @param latestRevision raftd's revision after the export
  * @param before how both sides compared before the export
  * @param unprotected whether raftd protects the keys, and etcd does not
+ * @param compacted false if a watcher can still resume in etcd's own history
  */
 record ExportReport(
         boolean dryRun,
@@ -22,7 +23,8 @@ record ExportReport(
         long latestRevision,
         KeyComparison before,
         int leases,
-        boolean unprotected)
+        boolean unprotected,
+        boolean compacted)
         implements Document {
     private long written() {
         return dryRun ? 0 : before.different.count() + before.onlyInSource.count();
@@ -51,6 +53,10 @@ record ExportReport(
         List<String> notes = new ArrayList<>();
         if (before.expired.count() > 0) {
             notes.add("Left out " + before.expired + " whose lease has ended");
+        }
+        if (!compacted) {
+            notes.add("warning: etcd keeps its history, which has changes that raftd never had");
+            notes.add("  next: restart the clients that watch these keys");
         }
         if (unprotected) {
             notes.add("warning: an export leaves out users and roles, and etcd has"

@@ -6,6 +6,8 @@ import io.raftctl.cli.Failure;
 import io.raftctl.cluster.KeyTally;
 import io.raftd.etcd.grpc.GrpcException;
 import io.raftd.etcd.rpc.RpcCode;
+import io.raftd.etcd.wire.CompactionRequest;
+import io.raftd.etcd.wire.CompactionResponse;
 import io.raftd.etcd.wire.DeleteRangeRequest;
 import io.raftd.etcd.wire.LeaseGrantRequest;
 import io.raftd.etcd.wire.LeaseGrantResponse;
@@ -151,6 +153,26 @@ final class ExportTarget {
         renewDueLeases();
     }
 
+    /**
+     * Drops etcd's history, which has changes that raftd never had. Returns false if the user may
+     * not do that.
+     */
+    boolean compact() {
+        CompactionRequest all = CompactionRequest.newBuilder()
+                .setRevision(contents().revision())
+                .build();
+        try {
+            etcd.call("KV/Compact", all, CompactionResponse.parser());
+            return true;
+        } catch (GrpcException e) {
+            return switch (e.status().code()) {
+                case OUT_OF_RANGE -> true;
+                case PERMISSION_DENIED -> false;
+                default -> throw refused(e);
+            };
+        }
+    }
+
     private static Failure refused(GrpcException e) {
         String message = "etcd answered: " + e.getMessage();
         return switch (e.status().code()) {
@@ -159,7 +181,8 @@ final class ExportTarget {
                         .withNext("give a --user or --cert that may write all keys");
             case INVALID_ARGUMENT, RESOURCE_EXHAUSTED ->
                 new Failure(ErrorCode.FAILED, message)
-                        .withNext("check etcd's --max-request-bytes and --quota-backend-bytes");
+                        .withNext("check etcd's --max-request-bytes, --max-txn-ops and"
+                                + " --quota-backend-bytes");
             default -> EtcdSource.refused(e);
         };
     }

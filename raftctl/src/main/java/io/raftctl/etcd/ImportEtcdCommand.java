@@ -69,9 +69,7 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
         try {
             ImportReport report = file == null ? fromEtcd() : fromFile(file);
             globals().output().print(report);
-            if (!globals().format().isJson()) {
-                report.notes().forEach(globals()::say);
-            }
+            report.notes(globals().format().isJson()).forEach(globals()::say);
             return 0;
         } catch (Failure e) {
             throw e.reword(
@@ -141,6 +139,10 @@ final class ImportEtcdCommand extends Verb implements Callable<Integer>, ParserS
 
     private ImportReport exactly(
             EtcdSnapshot snapshot, KeySource origin, ClusterClient client, ImportTarget target) {
+        if (!snapshot.continues(target.keys())) {
+            String reason = "raftd has the import of another etcd";
+            return new MergingImport(globals(), origin, target, reason).run(dryRun);
+        }
         RestoreSteps steps =
                 RestoreSteps.ofImport(globals(), client, globals().timeout(EtcdOptions.TIMEOUT));
         return new ExactImport(globals(), snapshot, target, steps).run(origin, dryRun);

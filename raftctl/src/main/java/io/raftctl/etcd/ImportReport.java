@@ -60,9 +60,9 @@ record ImportReport(
     }
 
     /** Returns the notes and warnings that the command prints to standard error. */
-    List<String> notes() {
+    List<String> notes(boolean json) {
         List<String> notes = new ArrayList<>();
-        if (!dryRun && written == 0 && !method.exact) {
+        if (!json && !dryRun && written == 0 && !method.exact) {
             notes.addAll(comparison.lines());
         }
         if (comparison.expired.count() > 0) {

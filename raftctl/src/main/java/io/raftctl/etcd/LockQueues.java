@@ -18,12 +18,22 @@ import java.util.List;
 final class LockQueues {
     private final List<KeyValue> queued = new ArrayList<>();
 
-    /** Takes a key if it belongs to a queue. Such a key ends with its lease's id in hexadecimal. */
+    /** Takes a key if it belongs to a queue. */
     boolean offer(KeyValue item) {
+        return isQueued(item) && queued.add(item);
+    }
+
+    /** The key of a queue ends with its lease's id in hexadecimal. */
+    static boolean isQueued(KeyValue item) {
         return item.getLease() != 0
                 && item.getKey()
-                        .endsWith(ByteString.copyFromUtf8(Long.toHexString(item.getLease())))
-                && queued.add(item);
+                        .endsWith(ByteString.copyFromUtf8(Long.toHexString(item.getLease())));
+    }
+
+    /** Returns what the keys of one queue share. */
+    static ByteString queueOf(KeyValue item) {
+        int length = item.getKey().size() - Long.toHexString(item.getLease()).length();
+        return item.getKey().substring(0, length);
     }
 
     List<KeyValue> oldestFirst() {

@@ -34,6 +34,7 @@ record MergingImport(Globals globals, KeySource source, ImportTarget target, Str
                                     "Overwrite " + comparison.different + " in raftd?",
                                     comparison.lines().toArray(String[]::new));
                 }
+                usersLeftOut().forEach(globals::say);
                 comparison.leases.forEach(id -> target.keepLease(id, source.ttlMs(id)));
                 if (checked < source.revision()) {
                     notes.addAll(raiseRevision(checked));
@@ -41,8 +42,12 @@ record MergingImport(Globals globals, KeySource source, ImportTarget target, Str
                 copy(checked);
                 globals.invocation().changed();
                 comparison = verify();
+            } else if (!dryRun && checked < source.revision()) {
+                notes.addAll(raiseRevision(checked));
             }
-            notes.addAll(usersLeftOut());
+            if (target.written() == 0) {
+                notes.addAll(usersLeftOut());
+            }
             return new ImportReport(
                     dryRun,
                     target.written(),

@@ -1,8 +1,11 @@
 package io.raftctl.etcd;
 
+import static java.util.Objects.requireNonNull;
+
 import io.raftctl.cluster.KeyCursor;
 import io.raftctl.cluster.PinnedRange;
 import io.raftd.client.ClusterClient;
+import io.raftd.etcd.rpc.EtcdIds;
 import io.raftd.keys.KeyRange;
 import io.raftd.protocol.Txns;
 import io.raftd.protocol.wire.KeyValue;
@@ -11,7 +14,6 @@ import io.raftd.protocol.wire.LeaseOp;
 import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.Txn;
 import io.raftd.protocol.wire.TxnResult;
-
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,12 +22,15 @@ import java.util.Set;
 /** Reads the keys and leases of raftd for an export, as they are when this object is created. */
 final class RaftdSource implements KeySource {
     private final RaftdCalls raftd;
+    private final ClusterClient client;
     private final KeyRange range;
+    private final Map<Long, Long> unlisted = new HashMap<>();
     private final TxnResult start;
     private final Map<Long, Long> ttls = new HashMap<>();
 
     RaftdSource(ClusterClient client, KeyRange range) {
         raftd = new RaftdCalls(client);
+        this.client = client;
         this.range = range;
         start = countKeys();
         LeaseOp.Read.Builder read = LeaseOp.Read.newBuilder();
@@ -68,7 +73,21 @@ final class RaftdSource implements KeySource {
 
     @Override
     public long ttlMs(long lease) {
-        return ttls.getOrDefault(lease, 0L);
+        Long listed = ttls.get(lease);
+        return listed != null ? listed : unlisted.computeIfAbsent(lease, this::askTtlMs);
+    }
+
+    /** A user's list lacks the leases that also have keys which it may not read. */
+    private long askTtlMs(long lease) {
+        LeaseOp.Builder read =
+                LeaseOp.newBuilder().setRead(LeaseOp.Read.newBuilder().setId(lease));
+        LeaseList found = raftd.call(Request.newBuilder().setLease(read)).getLeases();
+        return found.getLeasesCount() == 0 ? 0 : found.getLeases(0).getTtlMs();
+    }
+
+    /** Returns the id that this cluster has in etcd's API. */
+    long clusterId() {
+        return EtcdIds.of(requireNonNull(client.cluster()));
     }
 
     @Override

@@ -58,7 +58,7 @@ class ExactImportTest {
     @Test
     void raftdKeepsItsUsersIfOnlyItHasAuthenticationOn() {
         Cli.Result result = run(withAUser().setEnabled(true), ErrorCode.OK);
-        assertThat(result.err()).contains("leaves out etcd's 1 user", "stays at revision 9");
+        assertThat(result.err()).contains("leaves out etcd's 1 user", "is at revision 9");
         assertThat(commits).containsExactly(Restore.Commit.getDefaultInstance());
     }
 

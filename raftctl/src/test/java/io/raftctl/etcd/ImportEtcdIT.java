@@ -258,12 +258,25 @@ class ImportEtcdIT {
 
             etcd.delete("c");
             assertFailed(importFile(etcd.backup(), ""), 2, "Replace the keys of the last import");
-            assertThat(importFile(etcd.file(), "--yes").err()).contains("has no checksum");
+            assertThat(importFile(etcd.file(), "--yes").err())
+                    .contains("has no checksum", "deleted 1 key ('c')");
             assertThat(all(raftd).getKvsList().equals(etcd.keys())).isTrue();
             assertThat(all(raftd).getHeader().getRevision()).isEqualTo(5_000_005);
 
             byte[] tooLong = new SampleDatabase(1).put("k".repeat(4097), "", 0).backup();
             assertFailed(importFile(tooLong, "--yes"), 2, "has 4097 bytes");
+
+            byte[] other = new SampleDatabase(1).put("a", "1", 0).backup();
+            assertThat(importFile(other, "--dry-run").err()).contains("import of another etcd");
+            assertFailed(
+                    importFile(
+                            new SampleDatabase(5_000_000)
+                                    .put("a", "1", 0)
+                                    .user("u".repeat(300), "root")
+                                    .backup(),
+                            "--dry-run"),
+                    2,
+                    "etcd's user 'uuu");
 
             put(raftd, bytes("mine"), ByteString.EMPTY, 8);
             etcd.bump(100).put("d", "", 0).user("root", "root").authentication(true);
@@ -271,6 +284,8 @@ class ImportEtcdIT {
                     .contains("clients have written", "the keys are open to every client");
             assertThat(contents(raftd)).hasSize(4);
             assertThat(created("d")).isEqualTo(5_000_107);
+            assertThat(importFile(etcd.bump(100).backup(), "-o json").err())
+                    .contains("Raised raftd's revision", "the keys are open to every client");
         }
     }
 
@@ -311,8 +326,41 @@ class ImportEtcdIT {
             assertThat(source.look("kv", "get", "lock/aa").get("createRevision").getAsLong())
                     .isEqualTo(all(etcd).getHeader().getRevision());
             assertThat(daemons.look(export).get("written").getAsInt()).isZero();
+            assertThat(source.inside("kv", "get", "app/0", "--rev", "1001").exit())
+                    .isEqualTo(7);
+
+            // The holder's new value must not send it behind the waiter.
+            put(raftd, bytes("lock/bb"), bytes("news"), 0xbb);
+            put(etcd, bytes("lock/bb"), bytes("other"), 0xbb);
+            daemons.look(export);
+            assertThat(source.look("kv", "get", "lock/aa").get("createRevision").getAsLong())
+                    .isEqualTo(all(etcd).getHeader().getRevision());
+            assertFailed(
+                    daemons.inside("export", "etcd", "--endpoints", daemons.endpoints()),
+                    2,
+                    "raftd itself");
             put(etcd, bytes("session"), ByteString.EMPTY, 0xcc);
+            assertUserExportsItsShareOfALease(raftd);
         }
+    }
+
+    private void assertUserExportsItsShareOfALease(GrpcClient raftd) throws Exception {
+        put(raftd, bytes("app/leased"), bytes("alive"), 0xaa);
+        for (String words : List.of(
+                "role add app",
+                "role grant-permission app --prefix read app/",
+                "user add app:pw",
+                "user grant-role app app",
+                "user add root:pw",
+                "auth enable --yes")) {
+            daemons.look(words.split(" "));
+        }
+        var login = Map.of("RAFTCTL_USER", "app", "RAFTCTL_PASSWORD", "pw");
+        String export = "export etcd --prefix app/ --yes -o json --from %s --endpoints %s"
+                .formatted(daemons.endpoints(), source.endpoints());
+        assertThat(Launchers.inside(login, List.of(export.split(" "))).err())
+                .contains("etcd has authentication off", "etcd keeps its history");
+        assertThat(source.inside("kv", "get", "app/leased").out()).isEqualTo("alive\n");
     }
 
     @Test

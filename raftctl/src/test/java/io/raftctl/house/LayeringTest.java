@@ -235,7 +235,7 @@ class LayeringTest {
             Map.entry(DRILL, Set.of(PLAYGROUND, OFFLINE)),
             Map.entry(EVENTS, Set.of(TIMELINE, OFFLINE)),
             Map.entry(KV_VERBS, Set.of(OFFLINE, SNAPSHOT)),
-            Map.entry(IMPORT, Set.of(ETCD, OFFLINE, SNAPSHOT, KV)),
+            Map.entry(IMPORT, Set.of(ACCOUNTS, ETCD, OFFLINE, SNAPSHOT, KV)),
             Map.entry("io.raftctl.leader", Set.of(MEMBER)),
             Map.entry("io.raftctl.readlease", Set.of(MEMBER)),
             Map.entry(LOG, Set.of(OFFLINE)),

@@ -1,6 +1,7 @@
 package io.raftd.etcd;
 
 import io.netty.channel.EventLoop;
+import io.raftd.etcd.rpc.EtcdIds;
 import io.raftd.etcd.wire.ResponseHeader;
 import io.raftd.node.Node;
 import io.raftd.node.NodeStatus;
@@ -53,13 +54,7 @@ final class Backend {
         this.router = router;
         this.services = services;
         this.loop = loop;
-        memberId = id(node.status().self().disk());
-    }
-
-    /** Shortens the id of a cluster or disk to a positive number with 16 hexadecimal digits. */
-    static long id(UUID uuid) {
-        return ((uuid.getMostSignificantBits() ^ uuid.getLeastSignificantBits()) >>> 2)
-                | (1L << 62);
+        memberId = EtcdIds.of(node.status().self().disk());
     }
 
     int maxWriteBytes() {
@@ -133,7 +128,7 @@ final class Backend {
         announced = Math.max(announced, revision);
         if (clusterId == 0) {
             UUID cluster = node.status().cluster();
-            clusterId = cluster == null ? 0 : id(cluster);
+            clusterId = cluster == null ? 0 : EtcdIds.of(cluster);
         }
         // Clients treat 0 as a missing value. So the cluster id and the revision must not be 0,
         // even if the node has no cluster or no data yet.

@@ -1,5 +1,6 @@
 package io.raftd.etcd;
 
+import io.raftd.etcd.rpc.EtcdIds;
 import io.raftd.etcd.rpc.RpcApi;
 import io.raftd.etcd.wire.AlarmRequest;
 import io.raftd.etcd.wire.AlarmResponse;
@@ -42,7 +43,7 @@ final class ClusterService {
                 MemberListResponse.newBuilder().setHeader(call.backend().header());
         for (Member member : members.members()) {
             response.addMembersBuilder()
-                    .setID(Backend.id(member.replica().disk()))
+                    .setID(EtcdIds.of(member.replica().disk()))
                     .setName(member.replica().node())
                     .addPeerURLs(scheme + member.address())
                     .addClientURLs(scheme + member.address())
@@ -72,7 +73,7 @@ final class ClusterService {
         if (leader == null) {
             response.addErrors(EtcdErrors.NO_LEADER.message());
         } else {
-            response.setLeader(Backend.id(leader.disk()));
+            response.setLeader(EtcdIds.of(leader.disk()));
         }
         for (AlarmType alarm : alarms(now)) {
             response.addErrors(

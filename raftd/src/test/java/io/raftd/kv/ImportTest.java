@@ -161,8 +161,10 @@ class ImportTest {
         importAll(null);
         stage(5_000_000, PAIRS.subList(0, 1));
 
-        assertThat(apply(new Commit(id))).isEqualTo(new Written(REVISION, false, 0));
+        assertThat(apply(new Commit(id))).isEqualTo(new Written(REVISION + 1, false, 0));
         assertThat(items()).hasSize(1);
+        stage(5_000_000, PAIRS.subList(0, 1));
+        assertThat(apply(new Commit(id))).isEqualTo(new Written(REVISION + 1, false, 0));
     }
 
     @Test
@@ -174,7 +176,7 @@ class ImportTest {
         expireAfter(1);
         assertThat(items()).hasSize(1);
 
-        assertThat(importAll(null)).isEqualTo(new Written(REVISION + 1, false, 0));
+        assertThat(importAll(null)).isEqualTo(new Written(REVISION + 2, false, 0));
         assertThat(items()).hasSize(2);
     }
 

@@ -283,14 +283,18 @@ public final class KeySpace {
         history.clear(revision + 1, revision);
     }
 
-    /** Replaces all keys and leases with those of another store, whose revisions they keep. */
+    /**
+     * Replaces all keys and leases with those of another store, whose revisions they keep. Other
+     * keys always mean a higher revision, or an open watch would not notice.
+     */
     public void adopt(KeyTable imported, LeaseTable theirLeases, long theirRevision) {
+        long least = imported.digest() == table.digest() ? revision : revision + 1;
         table.tree().discard(table.bytes());
         table = imported;
         leases.handOverTo(theirLeases);
         leases = theirLeases;
         base = 0;
-        skipTo(Math.max(revision, theirRevision));
+        skipTo(Math.max(least, theirRevision));
     }
 
     /** Moves to a revision that is not lower. The history begins after it. */

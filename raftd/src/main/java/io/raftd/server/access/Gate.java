@@ -88,6 +88,11 @@ public final class Gate {
         saveExpected = save;
     }
 
+    /** Returns what this node's peers may expect. */
+    public long rightsRevision() {
+        return accounts().restrictedAt();
+    }
+
     /** Notes that the cluster has reached this revision of the users and roles. */
     void expect(long revision) {
         if (revision > expected) {
