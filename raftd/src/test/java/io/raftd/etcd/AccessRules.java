@@ -186,6 +186,9 @@ final class AccessRules {
         if (value instanceof List<?> list) {
             return list.stream().map(AccessRules::json).collect(Collectors.joining(",", "[", "]"));
         }
+        if (value instanceof String text) {
+            return "\"" + text + "\"";
+        }
         return value instanceof ByteString bytes
                 ? "\"" + Base64.getEncoder().encodeToString(bytes.toByteArray()) + "\""
                 : value.toString();
