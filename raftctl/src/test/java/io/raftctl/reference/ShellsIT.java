@@ -54,7 +54,7 @@ class ShellsIT {
             Map.entry("status -o wi\t", "<status><-o><wide>"),
             Map.entry("status --output=wi\t", "<status><--output=wide>"),
             Map.entry("wait leader vo\t\t", "<wait><leader><voter=members-here>"),
-            Map.entry("help ex\t", "<help><exit-codes>"),
+            Map.entry("help exi\t", "<help><exit-codes>"),
             Map.entry("snapshot inspect a\t", "<snapshot><inspect><a file.snap>"),
             Map.entry("kv get a\t", "<kv><get><a>"),
             Map.entry("recover plan s -o a\t", "<recover><plan><s><-o><a file.snap>"),
