@@ -17,6 +17,7 @@ import io.raftd.security.Denial;
 import io.raftd.security.Permissions;
 import io.raftd.server.LocalRequests;
 import io.raftd.server.access.Gate;
+import io.raftd.server.store.AccountRequests;
 import io.raftd.transport.PeerLinks;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -159,9 +160,11 @@ public final class RequestRouter {
         return forwarded.build();
     }
 
-    private static boolean needsLeader(Request request) {
+    /** Any node can confirm that authentication was never on, also if the leader is older. */
+    private static boolean needsLeader(Caller caller, Request request) {
         return request.getHistory().hasEnable()
                 || request.hasAuthChange()
+                        && !AccountRequests.onlyConfirms(request, caller.accounts())
                 || Permissions.writes(request);
     }
 
@@ -212,7 +215,7 @@ public final class RequestRouter {
                 // Fail without passing the request to the node. Otherwise the node's metrics would
                 // count each retry as a failed request.
                 LeaderConnection.fail(this, ErrorCode.NO_LEADER);
-            } else if (leader == null || leader.equals(self) || !needsLeader(request)) {
+            } else if (leader == null || leader.equals(self) || !needsLeader(caller, request)) {
                 counted = true;
                 serveHere.accept(caller, this);
             } else {

@@ -77,14 +77,19 @@ public record AccountRequests(StoreCalls calls, Passwords passwords, LocalStore 
     public void change(Arrival arrival, Request request) {
         AuthChange wire = request.getAuthChange();
         AccountChange change = command(wire);
-        if (change.action() == AccountChange.Action.DISABLE
-                && store.reader().accounts().revision() == 0) {
+        if (onlyConfirms(request, store.reader().accounts())) {
             confirmDisabled(arrival);
         } else if (!setsPassword(wire) || wire.getPassword().isEmpty()) {
             calls.propose(arrival, request, change);
         } else {
             hashAndPropose(arrival, request, change);
         }
+    }
+
+    /** Returns whether a request turns authentication off in a cluster that never had users. */
+    public static boolean onlyConfirms(Request request, Accounts accounts) {
+        return request.getAuthChange().getAction() == AuthChange.Action.DISABLE
+                && accounts.revision() == 0;
     }
 
     /** Answers without a write, which would raise the feature level for nothing. */
