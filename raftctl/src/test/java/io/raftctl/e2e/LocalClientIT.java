@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +69,7 @@ class LocalClientIT {
     }
 
     @Test
+    @Tag("gate")
     void checkObjectsToWhatWouldFail() throws IOException {
         assertCheck("", 0, "warning: raftctl on this machine", "not meant for a TLS client");
         assertCheck(BACKUP, 2, "next: add --local-tls DIR");

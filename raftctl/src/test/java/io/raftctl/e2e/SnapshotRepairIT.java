@@ -68,6 +68,7 @@ class SnapshotRepairIT {
     }
 
     @Test
+    @Tag("gate")
     void clientsOfAForcedNodeSeeNoOlderRevisionAndEachEventOnce() throws InterruptedException {
         AtomicBoolean done = new AtomicBoolean();
         try (RaftdClient client = RaftdClient.connect(cluster.get(follower).address());

@@ -141,6 +141,7 @@ class ImportEtcdIT {
     }
 
     @Test
+    @Tag("gate")
     void largeValuesAfterSmallOnesFitASmallHeap() throws Exception {
         try (GrpcClient etcd = connect(source);
                 GrpcClient raftd = connect(daemons)) {

@@ -92,7 +92,6 @@ class RevocationIT {
 
     /** The calls wait in a frozen follower's sockets, and reach it together with the change. */
     @Test
-    @Tag("slow")
     void nodeThatLagsLetsNothingThroughAndRefusesNothingNew() throws Exception {
         AuthCalls root = protectedCluster();
         for (int round = 0; round < 6; round++) {
