@@ -71,6 +71,9 @@ final class RandomUsers {
     }
 
     void step() throws Exception {
+        if (!enabled && requests.oneIn(20)) {
+            protect();
+        }
         int draw = random.nextInt(100);
         if (draw < 6) {
             logIn(passwords.isEmpty() ? "ann" : any(List.copyOf(passwords.keySet())));
@@ -84,6 +87,15 @@ final class RandomUsers {
             become(requests.oneIn(25) ? "" : any(USERS));
             use();
         }
+    }
+
+    /** By chance alone, authentication would be off for most of a short run. */
+    private void protect() throws Exception {
+        become("");
+        setPassword("UserAdd", "root");
+        grantRole("root", "root");
+        enabled = change("AuthEnable", EmptyRequest.newBuilder());
+        logIn("root");
     }
 
     private <T> T any(List<T> choices) {
