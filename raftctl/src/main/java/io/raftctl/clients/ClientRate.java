@@ -37,16 +37,16 @@ public record ClientRate(
     public static List<ClientRate> of(Collection<NodeActivity> nodes) {
         Map<String, ClientRate> clients = new TreeMap<>();
         for (NodeActivity node : nodes) {
-            Map<Long, Activity.Client> earlier = new HashMap<>();
+            Map<Long, Activity.Usage> earlier = new HashMap<>();
             if (node.before() != null) {
                 node.before()
                         .getClientsList()
                         .forEach(client -> earlier.put(client.getId(), client));
             }
-            for (Activity.Client now : node.now().getClientsList()) {
+            for (Activity.Usage now : node.now().getClientsList()) {
                 ClientRate rate = of(
                         node,
-                        earlier.getOrDefault(now.getId(), Activity.Client.getDefaultInstance()),
+                        earlier.getOrDefault(now.getId(), Activity.Usage.getDefaultInstance()),
                         now);
                 if (rate.connections > 0 || rate.sentBytes > 0) {
                     clients.merge(rate.key(), rate, ClientRate::plus);
@@ -56,7 +56,7 @@ public record ClientRate(
         return clients.values().stream().sorted(BUSIEST_FIRST).toList();
     }
 
-    private static ClientRate of(NodeActivity node, Activity.Client before, Activity.Client now) {
+    private static ClientRate of(NodeActivity node, Activity.Usage before, Activity.Usage now) {
         return new ClientRate(
                 now.getName(),
                 now.getHost().isEmpty() ? List.of() : List.of(now.getHost()),

@@ -101,7 +101,7 @@ class ClientsIT {
                 .flatMap(
                         reply -> reply.outcome().response().getActivity().getClientsList().stream())
                 .filter(client -> client.getName().equals("web"))
-                .mapToLong(Activity.Client::getWrites)
+                .mapToLong(Activity.Usage::getWrites)
                 .sum();
     }
 }

@@ -76,8 +76,8 @@ public final class ClientMeter {
         return new ClientTable.Totals(reads.served + writes.served, receivedBytes, sentBytes);
     }
 
-    Activity.Client report() {
-        return Activity.Client.newBuilder()
+    Activity.Usage report() {
+        return Activity.Usage.newBuilder()
                 .setId(id)
                 .setName(name)
                 .setHost(host)

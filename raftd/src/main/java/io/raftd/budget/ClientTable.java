@@ -68,7 +68,7 @@ public final class ClientTable {
         return all().map(ClientMeter::totals).reduce(dropped, Totals::plus);
     }
 
-    public List<Activity.Client> report() {
+    public List<Activity.Usage> report() {
         return all().map(ClientMeter::report).toList();
     }
 

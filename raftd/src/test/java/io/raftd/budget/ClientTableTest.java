@@ -43,7 +43,7 @@ class ClientTableTest {
                 .forEach(code -> answer(table.of(at(1)), code));
         answer(table.of(at(1, true)), ErrorCode.OK);
         assertThat(table.report().get(0))
-                .extracting(Activity.Client::getWrites, Activity.Client::getRefused)
+                .extracting(Activity.Usage::getWrites, Activity.Usage::getRefused)
                 .containsExactly(1L, 1L);
     }
 
