@@ -705,7 +705,10 @@ _raftctl_place() {
         options+=' --trials --keep'
         ;;
     'context')
-        verbs='list use show'
+        verbs='list add use show'
+        ;;
+    'context add')
+        options+=' --production'
         ;;
     'shell')
         options+=' -f --file --no-history'
@@ -784,7 +787,7 @@ _raftctl_place() {
         verbs='put get mixed W1 W2 W3 W4 W5 W6 W7 W8 W9 W10'
         ;;
     'help context')
-        verbs='list use show'
+        verbs='list add use show'
         ;;
     esac
 }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +84,29 @@ public final class LoginOptions {
             words.addAll(List.of("--password-file", file.toString()));
         }
         return words;
+    }
+
+    /** Returns the typed options as the settings of a context, which holds no password. */
+    public Map<String, Object> asSettings() {
+        if (user == null || user.isEmpty()) {
+            if (file != null) {
+                throw Failure.usage("there is a password, but no user").withNext("--user NAME");
+            }
+            return Map.of();
+        }
+        if (TypedPasswords.password(user) != null) {
+            throw Failure.usage("a context cannot hold a password")
+                    .withNext("--user NAME --password-file FILE");
+        }
+        Map<String, Object> settings = new LinkedHashMap<>(Map.of("user", user));
+        if (file != null) {
+            if (!Files.isRegularFile(file)) {
+                throw Failure.usage("--password-file " + file + " is not a regular file")
+                        .withNext("write the password to a file, and name that");
+            }
+            settings.put("password-file", file.toAbsolutePath());
+        }
+        return settings;
     }
 
     /** Returns the name of the user, or null if there is none. */

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,33 @@ public final class TlsOptions {
         add(words, "--cert", certificate);
         add(words, "--key", key);
         return words;
+    }
+
+    /**
+     * Returns the typed options as the settings of a context, with absolute paths. Fails if they
+     * name no usable certificate.
+     */
+    public Map<String, Object> asSettings() {
+        if (OFF.equalsIgnoreCase(directory)) {
+            return Map.of("tls", OFF);
+        }
+        Path folder = directory == null ? null : TypedPath.parse(directory, "raftctl");
+        TlsFiles files = TlsFiles.of(folder, ca, certificate, key);
+        if (files != null) {
+            load(files);
+        }
+        Map<String, Object> settings = new LinkedHashMap<>();
+        put(settings, "tls", folder);
+        put(settings, "cacert", ca);
+        put(settings, "cert", certificate);
+        put(settings, "key", key);
+        return settings;
+    }
+
+    private static void put(Map<String, Object> settings, String name, @Nullable Path file) {
+        if (file != null) {
+            settings.put(name, file.toAbsolutePath());
+        }
     }
 
     private static void add(List<String> words, String option, @Nullable Object value) {

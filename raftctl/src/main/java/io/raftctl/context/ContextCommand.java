@@ -7,15 +7,16 @@ import io.raftctl.cli.VerbGroup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code raftctl context}: the group of subcommands that list, select and show contexts. A context
- * is a named set of connection settings for one cluster.
+ * {@code raftctl context}: the group of subcommands that add, list, select and show contexts. A
+ * context is a named set of connection settings for one cluster.
  */
 public final class ContextCommand extends VerbGroup {
     @Override
     public void describe(Syntax syntax) {
         syntax.about(
                 "Switch between named clusters",
-                "Write your clusters into ~/.config/raftctl/config.toml:",
+                "Your contexts are in ~/.config/raftctl/config.toml. Use 'context add', or"
+                        + " edit the file:",
                 "",
                 "  [contexts.prod]",
                 "  endpoints = [\"10.0.0.1:7001\", \"10.0.0.2:7001\", \"10.0.0.3:7001\"]",
@@ -27,6 +28,7 @@ public final class ContextCommand extends VerbGroup {
                         + " the prompt in raftctl shell. In a production context, you confirm a"
                         + " dangerous verb by typing the context's name.");
         syntax.examples(
+                "raftctl context add prod -e 10.0.0.1:7001 --production",
                 "raftctl context list",
                 "raftctl context use prod",
                 "raftctl --context prod status");
@@ -40,6 +42,7 @@ public final class ContextCommand extends VerbGroup {
     @Override
     protected @Nullable Verb find(NameMatcher name) {
         if (name.is("list")) return new ContextListCommand();
+        if (name.is("add")) return new ContextAddCommand();
         if (name.is("use")) return new ContextUseCommand();
         if (name.is("show")) return new ContextShowCommand();
         return null;

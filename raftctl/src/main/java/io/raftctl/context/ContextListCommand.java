@@ -31,7 +31,7 @@ final class ContextListCommand extends Verb implements Callable<Integer> {
         listing.end();
         if (file.all().isEmpty()) {
             globals().say("No context is defined in " + file.path());
-            globals().say("  next: raftctl context --help");
+            globals().say("  next: raftctl context add NAME --endpoints HOST:PORT");
         }
         return 0;
     }

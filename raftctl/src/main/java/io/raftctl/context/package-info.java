@@ -1,5 +1,5 @@
 /**
- * {@code raftctl context}: lists, selects and shows contexts. A context is a named set of
+ * {@code raftctl context}: adds, lists, selects and shows contexts. A context is a named set of
  * connection settings for one cluster.
  */
 @NullMarked

@@ -103,6 +103,66 @@ class ContextCommandTest {
     }
 
     @Test
+    void addKeepsTheRestOfTheFile() throws IOException {
+        String before = Files.readString(file()) + "# no line end";
+        Files.writeString(file(), before);
+        String add = "context add eu.1 -e b:2,c:3 --tls off --production";
+        assertThat(run(add).err()).contains("next: raftctl context use eu.1");
+        assertThat(run(add).out()).isEqualTo("unchanged\n");
+        assertThat(file()).hasContent(before + """
+
+
+                [contexts."eu.1"]
+                endpoints = ["b:2", "c:3"]
+                tls = "off"
+                production = true
+                """);
+        assertThat(shown("endpoints", "eu.1")).isEqualTo("[b:2,c:3]");
+    }
+
+    @Test
+    void addCreatesTheFileAndSavesCredentialsByAbsolutePaths() throws IOException {
+        cli.with("RAFTCTL_CONFIG", home + "/new/config.toml");
+        Path pki = home.resolve("a\"\\b");
+        run("tls init " + pki + " n1=b:2");
+        Path password = Files.writeString(home.resolve("password"), "secret");
+        Path relative = Path.of("").toAbsolutePath().relativize(pki.resolve("admin"));
+        assertThat(run("context add a -e b:2 --user al --tls " + relative + " --password-file "
+                                + password)
+                        .exit())
+                .isZero();
+        String certificate =
+                run("context show a -o json").json().get("certificate").getAsString();
+        assertThat(Files.isSameFile(Path.of(certificate), pki.resolve("admin/tls.crt")))
+                .isTrue();
+        run("context use a");
+        assertThat(cli.globals().connection().login().asVariables()).containsValues("al", "secret");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "test -e b:2 | 6 | the context test exists",
+                "none -e b:2 | 2 | cannot be the name",
+                "a]b -e b:2 | 2 | cannot be the name",
+                "a | 2 | add --endpoints",
+                "a -e b:x | 2 | --endpoints",
+                "a -e b:2 --user al:secret | 2 | cannot hold a password",
+                "a -e b:2 --user al --password-file - | 2 | not a regular file",
+                "a -e b:2 --password-file x | 2 | no user",
+                "a -e b:2 --cert x | 2 | --key is missing",
+                "a -e b:2 --tls nowhere | 8 | nowhere"
+            })
+    void refusedAddChangesNothing(String words, int exit, String message) throws IOException {
+        String before = Files.readString(file());
+        Cli.Result result = run("context add " + words);
+        assertThat(result.exit()).isEqualTo(exit);
+        assertThat(result.err()).contains(message).doesNotContain("secret");
+        assertThat(file()).hasContent(before);
+    }
+
+    @Test
     void useRepairsADanglingNameAndWarnsOfOverrides() throws IOException {
         Files.writeString(file(), "current = 'gone'\ncontexts.a.endpoints = 'a:1'");
         assertThat(run("context show").err())

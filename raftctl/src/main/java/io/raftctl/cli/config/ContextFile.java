@@ -8,16 +8,21 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the user's {@code config.toml}, which defines contexts. A context is a named set of
- * connection settings for one cluster. The file also names the current context, which raftctl uses
- * by default.
+ * Reads and edits the user's {@code config.toml}, which defines contexts. A context is a named set
+ * of connection settings for one cluster. The file also names the current context, which raftctl
+ * uses by default.
  */
 public final class ContextFile {
     /** The reserved name that means "do not use any context". */
     public static final String NONE = "none";
+
+    private static final String NAME_RULE =
+            "use letters, digits, '.', '-' and '_', but not the word " + NONE;
 
     private static final List<String> KEYS = List.of(
             "endpoints",
@@ -38,9 +43,13 @@ public final class ContextFile {
 
     /** Reads the file, which need not exist. Throws InvalidInputException if it is invalid. */
     public ContextFile(Path path, String home) {
+        this(path, home, path.toFile().exists() ? TomlReader.textOf(path) : "");
+    }
+
+    private ContextFile(Path path, String home, String text) {
         this.path = path.toAbsolutePath();
         this.home = home;
-        text = path.toFile().exists() ? TomlReader.textOf(path) : "";
+        this.text = text;
         TomlValue root = TomlReader.parse(path.toString(), text);
         root.allowOnly(List.of("current", "contexts"));
         current = root.get("current");
@@ -54,9 +63,7 @@ public final class ContextFile {
 
     private ClusterContext context(String name, TomlValue table) {
         if (!isName(name)) {
-            throw table.invalid(
-                    "cannot be the name of a context",
-                    "use letters, digits, '.', '-' and '_', but not the word " + NONE);
+            throw table.invalid("cannot be the name of a context", NAME_RULE);
         }
         table.allowOnly(KEYS);
         TomlValue endpoints = table.get("endpoints");
@@ -154,5 +161,54 @@ public final class ContextFile {
         return current == null
                 ? "current = " + value + "\n\n" + text
                 : text.substring(0, current.start()) + value + text.substring(current.end());
+    }
+
+    /** Returns whether the file has this context with these settings, in any colour. */
+    public boolean defines(String name, Map<String, Object> settings) {
+        ClusterContext wanted =
+                new ContextFile(path, home, table(name, settings)).all().get(0);
+        ClusterContext found = contexts.get(name);
+        return found != null
+                && found.addresses().equals(wanted.addresses())
+                && found.tls().equals(wanted.tls())
+                && found.production() == wanted.production()
+                && Objects.equals(found.user(), wanted.user())
+                && Objects.equals(found.passwordFile(), wanted.passwordFile());
+    }
+
+    /** Returns the file's text with one more context at its end. */
+    public String withContext(String name, Map<String, Object> settings) {
+        String gap = text.isEmpty() ? "" : text.endsWith("\n") ? "\n" : "\n\n";
+        return text + gap + table(name, settings);
+    }
+
+    private static String table(String name, Map<String, Object> settings) {
+        if (!isName(name)) {
+            throw new InvalidInputException(
+                    "'" + name + "' cannot be the name of a context", NAME_RULE);
+        }
+        StringBuilder table = new StringBuilder(
+                "[contexts." + (name.matches("[\\w-]+") ? name : toml(name)) + "]\n");
+        settings.forEach((key, value) -> table.append(key + " = " + toml(value) + "\n"));
+        return table.toString();
+    }
+
+    private static String toml(Object value) {
+        if (value instanceof Boolean) {
+            return value.toString();
+        }
+        if (value instanceof List<?> items) {
+            return items.stream()
+                    .map(ContextFile::toml)
+                    .collect(Collectors.joining(", ", "[", "]"));
+        }
+        StringBuilder quoted = new StringBuilder("\"");
+        for (char c : value.toString().toCharArray()) {
+            quoted.append(
+                    Character.isISOControl(c)
+                            ? "\\u%04x".formatted((int) c)
+                            : c == '"' || c == '\\' ? "\\" + c : c);
+        }
+        return quoted.append('"').toString();
     }
 }
