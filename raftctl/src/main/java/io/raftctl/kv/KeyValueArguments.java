@@ -67,6 +67,9 @@ public final class KeyValueArguments {
                                 "the value is larger than " + Phrases.size(MAX_VALUE_BYTES))
                         .withNext("split the value; by default, nodes accept 1.5 MiB");
             }
+            if (bytes.length == 0) {
+                globals.say((source == null ? "stdin" : source) + " is empty, and so is the value");
+            }
             return ByteString.copyFrom(bytes);
         } catch (InterruptedIOException e) {
             throw new Failure(ErrorCode.INTERRUPTED, "interrupted").unchanged();

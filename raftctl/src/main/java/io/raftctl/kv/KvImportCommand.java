@@ -71,6 +71,9 @@ final class KvImportCommand extends Verb implements Callable<Integer> {
         try (ImportFile file = new ImportFile();
                 ClusterClient client = globals().clients().create()) {
             file.load(input);
+            if (file.keys() == 0) {
+                globals().say(input.name() + " is empty, so there is nothing to import");
+            }
             KvRequests requests = new KvRequests(globals(), client);
             Pass planned = new Pass(requests);
             planned.run(file, "Comparing", changes -> {});

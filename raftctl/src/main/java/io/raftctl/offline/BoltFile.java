@@ -71,7 +71,7 @@ public final class BoltFile {
         size = channel.size();
         if (size < START_BYTES || !startsLike(read(0, START_BYTES).array())) {
             throw new DamageException(
-                    name + " is not a backup of etcd",
+                    name + (size == 0 ? " is empty" : " is not a backup of etcd"),
                     List.of(),
                     "name a file from 'etcdctl snapshot save', or etcd's member/snap/db",
                     "for a backup of raftd, use 'raftctl snapshot restore'");

@@ -114,7 +114,11 @@ public final class ShellCommand extends Verb implements Callable<Integer> {
         Console console = withSharedInput(
                 session.console(), new BufferedInputStream(session.console().in()));
         try (TextFile text = TextFile.open(file)) {
-            return new ScriptRunner(session, file.toString(), text, console).run();
+            int exit = new ScriptRunner(session, file.toString(), text, console).run();
+            if (text.lineNumber() == 0) {
+                session.say(file + " is empty, so there is nothing to run");
+            }
+            return exit;
         } catch (IOException e) {
             throw unreadable(file.toString(), e);
         }

@@ -129,7 +129,9 @@ class EtcdSnapshotTest {
             if (length != whole.length - 32) {
                 assertDamaged(
                         Arrays.copyOf(whole, length),
-                        length < 20 ? "is not a backup of etcd" : "cut off");
+                        length == 0
+                                ? "is empty"
+                                : length < 20 ? "is not a backup of etcd" : "cut off");
             }
         }
     }

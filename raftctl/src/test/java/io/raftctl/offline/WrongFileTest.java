@@ -4,12 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.raftctl.cli.Cli;
 import io.raftctl.cli.FakeCluster;
+import io.raftctl.cli.FakeNode.Answer;
+import io.raftd.protocol.wire.Request.OpCase;
+import io.raftd.protocol.wire.Response;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the advice for a user who confuses a snapshot with the output of {@code kv export}. */
+/** Tests what a user learns who names a file of another kind, or an empty one. */
 class WrongFileTest {
     private final FakeCluster cluster = new FakeCluster();
 
@@ -33,6 +42,22 @@ class WrongFileTest {
             assertThat(result.exit()).isEqualTo(9);
             assertThat(result.err()).contains("stdin is a backup of etcd", "import etcd --file");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "kv import, 0",
+        "kv put k --file, 0",
+        "shell, 0",
+        "snapshot verify, 9",
+        "import etcd --file, 9"
+    })
+    void emptyFileIsCalledEmpty(String verb, int exit, @TempDir Path directory) throws IOException {
+        cluster.on(OpCase.PUT, (node, request, body) -> Answer.of(Response.newBuilder()));
+        Path file = Files.createFile(directory.resolve("file"));
+        Cli.Result result = cluster.cli().run((verb + " " + file).split(" "));
+        assertThat(result.err()).contains(file + " is empty");
+        assertThat(result.exit()).as(result.err()).isEqualTo(exit);
     }
 
     @Test
