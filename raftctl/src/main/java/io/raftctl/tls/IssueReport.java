@@ -61,24 +61,27 @@ record IssueReport(String message, List<Path> written, List<String> next) implem
         }
     }
 
-    /**
-     * Returns the commands that set up a new node, which is one of {@code nodes}. {@code seeds} is
-     * the node's {@code --bootstrap} or {@code --join} option, including the value.
-     */
-    static List<String> setupCommands(
-            Path files, String id, Map<String, Endpoint> nodes, String seeds) {
+    /** Returns the commands that bring its first certificate to one of {@code nodes}. */
+    static List<String> copyCommands(Path files, String id, Map<String, Endpoint> nodes) {
         Place place = Place.of(id, nodes);
-        String host = place.address.host();
+        return place.isTrial()
+                ? List.of()
+                : List.of(
+                        "ssh " + place.address.host() + " mkdir -p -m 700 " + place.tls(),
+                        place.copyCommand(files));
+    }
+
+    /**
+     * Returns the command that starts a new node. {@code seeds} is the node's {@code --bootstrap}
+     * or {@code --join} option, including the value.
+     */
+    static String startCommand(Path files, String id, Map<String, Endpoint> nodes, String seeds) {
+        Place place = Place.of(id, nodes);
         String start = "raftd --id " + id + " --listen " + place.address + " --data ";
-        if (place.isTrial()) {
-            return List.of(
-                    start + "data-" + id + " --tls " + ShellWord.of(files) + " " + seeds + " &");
-        }
-        return List.of(
-                "ssh " + host + " mkdir -p -m 700 " + place.tls(),
-                place.copyCommand(files),
-                "on " + host + ": " + start + place.directory("/var/lib/raftd") + " --tls "
-                        + place.tls() + " " + seeds);
+        return place.isTrial()
+                ? start + "data-" + id + " --tls " + ShellWord.of(files) + " " + seeds + " &"
+                : "on " + place.address.host() + ": " + start + place.directory("/var/lib/raftd")
+                        + " --tls " + place.tls() + " " + seeds;
     }
 
     /**

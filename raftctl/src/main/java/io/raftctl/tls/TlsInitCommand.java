@@ -20,8 +20,9 @@ final class TlsInitCommand extends IssuingVerb {
         syntax.about(
                 "Create a CA and the certificates of a cluster",
                 "Writes one directory for each node, and DIR/admin for the first"
-                        + " administrator. Prints the commands that copy the files and start the"
-                        + " nodes. Works offline.");
+                        + " administrator. Prints the commands that copy the files, and the next"
+                        + " steps for a new cluster and for one that is already running."
+                        + " Works offline.");
         describeDirectory(syntax, "the directory to create");
         syntax.parameters("ID=HOST:PORT,...", 1)
                 .about("the nodes, as in raftd --bootstrap")
@@ -43,9 +44,17 @@ final class TlsInitCommand extends IssuingVerb {
         ca.create(nodes, extraHosts);
         List<String> next = new ArrayList<>();
         String seeds = "--bootstrap " + NodeAddresses.format(nodes, ",");
-        nodes.keySet()
-                .forEach(id ->
-                        next.addAll(IssueReport.setupCommands(ca.holder(id), id, nodes, seeds)));
+        for (String id : nodes.keySet()) {
+            next.addAll(IssueReport.copyCommands(ca.holder(id), id, nodes));
+        }
+        next.add("# If the cluster is already running, restart one node at a time with");
+        next.add("# --tls DIR --accept-plain. Once every client has a certificate,");
+        next.add("# restart them again without --accept-plain.");
+        next.add("# Only if the cluster is new, start its nodes:");
+        for (String id : nodes.keySet()) {
+            next.add(IssueReport.startCommand(ca.holder(id), id, nodes, seeds));
+        }
+        next.add("# In both cases:");
         next.add("export RAFTCTL_TLS="
                 + ShellWord.of(ca.holder(CaDirectory.ADMIN).toAbsolutePath()));
         next.add("export RAFTCTL_ENDPOINTS=" + NodeAddresses.endpoints(nodes));

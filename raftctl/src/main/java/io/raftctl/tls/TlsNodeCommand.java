@@ -66,8 +66,8 @@ final class TlsNodeCommand extends IssuingVerb {
         if (before != null) {
             return IssueReport.ofReplaced(message, ca, List.of(id), "raftctl health");
         }
-        List<String> next =
-                new ArrayList<>(IssueReport.setupCommands(ca.holder(id), id, nodes, seeds));
+        List<String> next = new ArrayList<>(IssueReport.copyCommands(ca.holder(id), id, nodes));
+        next.add(IssueReport.startCommand(ca.holder(id), id, nodes, seeds));
         next.add("raftctl member add " + id + " " + address);
         return new IssueReport(message, List.of(ca.holder(id)), next);
     }
