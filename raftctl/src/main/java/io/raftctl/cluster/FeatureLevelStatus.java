@@ -42,10 +42,17 @@ public record FeatureLevelStatus(@Nullable Status node) {
                         > Math.max(node.getFeatureLevel(), node.getAutomaticFeatureLevel());
     }
 
-    /** Returns a phrase such as "feature level 1 (max 1, held back by n2)", or null if unknown. */
+    /**
+     * Returns a phrase such as "feature level 1 (max 1, held back by n2)". Unless {@code wide},
+     * returns null if there is neither a level to raise nor a member to upgrade.
+     */
     @Nullable
-    String summary() {
-        if (node == null) {
+    String summary(boolean wide) {
+        if (node == null
+                || !wide
+                        && !awaitsOperator()
+                        && node.getHeldBackByList().stream()
+                                .allMatch(by -> by.getFeatureLevel() == 0)) {
             return null;
         }
         List<String> ids =

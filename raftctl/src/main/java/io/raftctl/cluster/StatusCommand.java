@@ -29,10 +29,11 @@ public final class StatusCommand extends Verb implements Callable<Integer> {
                 "The field 'state' shows the memory used by all keys and client sessions,"
                         + " and the limit for that memory. A session is the cluster's record of"
                         + " one client's writes. The session ensures that a retried write takes"
-                        + " effect only once. The feature level is a number that determines"
-                        + " which features of raftd the cluster may use. Next to the feature"
-                        + " level, 'max' is the highest level that all members support.",
-                "Use -o wide to see the cluster id and more columns.",
+                        + " effect only once.",
+                "During an upgrade, the output also shows the feature level, which is the"
+                        + " version of the cluster's data formats. 'max' is the highest level"
+                        + " that all members support.",
+                "Use -o wide to see the cluster id, the feature level and more columns.",
                 "Exits with code 0 if any node answers, and with 3 otherwise.");
         syntax.option("--watch").about("refresh until interrupted").flag(on -> watch = on);
         syntax.option("--interval")

@@ -98,7 +98,7 @@ public record StatusDocument(ClusterView view, long timeMs, SuggestedCommands co
         FeatureLevelStatus level = FeatureLevelStatus.of(view);
         String limits = Stream.of(
                         size == null ? null : "state " + size,
-                        level.summary(),
+                        level.summary(page.style().wide()),
                         new AutopilotStatus(view).summary())
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining("; "));

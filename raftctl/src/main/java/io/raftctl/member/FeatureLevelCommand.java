@@ -12,8 +12,8 @@ public final class FeatureLevelCommand extends VerbGroup {
     public void describe(Syntax syntax) {
         syntax.about(
                 "Finish an upgrade, and turn on the newest features",
-                "The feature level is the version of the cluster's data formats. 'raftctl status'"
-                        + " shows it.");
+                "The feature level is the version of the cluster's data formats."
+                        + " 'raftctl status -o wide' shows it.");
         syntax.examples("raftctl feature-level raise");
     }
 

@@ -17,6 +17,7 @@ import io.raftd.protocol.wire.Request.OpCase;
 import io.raftd.protocol.wire.Response;
 import io.raftd.protocol.wire.Status;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -233,6 +234,32 @@ class StatusCommandTest {
         assertThat(status.get("heldBackBy"))
                 .hasToString("[{\"node\":\"n2\",\"featureLevel\":1},"
                         + "{\"node\":\"n3\",\"featureLevel\":null}]");
+    }
+
+    @Test
+    void mentionsFeatureLevelOnlyIfThereIsSomethingToDo() {
+        reportLevels(status -> status.setMaxFeatureLevel(4).setAutomaticFeatureLevel(4));
+        assertThat(cluster.cli().run("status").out()).doesNotContain("feature");
+        assertThat(cluster.cli().run("status", "-o", "wide").out())
+                .contains("feature level 1 (max 4)");
+
+        reportLevels(
+                status -> status.setMaxFeatureLevel(1).addHeldBackByBuilder().setNode("n3"));
+        assertThat(cluster.cli().run("status").out())
+                .as("n3 is only silent")
+                .doesNotContain("feature");
+
+        reportLevels(status -> status.setMaxFeatureLevel(4).setAutomaticFeatureLevel(3));
+        assertThat(cluster.cli().run("status").out())
+                .contains("feature level 1 (max 4)", "feature-level raise");
+    }
+
+    private void reportLevels(Consumer<Status.Builder> levels) {
+        cluster.on(OpCase.STATUS, (node, request, body) -> {
+            var status = node.status().setFeatureLevel(1);
+            levels.accept(status);
+            return Answer.of(Response.newBuilder().setStatus(status));
+        });
     }
 
     @Test
