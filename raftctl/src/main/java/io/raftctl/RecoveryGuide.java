@@ -48,8 +48,12 @@ final class RecoveryGuide implements Document {
                             "raftctl recover survey --data-dir DIR >SURVEY",
                             "raftctl recover plan SURVEY --plan PLAN",
                             "raftctl recover apply PLAN --data-dir DIR")),
-            new Remedy(
+            safe(
                     "Keys are wrong or deleted",
+                    "raftctl log show --since 1h --prefix PREFIX",
+                    "raftctl undo INDEX"),
+            new Remedy(
+                    "The mistake is too old to undo",
                     "all writes since the backup",
                     List.of("raftctl snapshot restore FILE")),
             new Remedy(
@@ -82,8 +86,9 @@ final class RecoveryGuide implements Document {
                 .line("")
                 .line("You lose no data unless the row says so. If no row fits: raftctl doctor")
                 .line("Never put back an older copy of a data directory")
-                .line("Never use --bootstrap on an empty directory while other nodes have data")
-                .line("Never delete files inside a data directory");
+                .line("Never start a member on an empty directory with only itself in --bootstrap")
+                .line("Never delete files in a data directory, except archive, damaged and"
+                        + " raftd.log");
     }
 
     @Override

@@ -106,6 +106,7 @@ final class ExampleSandbox implements AutoCloseable {
         Map<String, String> variables = builder.environment();
         variables.keySet().retainAll(List.of("JAVA_HOME", "RAFTD_JAVA_OPTS"));
         variables.put("HOME", home.toString());
+        variables.put("TMPDIR", home.toString());
         variables.put("RAFTCTL_NODE_FILES", "/dev/null");
         variables.put("XDG_STATE_HOME", home.resolve("state").toString());
         variables.put("LC_ALL", "C.UTF-8");

@@ -21,10 +21,10 @@ record MarkdownPage(Path file, List<String> lines) {
         return new MarkdownPage(file, Files.readAllLines(file));
     }
 
-    /** Returns the README and every page in the documentation directories. */
+    /** Returns the README, the release notes and every page in the documentation directories. */
     static List<MarkdownPage> all() throws IOException {
         List<MarkdownPage> pages = new ArrayList<>();
-        for (String top : List.of("README.md", "raftctl/docs", "raftd/docs")) {
+        for (String top : List.of("README.md", "CHANGELOG.md", "raftctl/docs", "raftd/docs")) {
             try (Stream<Path> tree = Files.walk(Sources.ROOT.resolve(top))) {
                 for (Path file : tree.sorted().toList()) {
                     if (file.toString().endsWith(".md")) {

@@ -16,6 +16,7 @@ class ShippedPagesTest {
     private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?!https?:)([^)#\\s]+)");
     private static final List<Path> SHIPPED = Stream.of(
                     "README.md",
+                    "CHANGELOG.md",
                     "CONTRIBUTING.md",
                     "LICENSE",
                     "raftctl/docs",
