@@ -346,6 +346,13 @@
 
   <profiles>
     <profile>
+      <!-- raftctl/bench/run builds this, because the benchmarks need the client library. -->
+      <id>bench</id>
+      <modules>
+        <module>raftctl/bench</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- mvn test -Dtest=CLASS compiles only the changed files, and runs one class of unit tests. -->
       <id>named-unit-tests</id>
       <activation>

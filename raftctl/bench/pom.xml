@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.raftd</groupId>
   <artifactId>benchmarks</artifactId>
-  <version>1</version>
+  <version>1.0.0</version>
   <description>Compares raftd with other systems. It is no part of the ordinary build, because those systems need other
     versions of Netty and protobuf.</description>
 
@@ -15,6 +15,18 @@
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>io.raftd</groupId>
+      <artifactId>common</artifactId>
+      <version>${project.version}</version>
+      <classifier>shaded</classifier>
+      <exclusions>
+        <exclusion>
+          <groupId>com.google.protobuf</groupId>
+          <artifactId>protobuf-java</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>com.alipay.sofa</groupId>
       <artifactId>jraft-core</artifactId>

@@ -6,68 +6,73 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
- * Keeps a fixed number of requests in flight, as {@code raftctl bench} does. Only successful
- * requests count, and the number of failed ones is reported.
+ * Keeps a fixed number of requests in flight. Only successful requests count, and the number of
+ * failed ones is reported.
  */
-final class ClosedLoop {
+final class ClosedLoop implements AutoCloseable {
+    /** What a load achieved, and the CPU time that all nodes together took for an operation. */
+    record Rate(double perSecond, double medianMs, double p999Ms, double cpuMicros) {}
+
     private final Workload workload;
-    private final List<Peer.Client> clients;
-    private final List<String> keys;
+    private final List<Client> clients;
     private final byte[] value;
     private final Histogram micros = new ConcurrentHistogram(3);
     private final Histogram failed = new ConcurrentHistogram(1);
 
-    ClosedLoop(Workload workload, List<Peer.Client> clients) {
+    ClosedLoop(Workload workload, List<Client> clients) {
         this.workload = workload;
         this.clients = clients;
-        keys = IntStream.range(0, workload.keys)
-                .mapToObj("key-%016d"::formatted)
-                .toList();
-        value = new byte[workload.valueBytes];
+        value = new byte[workload.valueBytes()];
         ThreadLocalRandom.current().nextBytes(value);
     }
 
     void createKeys() {
-        for (int from = 0; from < keys.size(); from += workload.inFlight) {
-            keys.subList(from, Math.min(keys.size(), from + workload.inFlight)).stream()
-                    .map(key -> clients.get(0).create(key, value))
+        for (int from = 0; from < workload.keys(); from += workload.inFlight()) {
+            IntStream.range(from, Math.min(workload.keys(), from + workload.inFlight()))
+                    .mapToObj(key -> clients.get(0).create(workload.key(key), value))
                     .toList()
                     .forEach(CompletableFuture::join);
         }
     }
 
-    Subject.Rate run(Duration warmup, Duration measured) throws Exception {
-        long from = System.nanoTime() + warmup.toNanos();
+    Rate run(Duration ramp, Duration measured, Supplier<Duration> cpuTime) throws Exception {
+        long from = System.nanoTime() + ramp.toNanos();
         long until = from + measured.toNanos();
         List<CompletableFuture<Void>> lanes = new ArrayList<>();
-        for (int i = 0; i < workload.inFlight; i++) {
+        for (int i = 0; i < workload.inFlight(); i++) {
             lanes.add(new CompletableFuture<>());
             next(clients.get(i % clients.size()), from, until, lanes.get(i));
         }
-        CompletableFuture.allOf(lanes.toArray(CompletableFuture[]::new))
-                .get(warmup.plus(measured).toSeconds() + 60, TimeUnit.SECONDS);
+        TimeUnit.NANOSECONDS.sleep(from - System.nanoTime());
+        Duration before = cpuTime.get();
+        TimeUnit.NANOSECONDS.sleep(until - System.nanoTime());
+        Duration used = cpuTime.get().minus(before);
+        CompletableFuture.allOf(lanes.toArray(CompletableFuture[]::new)).get(1, TimeUnit.MINUTES);
         if (failed.getTotalCount() > 0) {
-            System.err.println(workload + ": " + failed.getTotalCount() + " requests failed");
+            System.err.println(
+                    workload.title() + ": " + failed.getTotalCount() + " requests failed");
         }
-        return new Subject.Rate(
+        return new Rate(
                 micros.getTotalCount() * 1e9 / measured.toNanos(),
                 micros.getValueAtPercentile(50) / 1e3,
-                micros.getValueAtPercentile(99.9) / 1e3);
+                micros.getValueAtPercentile(99.9) / 1e3,
+                used.toNanos() / 1e3 / Math.max(1, micros.getTotalCount()));
     }
 
-    private void next(Peer.Client client, long from, long until, CompletableFuture<Void> lane) {
+    private void next(Client client, long from, long until, CompletableFuture<Void> lane) {
         long start = System.nanoTime();
         if (start - until >= 0) {
             lane.complete(null);
             return;
         }
-        String key = keys.get(ThreadLocalRandom.current().nextInt(keys.size()));
-        CompletableFuture<?> request = switch (workload.kind) {
+        String key = workload.key(ThreadLocalRandom.current().nextInt(workload.keys()));
+        CompletableFuture<?> request = switch (workload.kind()) {
             case PUT -> client.put(key, value);
             case GET -> client.get(key);
             case STALE_GET -> client.staleGet(key);
@@ -85,5 +90,10 @@ final class ClosedLoop {
                         .execute(() -> next(client, from, until, lane));
             }
         });
+    }
+
+    @Override
+    public void close() {
+        clients.forEach(Client::close);
     }
 }

@@ -8,62 +8,95 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Measures systems in turns, on a new cluster each time. The order changes with each round, so that
- * a drift in the machine's speed hits all alike.
+ * Measures systems in turns, on a new cluster each time. The order of the systems and of the loads
+ * changes with each round, so that a drift in the machine's speed, or the work that one load leaves
+ * to the next, hits all alike.
  */
 final class Comparison {
-    /** The load that leads from one workload to the next. */
-    private static final Duration RAMP = Duration.ofSeconds(2);
+    private static final List<Workload> LOADS =
+            List.of(Workload.W1, Workload.W2, Workload.W3, Workload.W4, Workload.W5, Workload.W6);
 
+    /** The load that leads from one workload to the next. */
+    private static final Duration RAMP = Duration.ofSeconds(1);
+
+    /** For how long a client library runs before the first round, so that it is compiled. */
+    private static final Duration CLIENT_WARMUP = Duration.ofSeconds(12);
+
+    private static final String COLD = "Writes, 64 at a time, just after the start";
     private static final int FAILOVERS = 3;
     private static final int COMMANDS = 15;
 
-    private final Path work;
+    private final Path directory;
     private final Pace pace;
-    private final Figures figures = new Figures("Figure");
+    private final Figures rates = new Figures("Operations a second");
+    private final Figures cpu = new Figures("CPU time of all nodes for one (µs)");
+    private final Figures others = new Figures("Figure");
 
-    Comparison(Path work, Pace pace) {
-        this.work = work;
+    Comparison(Path directory, Pace pace) {
+        this.directory = directory;
         this.pace = pace;
     }
 
-    Figures of(List<Subject> subjects) throws Exception {
-        List<Subject> order = new ArrayList<>(subjects);
+    List<Figures> of(List<Subject> subjects) throws Exception {
+        for (Subject subject : subjects) {
+            try (Cluster cluster = new Cluster(subject, directory)) {
+                cluster.createKeys(Workload.W2);
+                warmUp(cluster, CLIENT_WARMUP);
+            }
+        }
         for (int round = 0; round < pace.rounds(); round++) {
-            for (Subject subject : order) {
-                try (Subject.Cluster cluster = subject.start(work.resolve("cluster"))) {
-                    measure(subject.name(), cluster);
+            for (Subject subject : rotated(subjects, round)) {
+                try (Cluster cluster = new Cluster(subject, directory)) {
+                    measure(subject.name(), cluster, rotated(LOADS, round));
                 }
             }
-            Collections.rotate(order, -1);
         }
-        return figures;
+        return List.of(rates, cpu, others);
     }
 
-    private void measure(String name, Subject.Cluster cluster) throws Exception {
-        double idle = Programs.mostMemoryMib(cluster.pids());
+    /** Returns the list from another start. The starts of the rounds are spread evenly. */
+    private <T> List<T> rotated(List<T> list, int round) {
+        List<T> order = new ArrayList<>(list);
+        Collections.rotate(order, -round * Math.max(1, list.size() / pace.rounds()));
+        return order;
+    }
+
+    private void measure(String name, Cluster cluster, List<Workload> loads) throws Exception {
+        others.add("Memory of an idle node (MiB)", name, cluster.mostMemoryMib());
         // After the loads, a command would wait for the nodes' snapshots and compilers.
         List<String> read = cluster.readCommand();
-        double readMs = read.isEmpty() ? 0 : medianMs(read);
-        double cold = cluster.load(Workload.W2, RAMP, pace.measured()).perSecond();
-        Duration warmup = pace.warmup();
-        for (Workload workload : Workload.values()) {
-            Subject.Rate rate = cluster.load(workload, warmup, pace.measured());
-            warmup = RAMP;
-            figures.add(workload.title, name, rate.perSecond());
-            if (workload == Workload.W2) {
-                figures.add("The same, just after the start", name, cold);
-            } else if (workload == Workload.W1) {
-                figures.add("Median time of such a write (ms)", name, rate.medianMs());
+        if (!read.isEmpty()) {
+            others.add("One read from the command line (ms)", name, medianMs(read));
+        }
+        cluster.createKeys(Workload.W2);
+        ClosedLoop.Rate cold = cluster.load(Workload.W2, RAMP, pace.measured());
+        warmUp(cluster, pace.warmup());
+        for (Workload workload : loads) {
+            ClosedLoop.Rate rate = cluster.load(workload, RAMP, pace.measured());
+            add(workload.title(), name, rate);
+            if (workload == Workload.W1) {
+                others.add("Median time of a lone write (ms)", name, rate.medianMs());
             }
         }
-        figures.add("Memory of an idle node (MiB)", name, idle);
-        figures.add("Memory after these loads (MiB)", name, Programs.mostMemoryMib(cluster.pids()));
-        if (!read.isEmpty()) {
-            figures.add("One read from the command line (ms)", name, readMs);
+        add(COLD, name, cold);
+        others.add("Memory after the loads (MiB)", name, cluster.mostMemoryMib());
+        others.add("Failover after the leader is killed (ms)", name, cluster.failoverMs(FAILOVERS));
+    }
+
+    /** Runs every load, because code that is compiled for one kind is discarded at the next. */
+    private static void warmUp(Cluster cluster, Duration time) throws Exception {
+        cluster.createKeys(Workload.W6);
+        Duration twelfth = time.dividedBy(12);
+        for (Workload workload : LOADS) {
+            cluster.load(workload, Duration.ZERO, twelfth);
         }
-        cluster.failoverMs(FAILOVERS)
-                .ifPresent(ms -> figures.add("Failover after the leader is killed (ms)", name, ms));
+        cluster.load(Workload.W2, Duration.ZERO, twelfth.multipliedBy(4));
+        cluster.load(Workload.W4, Duration.ZERO, twelfth.multipliedBy(2));
+    }
+
+    private void add(String row, String name, ClosedLoop.Rate rate) {
+        rates.add(row, name, rate.perSecond());
+        cpu.add(row, name, rate.cpuMicros());
     }
 
     private static double medianMs(List<String> command) throws IOException {

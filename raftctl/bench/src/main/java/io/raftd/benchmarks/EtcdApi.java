@@ -1,13 +1,11 @@
 package io.raftd.benchmarks;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.IntFunction;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** A system that serves etcd's gRPC API: etcd itself, or raftd. Both get the same client. */
-abstract class EtcdApi implements Peer {
+abstract class EtcdApi implements Subject {
     private final String name;
 
     private EtcdApi(String name) {
@@ -19,8 +17,8 @@ abstract class EtcdApi implements Peer {
                 program.contains("/") ? Path.of(program).toAbsolutePath().toString() : program;
         return new EtcdApi("etcd") {
             @Override
-            public List<String> command(int node, Path data, Ports ports) {
-                return List.of(
+            public ProcessBuilder command(int node, Path data, Ports ports) {
+                return new ProcessBuilder(
                         etcd,
                         "--name=n" + node,
                         "--data-dir=" + data,
@@ -28,7 +26,7 @@ abstract class EtcdApi implements Peer {
                         "--advertise-client-urls=" + url(ports.client(node)),
                         "--listen-peer-urls=" + url(ports.peer(node)),
                         "--initial-advertise-peer-urls=" + url(ports.peer(node)),
-                        "--initial-cluster=" + members(n -> url(ports.peer(n))),
+                        "--initial-cluster=" + Subject.members(n -> url(ports.peer(n))),
                         "--quota-backend-bytes=" + (8L << 30),
                         "--log-level=error");
             }
@@ -40,16 +38,11 @@ abstract class EtcdApi implements Peer {
         };
     }
 
-    static EtcdApi ofRaftd(Path checkout) {
+    static EtcdApi ofRaftd(Raftd raftd) {
         return new EtcdApi("through etcd's API") {
             @Override
-            public List<String> command(int node, Path data, Ports ports) {
-                return List.of(
-                        checkout.resolve("raftd/bin/raftd").toString(),
-                        "--id=n" + node,
-                        "--data=" + data,
-                        "--listen=127.0.0.1:" + ports.client(node),
-                        "--bootstrap=" + members(n -> "127.0.0.1:" + ports.client(n)));
+            public ProcessBuilder command(int node, Path data, Ports ports) throws IOException {
+                return raftd.command(node, data, ports);
             }
         };
     }
@@ -58,11 +51,7 @@ abstract class EtcdApi implements Peer {
         return "http://127.0.0.1:" + port;
     }
 
-    private static String members(IntFunction<String> address) {
-        return IntStream.range(0, NODES)
-                .mapToObj(node -> "n" + node + "=" + address.apply(node))
-                .collect(Collectors.joining(","));
-    }
+    
 
     @Override
     public String name() {

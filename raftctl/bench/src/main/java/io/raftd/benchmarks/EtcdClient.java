@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** A client of etcd's API. It writes the few fields that it needs by their numbers in rpc.proto. */
-final class EtcdClient implements Peer.Client {
+final class EtcdClient implements Client {
     private static final MethodDescriptor.Marshaller<ByteString> BYTES =
             new MethodDescriptor.Marshaller<>() {
                 @Override

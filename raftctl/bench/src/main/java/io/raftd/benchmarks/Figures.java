@@ -3,6 +3,7 @@ package io.raftd.benchmarks;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,7 +11,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** A table that collects each round's measurements, and shows their medians. */
+/**
+ * A table that collects each round's measurements. A cell shows their median, and as the spread half
+ * the distance between the lowest and the highest.
+ */
 final class Figures {
     private final String heading;
     private final Set<String> columns = new LinkedHashSet<>();
@@ -21,7 +25,7 @@ final class Figures {
     }
 
     void add(String row, String column, double value) {
-        System.err.println(column + ": " + row + ": " + format(value));
+        System.err.println(column + ": " + heading + ": " + row + ": " + format(value));
         columns.add(column);
         rows.computeIfAbsent(row, r -> new LinkedHashMap<>())
                 .computeIfAbsent(column, c -> new ArrayList<>())
@@ -35,11 +39,20 @@ final class Figures {
             text.append("| ").append(row).append(" |");
             for (String column : columns) {
                 List<Double> values = cells.get(column);
-                text.append(values == null ? " |" : " " + format(median(values)) + " |");
+                text.append(values == null ? " |" : " " + cell(values) + " |");
             }
             text.append('\n');
         });
         return text.toString();
+    }
+
+    private static String cell(List<Double> values) {
+        double median = median(values);
+        if (values.size() == 1 || median == 0) {
+            return format(median);
+        }
+        double spread = (Collections.max(values) - Collections.min(values)) / 2;
+        return format(median) + " ±" + Math.round(100 * spread / median) + "%";
     }
 
     static double median(List<Double> values) {

@@ -28,9 +28,7 @@ public final class Main implements Callable<Integer> {
     private enum Part {
         SYSTEMS,
         STEPS,
-        NODES,
-        KEYS,
-        LOG
+        KEYS
     }
 
     private enum Name {
@@ -51,8 +49,8 @@ public final class Main implements Callable<Integer> {
             names = "--parts",
             split = ",",
             paramLabel = "PART",
-            defaultValue = "systems,steps,nodes,keys,log",
-            description = "compare systems; time the steps of a write; vary the nodes, keys or log")
+            defaultValue = "systems,steps,keys",
+            description = "compare systems; time the steps of a write; fill large stores")
     private List<Part> parts;
 
     @Option(
@@ -64,8 +62,12 @@ public final class Main implements Callable<Integer> {
                     "the systems; tls is raftd with TLS, and grpc is raftd through etcd's API")
     private List<Name> with;
 
-    @Option(names = "--before", paramLabel = "CHECKOUT", description = "an older raftd to compare")
-    private Path before;
+    @Option(
+            names = "--before",
+            split = ",",
+            paramLabel = "CHECKOUT",
+            description = "older versions of raftd to compare")
+    private List<Path> before = List.of();
 
     @Option(names = "--etcd", paramLabel = "FILE", description = "etcd, with etcdctl beside it")
     private String etcd = "etcd";
@@ -74,7 +76,7 @@ public final class Main implements Callable<Integer> {
             names = "--keys",
             split = ",",
             paramLabel = "N",
-            defaultValue = "100000,1000000,10000000",
+            defaultValue = "1000000,10000000",
             description = "the numbers of keys")
     private List<Integer> keys;
 
@@ -85,7 +87,7 @@ public final class Main implements Callable<Integer> {
     private int seconds = 4;
 
     @Option(names = "--warmup", paramLabel = "N", description = "seconds of load before that")
-    private int warmup = 20;
+    private int warmup = 24;
 
     @Option(names = "--help", usageHelp = true, description = "show this help")
     private boolean help;
@@ -112,34 +114,34 @@ public final class Main implements Callable<Integer> {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> Programs.endAll(work)));
         Pace pace = new Pace(rounds, Duration.ofSeconds(warmup), Duration.ofSeconds(seconds));
         List<Raftd> versions = new ArrayList<>(List.of(new Raftd("raftd", CHECKOUT)));
-        if (before != null) {
-            versions.add(new Raftd("before", before.toAbsolutePath()));
+        for (Path older : before) {
+            Path checkout = older.toRealPath();
+            versions.add(new Raftd(checkout.getFileName().toString(), checkout));
         }
-        Scaling scaling = new Scaling(versions, work, pace);
+        Path cluster = work.resolve("cluster");
         for (Part part : parts) {
-            Figures figures = switch (part) {
-                case SYSTEMS -> new Comparison(work, pace).of(subjects(versions));
-                case STEPS -> WriteSteps.of(versions.get(0), work, pace);
-                case NODES -> scaling.byNodes();
-                case KEYS -> scaling.byKeys(keys);
-                case LOG -> scaling.byLogLength();
+            List<Figures> tables = switch (part) {
+                case SYSTEMS -> new Comparison(cluster, pace).of(subjects(versions, work));
+                case STEPS -> List.of(WriteSteps.of(versions.get(0), cluster, pace));
+                case KEYS -> List.of(new LargeStores(cluster, pace).of(versions, keys));
             };
-            out.println(figures.markdown());
+            tables.forEach(table -> out.println(table.markdown()));
         }
         return 0;
     }
 
-    private List<Subject> subjects(List<Raftd> versions) {
+    private List<Subject> subjects(List<Raftd> versions, Path work) {
+        Raftd secured = new Raftd("with TLS", CHECKOUT, work.resolve("pki"), Subject.HEAP);
         List<Subject> subjects = new ArrayList<>();
         for (Name name : with) {
             subjects.addAll(
                     switch (name) {
                         case RAFTD -> versions;
-                        case TLS -> List.of(new Raftd("with TLS", CHECKOUT, "--tls"));
-                        case GRPC -> List.of(EtcdApi.ofRaftd(CHECKOUT));
+                        case TLS -> List.of(secured);
+                        case GRPC -> List.of(EtcdApi.ofRaftd(versions.get(0)));
                         case ETCD -> List.of(EtcdApi.ofEtcd(etcd));
-                        case ZOOKEEPER -> List.of(new ZooKeeperPeer());
-                        case JRAFT -> List.of(new JraftPeer());
+                        case ZOOKEEPER -> List.of(new ZooKeeperEnsemble());
+                        case JRAFT -> List.of(new Jraft());
                     });
         }
         return subjects;

@@ -34,16 +34,16 @@ final class Programs {
     }
 
     /** Returns the command that runs a class on this Java. */
-    static List<String> java(Class<?> main, String... arguments) {
+    static ProcessBuilder java(Class<?> main, String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 System.getProperty("java.home") + "/bin/java",
-                "-Xmx2g",
+                Subject.HEAP,
                 "--add-opens=java.base/java.lang=ALL-UNNAMED",
                 "-cp",
                 System.getProperty("java.class.path"),
                 main.getName()));
         command.addAll(List.of(arguments));
-        return command;
+        return new ProcessBuilder(command);
     }
 
     /** Returns the resident memory of the largest of these processes. */
@@ -59,14 +59,10 @@ final class Programs {
         return most / 1024.0;
     }
 
-    /**
-     * Kills the nodes that have their data in this run's directory, and deletes it. A playground's
-     * nodes are no children of this process, so they are known by that directory's random name.
-     */
+    /** Kills the nodes, and deletes this run's directory. */
     static void endAll(Path work) {
-        ProcessHandle.allProcesses()
-                .filter(process ->
-                        process.info().commandLine().orElse("").contains(work.toString()))
+        ProcessHandle.current()
+                .descendants()
                 .filter(ProcessHandle::destroyForcibly)
                 .toList()
                 .forEach(process -> process.onExit().join());

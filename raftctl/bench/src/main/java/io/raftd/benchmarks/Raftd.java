@@ -2,56 +2,94 @@ package io.raftd.benchmarks;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-
+import io.raftd.tls.TlsCredentials;
+import io.raftd.tls.TlsFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
- * One version of raftd, measured through its own protocol by its own {@code raftctl bench}.
+ * One version of raftd with the history on, and this checkout's client library.
  *
- * @param options for {@code raftctl playground}
+ * @param pki where the certificates are to be, or null for no TLS
  */
-record Raftd(String name, Path checkout, String... options) implements Subject {
+record Raftd(String name, Path checkout, Path pki, String javaOptions) implements Subject {
+    Raftd(String name, Path checkout) {
+        this(name, checkout, null, HEAP);
+    }
+
     @Override
-    public Playground start(Path directory) throws IOException {
-        return start(directory, 3, "");
+    public ProcessBuilder command(int node, Path data, Ports ports) throws IOException {
+        String members = Subject.members(n -> address(ports.client(n)));
+        ProcessBuilder command = new ProcessBuilder(
+                checkout.resolve("raftd/bin/raftd").toString(),
+                "--id=n" + node,
+                "--data=" + data,
+                "--ready-file=" + readyFile(data),
+                "--listen=" + address(ports.client(node)),
+                "--bootstrap=" + members);
+        if (pki != null) {
+            if (!Files.exists(pki)) {
+                Programs.output(
+                        new ProcessBuilder(raftctl(), "tls", "init", pki.toString(), members));
+            }
+            command.command().add("--tls=" + pki.resolve("n" + node));
+        }
+        command.environment()
+                .merge("RAFTD_JAVA_OPTS", javaOptions, (operators, ours) -> ours + " " + operators);
+        return command;
     }
 
-    Playground start(Path directory, int nodes, String javaOptions) throws IOException {
-        return new Playground(this, directory, nodes, javaOptions);
+    static Path readyFile(Path data) {
+        return Path.of(data + ".ready");
     }
 
-    /** Runs a workload that starts a cluster of its own, and returns the median of its trials. */
-    double trialsMs(String workload, Path directory) throws IOException {
-        return json(
-                        Map.of(),
-                        "bench " + workload,
-                        "--dir",
-                        directory.getParent().toString())
-                .get("medianMs")
-                .getAsDouble();
+    private static String address(int port) {
+        return "127.0.0.1:" + port;
     }
 
-    JsonObject json(Map<String, String> environment, String words, String... more)
-            throws IOException {
-        return JsonParser.parseString(run(environment, words + " -o json", more))
-                .getAsJsonObject();
+    @Override
+    public boolean leads(int port) throws IOException {
+        try (RaftdConnection connection = connect(port)) {
+            return connection.leads();
+        }
     }
 
-    /** Runs raftctl with the words, which are split at spaces, and then with more arguments. */
-    String run(Map<String, String> environment, String words, String... more) throws IOException {
-        List<String> command = new ArrayList<>(List.of(launcher()));
-        command.addAll(List.of((words + " -q").split(" ")));
-        command.addAll(List.of(more));
-        ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().putAll(environment);
-        return Programs.output(builder);
+    @Override
+    public RaftdConnection connect(int port) throws IOException {
+        return new RaftdConnection(
+                port, pki == null ? null : TlsCredentials.load(TlsFiles.in(pki.resolve("admin"))));
     }
 
-    String launcher() {
+    @Override
+    public void prepare(int port) throws IOException {
+        try (RaftdConnection connection = connect(port)) {
+            connection.enableHistory().join();
+        }
+    }
+
+    @Override
+    public List<String> readCommand(int port) {
+        return verb(port, "kv get key");
+    }
+
+    /** Runs a verb of raftctl, whose words are split at spaces. */
+    JsonObject json(int port, String words) throws IOException {
+        String output = Programs.output(new ProcessBuilder(verb(port, words + " -q -o json")));
+        return JsonParser.parseString(output).getAsJsonObject();
+    }
+
+    private List<String> verb(int port, String words) {
+        List<String> command = new ArrayList<>(List.of(raftctl()));
+        command.addAll(List.of(words.split(" ")));
+        command.add("--endpoints=" + address(port));
+        command.add("--tls=" + (pki == null ? "off" : pki.resolve("admin")));
+        return command;
+    }
+
+    private String raftctl() {
         return checkout.resolve("raftctl/bin/raftctl").toString();
     }
 }

@@ -2,36 +2,43 @@ package io.raftd.benchmarks;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.OptionalDouble;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** A system under measurement. */
+/**
+ * A system under measurement: how its nodes start, and how a client talks to one. Every system keeps
+ * its default timeouts, and fsyncs each write before it answers.
+ */
 interface Subject {
+    int NODES = 3;
+
+    /** The heap of every node that runs on Java. */
+    String HEAP = "-Xmx2g";
+
     String name();
 
-    /** Starts three nodes with their data in a new directory, and waits for a leader. */
-    Cluster start(Path directory) throws Exception;
+    /** Returns a node's command, and writes the files that it needs. */
+    ProcessBuilder command(int node, Path data, Ports ports) throws IOException;
 
-    /** What a load achieved. */
-    record Rate(double perSecond, double medianMs, double p999Ms) {}
+    /** Returns whether the node at this port says that it leads. */
+    boolean leads(int port) throws Exception;
 
-    /** The running nodes. Closing stops them and deletes their data. */
-    interface Cluster extends AutoCloseable {
-        Rate load(Workload workload, Duration warmup, Duration measured) throws Exception;
+    Client connect(int port) throws IOException;
 
-        /**
-         * Returns the median time from killing the leader to the next successful write, if this
-         * kind of cluster can measure it.
-         */
-        OptionalDouble failoverMs(int trials) throws Exception;
+    /** Runs once, when a new cluster has its leader at this port. */
+    default void prepare(int port) throws IOException {}
 
-        List<Long> pids() throws IOException;
+    /** Returns the system's own command that reads a key at this port, or nothing. */
+    default List<String> readCommand(int port) {
+        return List.of();
+    }
 
-        /** Returns the system's own command that reads a key, or nothing if it has none. */
-        List<String> readCommand() throws IOException;
-
-        @Override
-        void close() throws IOException;
+    /** Returns a list such as {@code n0=ADDRESS,n1=ADDRESS,n2=ADDRESS}. */
+    static String members(IntFunction<String> address) {
+        return IntStream.range(0, NODES)
+                .mapToObj(node -> "n" + node + "=" + address.apply(node))
+                .collect(Collectors.joining(","));
     }
 }

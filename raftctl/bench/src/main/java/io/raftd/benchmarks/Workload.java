@@ -1,13 +1,16 @@
 package io.raftd.benchmarks;
 
-/** The loads W1 to W6 of {@code raftctl bench}, in the order in which a cluster gets them. */
-enum Workload {
-    W2("Writes a second, 64 at a time", Kind.PUT, 64, 8, 256, 10_000),
-    W3("Writes a second, 768 at a time", Kind.PUT, 768, 8, 256, 10_000),
-    W1("Writes a second, one at a time", Kind.PUT, 1, 1, 256, 10_000),
-    W4("Linearizable reads a second, 64 at a time", Kind.GET, 64, 8, 256, 10_000),
-    W5("Stale reads a second, 64 at a time", Kind.STALE_GET, 64, 8, 256, 10_000),
-    W6("Writes of 64 KiB a second, 16 at a time", Kind.PUT, 16, 4, 65_536, 100);
+/** A load. The constants are W1 to W6 of {@code raftctl bench}. */
+record Workload(String title, Kind kind, int inFlight, int clients, int valueBytes, int keys) {
+    static final Workload W1 = new Workload("Writes, one at a time", Kind.PUT, 1, 1, 256, 10_000);
+    static final Workload W2 = new Workload("Writes, 64 at a time", Kind.PUT, 64, 8, 256, 10_000);
+    static final Workload W3 = new Workload("Writes, 768 at a time", Kind.PUT, 768, 8, 256, 10_000);
+    static final Workload W4 =
+            new Workload("Linearizable reads, 64 at a time", Kind.GET, 64, 8, 256, 10_000);
+    static final Workload W5 =
+            new Workload("Stale reads, 64 at a time", Kind.STALE_GET, 64, 8, 256, 10_000);
+    static final Workload W6 =
+            new Workload("Writes of 64 KiB, 16 at a time", Kind.PUT, 16, 4, 65_536, 100);
 
     enum Kind {
         PUT,
@@ -15,19 +18,8 @@ enum Workload {
         STALE_GET
     }
 
-    final String title;
-    final Kind kind;
-    final int inFlight;
-    final int connections;
-    final int valueBytes;
-    final int keys;
-
-    Workload(String title, Kind kind, int inFlight, int connections, int valueBytes, int keys) {
-        this.title = title;
-        this.kind = kind;
-        this.inFlight = inFlight;
-        this.connections = connections;
-        this.valueBytes = valueBytes;
-        this.keys = keys;
+    /** Returns a key of 20 bytes. Values of another size have other keys. */
+    String key(int number) {
+        return "key-" + (1_000_000_000_000_000L + valueBytes * 1_000_000_000L + number);
     }
 }

@@ -2,9 +2,8 @@ package io.raftd.benchmarks;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-
-import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** Measures the steps that a lone write waits for, from the leader's traces of its last writes. */
 final class WriteSteps {
@@ -12,18 +11,20 @@ final class WriteSteps {
 
     private WriteSteps() {}
 
-    static Figures of(Raftd raftd, Path work, Pace pace) throws IOException {
+    static Figures of(Raftd raftd, Path directory, Pace pace) throws Exception {
         Figures figures = new Figures("Step");
-        try (Playground cluster = raftd.start(work.resolve("cluster"))) {
-            cluster.load(Workload.W1, pace.warmup(), pace.measured());
-            long last = cluster.json("trace show").get("index").getAsLong();
+        try (Cluster cluster = new Cluster(raftd, directory)) {
+            cluster.load(Workload.W2, Duration.ZERO, pace.warmup());
+            cluster.load(Workload.W1, Duration.ZERO, pace.measured());
+            int port = cluster.port(cluster.leader());
+            long last = raftd.json(port, "trace show").get("index").getAsLong();
             for (int i = 1; i <= WRITES; i++) {
-                JsonObject trace = cluster.json("trace show " + (last - 10L * i));
+                JsonObject trace = raftd.json(port, "trace show " + (last - 10L * i));
                 for (JsonElement element : trace.getAsJsonArray("steps")) {
                     JsonObject step = element.getAsJsonObject();
                     if (step.get("critical").getAsBoolean()) {
                         String name = "`" + step.get("step").getAsString() + "`";
-                        figures.add(name, "Time (us)", step.get("durationUs").getAsDouble());
+                        figures.add(name, "Time (µs)", step.get("durationUs").getAsDouble());
                     }
                 }
             }

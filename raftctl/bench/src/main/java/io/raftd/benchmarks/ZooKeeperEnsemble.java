@@ -3,7 +3,6 @@ package io.raftd.benchmarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -16,14 +15,14 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
  * ZooKeeper, with the timeouts of its sample configuration. A write is {@code setData}, and a
  * linearizable read is {@code sync} followed by {@code getData}.
  */
-final class ZooKeeperPeer implements Peer {
+final class ZooKeeperEnsemble implements Subject {
     @Override
     public String name() {
         return "ZooKeeper";
     }
 
     @Override
-    public List<String> command(int node, Path data, Ports ports) throws IOException {
+    public ProcessBuilder command(int node, Path data, Ports ports) throws IOException {
         Files.writeString(Files.createDirectories(data).resolve("myid"), "" + (node + 1));
         StringBuilder settings = new StringBuilder("""
                 tickTime=2000

@@ -9,21 +9,20 @@ import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import io.raftd.benchmarks.JraftServer.Operation;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** SOFAJRaft, a library, with {@link JraftServer} as the program around it. */
-final class JraftPeer implements Peer {
+final class Jraft implements Subject {
     @Override
     public String name() {
         return "JRaft";
     }
 
     @Override
-    public List<String> command(int node, Path data, Ports ports) {
+    public ProcessBuilder command(int node, Path data, Ports ports) {
         String members = IntStream.range(0, NODES)
                 .mapToObj(n -> "127.0.0.1:" + ports.client(n))
                 .collect(Collectors.joining(","));
