@@ -1,5 +1,6 @@
 package io.raftd.client;
 
+import static java.util.Objects.requireNonNull;
 import com.google.protobuf.ByteString;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;
@@ -202,7 +203,11 @@ public final class AsyncClient implements Executor, Closeable {
         long nanos = Math.min(TimeUnit.NANOSECONDS.convert(delay), Long.MAX_VALUE / 4);
         synchronized (tasks) {
             Task task = new Task(System.nanoTime() + Math.max(0, nanos), action);
-            if (!drained && tasks.add(task) && tasks.first() == task) {
+            // The I/O thread looks at the tasks before it waits.
+            if (!drained
+                    && tasks.add(task)
+                    && Thread.currentThread() != thread
+                    && tasks.first() == task) {
                 engine.wake();
             }
             return task;
@@ -220,37 +225,41 @@ public final class AsyncClient implements Executor, Closeable {
     private void run() {
         try (engine) {
             while (!closed) {
-                engine.turn(runDueTasks());
+                // The callbacks of the first pass often make requests, which the second submits.
+                runDueTasks();
+                runDueTasks();
+                engine.turn(this::nextDue);
             }
         } finally {
             synchronized (tasks) {
                 closed = true;
                 pipeline.releaseAll(System.nanoTime());
                 stopped.complete(CLOSED);
-                long next;
                 do {
-                    next = runDueTasks();
-                } while (next <= System.nanoTime());
+                    runDueTasks();
+                } while (nextDue() <= System.nanoTime());
                 tasks.clear();
                 drained = true;
             }
         }
     }
 
-    /** Runs the tasks that are due now, and returns the due time of the next one. */
-    private long runDueTasks() {
+    private long nextDue() {
+        synchronized (tasks) {
+            return tasks.isEmpty() ? Long.MAX_VALUE : tasks.first().dueAt;
+        }
+    }
+
+    /** Runs the tasks that are due now, but not those that they add. */
+    private void runDueTasks() {
         long now = System.nanoTime();
         while (true) {
             Task task;
             synchronized (tasks) {
-                if (tasks.isEmpty()) {
-                    return Long.MAX_VALUE;
+                if (nextDue() > now) {
+                    return;
                 }
-                task = tasks.first();
-                if (task.dueAt > now) {
-                    return task.dueAt;
-                }
-                tasks.remove(task);
+                task = requireNonNull(tasks.pollFirst());
             }
             task.action.run();
         }

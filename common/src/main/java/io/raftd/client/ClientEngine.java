@@ -1,5 +1,6 @@
 package io.raftd.client;
 
+import java.util.function.LongSupplier;
 import com.google.protobuf.ByteString;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
@@ -149,7 +150,7 @@ final class ClientEngine implements Closeable {
                 if (selecting) {
                     polled.await();
                 } else {
-                    poll(Long.MAX_VALUE);
+                    poll(sendDue());
                 }
             } while (!call.finished && !closed && !Thread.currentThread().isInterrupted());
         } catch (InterruptedException e) {
@@ -169,11 +170,13 @@ final class ClientEngine implements Closeable {
     /**
      * Polls once, then sends any requests that were submitted during the poll. No other thread may
      * be using the engine.
+     *
+     * @param until tells how long to wait at most, once the requests that are due have been sent
      */
-    void turn(long until) {
+    void turn(LongSupplier until) {
         lock.lock();
         try {
-            poll(until);
+            poll(Math.min(sendDue(), until.getAsLong()));
             sendDue();
             now = nanoTime();
         } finally {
@@ -192,7 +195,7 @@ final class ClientEngine implements Closeable {
     }
 
     private void poll(long until) {
-        select(Math.min(until, sendDue()));
+        select(until);
         readSelected();
         for (RequestPipeline pipeline : pipelines) {
             // Handling an answer may have queued a retry. Send the retry now, because the next poll

@@ -103,7 +103,8 @@ public final class LoadClient implements Closeable {
         for (PinnedConnection each : pinned) {
             wakeAt = Math.min(wakeAt, each.maintain(now));
         }
-        engine.turn(wakeAt);
+        long latest = wakeAt;
+        engine.turn(() -> latest);
     }
 
     /** Closes all connections. The completions of pending requests never run. */

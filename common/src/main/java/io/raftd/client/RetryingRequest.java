@@ -118,14 +118,15 @@ final class RetryingRequest implements RequestDriver {
         if (to != null) {
             return new RequestStep.Send(to.endpoint);
         }
-        if (!hasEnoughConnections(now)) {
+        boolean dials = !hasEnoughConnections(now);
+        if (dials) {
             for (Peer peer : routes.peers()) {
                 if (peer.mayDial(now) && !isBarred(peer) && !wouldWasteRelay(peer, now)) {
                     return new RequestStep.Dial(peer.endpoint);
                 }
             }
         }
-        return new RequestStep.Wait(nextChange(now));
+        return new RequestStep.Wait(nextChange(now, dials));
     }
 
     /** Replaces {@link #HEDGE_DELAY} for this request. */
@@ -350,13 +351,12 @@ final class RetryingRequest implements RequestDriver {
     }
 
     /** Returns the time at which the next timer of this request expires. */
-    private long nextChange(long now) {
+    private long nextChange(long now, boolean dials) {
         long open = clusterUndecidedUntil();
         long next = open > now ? Math.min(deadline, open) : deadline;
         for (Peer peer : routes.peers()) {
             long change = switch (peer.state) {
-                case CLOSED ->
-                    isBarred(peer)
+                case CLOSED -> !dials || isBarred(peer)
                             ? deadline
                             : wouldWasteRelay(peer, now) ? impatientAt() : peer.redialAt;
                 case DIALING -> peer.since + LEADER_WAIT;

@@ -25,6 +25,7 @@ final class FeatureLevelRaiser {
     private final MemberCapabilities capabilities;
     private final int automatic;
     private List<Input.Propose> waiting = new ArrayList<>();
+    private long bytes;
     private int committed = Configuration.FIRST_LEVEL;
 
     /** {@code automatic} is the highest level that needs no operator. */
@@ -61,11 +62,12 @@ final class FeatureLevelRaiser {
 
     void await(Input.Propose request) {
         waiting.add(request);
+        bytes += request.bytes();
     }
 
     /** Returns how many bytes the waiting commands will occupy in the log. */
     long bytes() {
-        return waiting.stream().mapToLong(Input.Propose::bytes).sum();
+        return bytes;
     }
 
     /**
@@ -74,8 +76,12 @@ final class FeatureLevelRaiser {
      * @param notLeader supplies the refusal to send if this node cannot act as leader
      */
     List<Input.Propose> submit(Supplier<Refusal> notLeader) {
+        if (waiting.isEmpty()) {
+            return List.of();
+        }
         List<Input.Propose> requests = waiting;
         waiting = new ArrayList<>();
+        bytes = 0;
         List<Input.Propose> ready = new ArrayList<>();
         for (Input.Propose request : requests) {
             if (isNeeded(request)) {
@@ -107,7 +113,7 @@ final class FeatureLevelRaiser {
                 return;
             }
         }
-        waiting.add(request);
+        await(request);
     }
 
     /** Returns why the cluster cannot rise to the level, or null if it can. */

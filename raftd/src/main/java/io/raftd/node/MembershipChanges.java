@@ -67,9 +67,11 @@ final class MembershipChanges {
     void submit() {
         // A change may have been committed in this turn. Answer it before the next one begins.
         settle();
-        List<Input.ChangeMembers> requests = List.copyOf(confirmed);
+        if (hasConfirmed()) {
+            List<Input.ChangeMembers> requests = List.copyOf(confirmed);
         confirmed.clear();
         requests.forEach(this::submit);
+        }
     }
 
     private void submit(Input.ChangeMembers request) {

@@ -471,7 +471,10 @@ public final class Node {
         if (!(message instanceof AppendEntries a)) {
             return message;
         }
-        long bytes = a.entries().stream().mapToLong(Entry::length).sum();
+        long bytes = 0;
+        for (Entry entry : a.entries()) {
+            bytes += entry.length();
+        }
         return ports.storage().reserve(raft.undurableBytes(), bytes) ? message : a.withoutEntries();
     }
 

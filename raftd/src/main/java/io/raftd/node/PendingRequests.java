@@ -257,8 +257,11 @@ final class PendingRequests {
         levelRaiser.submit(this::notLeader).forEach(this::accept);
         if (!commands.isEmpty()) {
             if (raft.canPropose()) {
-                long index = raft.propose(
-                        commands.stream().map(Input.Propose::command).toList());
+                List<byte[]> encoded = new ArrayList<>(commands.size());
+                for (Input.Propose request : commands) {
+                    encoded.add(request.command());
+                }
+                long index = raft.propose(encoded);
                 for (Input.Propose request : commands) {
                     proposed.add(new Proposed(index++, raft.term(), request));
                 }

@@ -1,5 +1,8 @@
 package io.raftd.server;
 
+import java.util.HashMap;
+import java.util.Map;
+import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import static java.util.Objects.requireNonNull;
 
 import io.netty.channel.ChannelHandlerContext;
@@ -45,6 +48,14 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     static final long MAX_WAITING_BYTES = 8 << 20;
 
+    /**
+     * The work that one client may cause before the other sockets and the timers get their turn. It
+     * is counted like memory, so the fields of a transaction weigh far more than a value's bytes.
+     */
+    static final int WORK_PER_TURN = 256 << 10;
+
+    private static final int READS_PER_TURN = 8;
+
     private final ClientService service;
     private Caller caller;
     private final Pool.Account account;
@@ -56,16 +67,19 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
      * Describes each unanswered request that will be recorded in the audit trail. The key is the
      * request id.
      */
-    private final LongObjectMap<String> audited = new LongObjectHashMap<>();
+    private final Map<Long, String> audited = new HashMap<>();
 
-    private final LongObjectMap<ClientRequest<?>> waiting = new LongObjectHashMap<>();
+    /** Netty's map for primitive keys would scan a whole run of consecutive ids at each removal. */
+    private final Map<Long, ClientRequest<?>> waiting = new HashMap<>();
     private @Nullable ChannelHandlerContext context;
     private long waitingBytes;
+    private long work;
     private ClientService.@Nullable Check check;
 
     private long stuckSince;
     private boolean stuck;
     private boolean full;
+    private boolean yielding;
     private boolean dirty;
 
     ClientConnection(ClientService service, Caller caller, Pools pools) {
@@ -131,6 +145,10 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
+        ctx.channel()
+                .config()
+                .<MaxMessagesRecvByteBufAllocator>getRecvByteBufAllocator()
+                .maxMessagesPerRead(READS_PER_TURN);
         meter.addConnections(1);
         service.opened(this);
     }
@@ -160,10 +178,12 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
                     ErrorCode.INVALID, "request id " + frame.id() + " is already in use");
         }
         meter.received(frame.prefix().rest());
+        spend(ctx, frame.prefix().rest());
         int fields;
         Request request;
         try {
             fields = RequestFields.count(frame.header(), Request.getDescriptor());
+            spend(ctx, (long) fields * RequestFields.FIELD_BYTES);
             if (fields > RequestFields.MAX_FIELDS) {
                 answer(frame.id(), tooManyFields(fields));
                 return;
@@ -187,6 +207,19 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
             checkAgain(arrival, request, frame.body());
         } else {
             arrival.answer(ClientResponse.failed(ErrorCode.BUSY, account.refusal()));
+        }
+    }
+
+    /** Counts work, and pauses reading until the other sockets are served if it is too much. */
+    private void spend(ChannelHandlerContext ctx, long more) {
+        work += more;
+        if (work >= WORK_PER_TURN && !yielding) {
+            yielding = true;
+            updateAutoRead();
+            ctx.executor().execute(() -> {
+                yielding = false;
+                updateAutoRead();
+            });
         }
     }
 
@@ -236,6 +269,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
+        work = 0;
         flush();
         ctx.fireChannelReadComplete();
     }
@@ -359,7 +393,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
         }
         int share = full ? 2 : 1;
         full = waiting.size() >= MAX_WAITING / share || waitingBytes >= MAX_WAITING_BYTES / share;
-        boolean read = !full && ctx.channel().isWritable();
+        boolean read = !full && !yielding && ctx.channel().isWritable();
         if (ctx.channel().config().isAutoRead() != read) {
             ctx.channel().config().setAutoRead(read);
         }

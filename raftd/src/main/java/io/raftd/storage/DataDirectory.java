@@ -490,21 +490,18 @@ public final class DataDirectory implements Storage {
         HardStateFile file = Objects.requireNonNull(hardState);
         HardState newest = null;
         @Nullable Snapshot reset = null;
+        @Nullable Boolean rebuilding = null;
         List<Entry> entries = new ArrayList<>();
         for (Write write : writes) {
             newest = write.hardState() == null ? newest : write.hardState();
+            rebuilding = write.rebuilding() == null ? rebuilding : write.rebuilding();
             if (write.reset() != null) {
                 reset = write.reset();
                 entries.clear();
             }
             overwrite(entries, write.entries());
         }
-        @Nullable
-        Boolean rebuilding = writes.stream()
-                .map(Write::rebuilding)
-                .filter(Objects::nonNull)
-                .reduce((earlier, later) -> later)
-                .orElse(null);
+        
         if (Boolean.TRUE.equals(rebuilding)) {
             identity.change(disk, Identity::withoutLog);
         }

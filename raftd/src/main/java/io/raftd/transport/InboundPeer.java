@@ -21,6 +21,7 @@ import io.raftd.raft.model.ReplicaId;
 final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
     private final FrameKind kind;
     private final ReplicaId from;
+    private final ReplicaId to;
     private final String address;
     private final Listener listener;
     private final Throttle unfinished;
@@ -29,6 +30,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
     InboundPeer(FrameKind kind, ReplicaId from, String address, Listener listener) {
         this.kind = kind;
         this.from = from;
+        this.to = listener.local.self();
         this.address = address;
         this.listener = listener;
         this.unfinished = new Throttle(listener.links.progressInterval());
@@ -77,7 +79,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
             return kind == FrameKind.BIRTH
                     ? new Input.ReceivedBootstrap(BootstrapCodec.decode(frame, from, address))
                     : new Input.Received(MessageCodec.decode(
-                            frame, from, listener.local.self(), listener.links.timer()));
+                            frame, from, to, listener.links.timer()));
         } catch (IllegalArgumentException e) {
             throw new FrameException(
                     ErrorCode.INVALID, from + " sent a bad " + kind + ": " + e.getMessage());

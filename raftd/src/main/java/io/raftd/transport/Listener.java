@@ -49,7 +49,8 @@ public final class Listener {
     /**
      * How many buffers of up to 64 KiB are read from one client before the other sockets and the
      * timers get their turn. With Netty's 16, a few clients that pipeline transactions hold up the
-     * heartbeats while the node parses and checks several megabytes.
+     * heartbeats while the node parses and checks several megabytes. A handler that counts its work
+     * may allow more.
      */
     private static final int CLIENT_READS = 1;
 

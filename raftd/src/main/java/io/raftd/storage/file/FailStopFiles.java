@@ -21,7 +21,11 @@ import org.jspecify.annotations.Nullable;
  * full disk instead of failing.
  */
 public final class FailStopFiles implements AutoCloseable {
-    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(1 << 18).asReadOnlyBuffer();
+    /**
+     * Linux caches a file in pieces as large as the writes that filled it, and treats a whole piece
+     * as dirty. Long runs of zeros would make each small entry that follows expensive.
+     */
+    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(16 << 10).asReadOnlyBuffer();
 
     private final DataFiles files;
     private @Nullable StorageFailure failure;
