@@ -1,6 +1,7 @@
 package io.raftd.client;
 
 import static java.util.Objects.requireNonNull;
+
 import com.google.protobuf.ByteString;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.ErrorCode;

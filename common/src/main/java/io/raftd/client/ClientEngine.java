@@ -1,6 +1,5 @@
 package io.raftd.client;
 
-import java.util.function.LongSupplier;
 import com.google.protobuf.ByteString;
 import io.raftd.protocol.Endpoint;
 import io.raftd.protocol.Uuids;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 

@@ -356,7 +356,8 @@ final class RetryingRequest implements RequestDriver {
         long next = open > now ? Math.min(deadline, open) : deadline;
         for (Peer peer : routes.peers()) {
             long change = switch (peer.state) {
-                case CLOSED -> !dials || isBarred(peer)
+                case CLOSED ->
+                    !dials || isBarred(peer)
                             ? deadline
                             : wouldWasteRelay(peer, now) ? impatientAt() : peer.redialAt;
                 case DIALING -> peer.since + LEADER_WAIT;

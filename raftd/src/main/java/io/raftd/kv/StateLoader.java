@@ -138,7 +138,7 @@ final class StateLoader implements StateReader.Sink {
             checkLease(cell, leases);
         }
         if (depth == Depth.ALL) {
-            table.put(key, history.link(key, cell));
+            table.append(key, history.link(key, cell));
             leases.move(key, 0, cell.lease());
         } else {
             table.account(key, cell, 1);
@@ -164,7 +164,7 @@ final class StateLoader implements StateReader.Sink {
         keys++;
         if (count(RestoreTotals.bytes(key, cell.value(), cell.lease())) == Depth.ALL) {
             checkLease(cell, stagedLeases);
-            staged.put(key, cell);
+            staged.append(key, cell);
             stagedLeases.move(key, 0, cell.lease());
         }
     }
@@ -187,6 +187,7 @@ final class StateLoader implements StateReader.Sink {
                 ? history.copied(read.revision())
                 : history.recover(
                         read.appliedIndex(),
+                        read.digest(),
                         trimmed.oldest,
                         trimmed.firstChanged,
                         table.tree(),

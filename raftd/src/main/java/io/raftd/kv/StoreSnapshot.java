@@ -62,7 +62,7 @@ final class StoreSnapshot implements StateMachine.View {
     public void writeTo(OutputStream out) throws IOException {
         StateCodec.write(this, out);
         if (history.isStarted() && !history.isSelfContained()) {
-            history.mark(keys.index());
+            history.mark(keys.index(), digest, keys.table().tree(), keys.tombstones());
         }
     }
 

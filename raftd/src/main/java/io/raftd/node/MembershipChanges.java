@@ -69,8 +69,8 @@ final class MembershipChanges {
         settle();
         if (hasConfirmed()) {
             List<Input.ChangeMembers> requests = List.copyOf(confirmed);
-        confirmed.clear();
-        requests.forEach(this::submit);
+            confirmed.clear();
+            requests.forEach(this::submit);
         }
     }
 

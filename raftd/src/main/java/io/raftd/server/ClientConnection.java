@@ -1,14 +1,10 @@
 package io.raftd.server;
 
-import java.util.HashMap;
-import java.util.Map;
-import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import static java.util.Objects.requireNonNull;
 
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.util.collection.LongObjectHashMap;
-import io.netty.util.collection.LongObjectMap;
 import io.raftd.budget.ClientMeter;
 import io.raftd.budget.Pool;
 import io.raftd.budget.Pools;
@@ -30,7 +26,9 @@ import io.raftd.server.call.ClientRequest.Arrival;
 import io.raftd.server.call.ClientResponse;
 import io.raftd.server.call.RequestOrigin;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +69,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<Frame> implemen
 
     /** Netty's map for primitive keys would scan a whole run of consecutive ids at each removal. */
     private final Map<Long, ClientRequest<?>> waiting = new HashMap<>();
+
     private @Nullable ChannelHandlerContext context;
     private long waitingBytes;
     private long work;

@@ -501,7 +501,7 @@ public final class DataDirectory implements Storage {
             }
             overwrite(entries, write.entries());
         }
-        
+
         if (Boolean.TRUE.equals(rebuilding)) {
             identity.change(disk, Identity::withoutLog);
         }

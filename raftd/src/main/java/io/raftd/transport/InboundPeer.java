@@ -78,8 +78,8 @@ final class InboundPeer extends SimpleChannelInboundHandler<Frame> {
             }
             return kind == FrameKind.BIRTH
                     ? new Input.ReceivedBootstrap(BootstrapCodec.decode(frame, from, address))
-                    : new Input.Received(MessageCodec.decode(
-                            frame, from, to, listener.links.timer()));
+                    : new Input.Received(
+                            MessageCodec.decode(frame, from, to, listener.links.timer()));
         } catch (IllegalArgumentException e) {
             throw new FrameException(
                     ErrorCode.INVALID, from + " sent a bad " + kind + ": " + e.getMessage());

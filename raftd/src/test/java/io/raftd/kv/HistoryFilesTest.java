@@ -249,6 +249,101 @@ class HistoryFilesTest {
         }
     }
 
+    /** Writes a history that is long enough for an index, and returns its snapshot. */
+    private byte[] indexedSnapshot() throws IOException {
+        start(true);
+        write(2500);
+        byte[] snapshot = node.snapshot();
+        assertThat(node.disk.bytes(mark())).isNotEmpty();
+        return snapshot;
+    }
+
+    private String mark() throws IOException {
+        return node.disk.list("history").stream()
+                .filter(name -> name.endsWith(".mark"))
+                .map(name -> "history/" + name)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void startWithAnIndexReadsNoChangeAndHasThemAll() throws IOException {
+        byte[] snapshot = indexedSnapshot();
+        for (int round = 0; round < 3; round++) {
+            CrashableFiles zeroed = node.disk.powerLost();
+            node.files().forEach(file -> zeroed.put(file, new byte[FiledStore.FILE]));
+            assertThat(new FiledStore(zeroed).load(snapshot).store.reader().oldestRetained())
+                    .isZero();
+
+            write(100);
+            node = restart(node.disk.powerLost(), snapshot);
+            write(100);
+            assertThat(verify(node)).isZero();
+            assertThat(node.store.reader().oldestViewable()).isLessThanOrEqualTo(1);
+            assertThat(node.warnings).isEmpty();
+            snapshot = node.snapshot();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FLIPPED", "CUT", "ZEROS", "MISPLACED"})
+    void damagedIndexCostsNoChange(Damage damage) throws IOException {
+        byte[] snapshot = indexedSnapshot();
+        damage(node.disk, mark(), damage);
+
+        assertThat(verify(restart(node.disk.killed(), snapshot))).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Damage.class)
+    void damageBehindAnIndexIsFoundByTheFirstReader(Damage damage) throws IOException {
+        byte[] snapshot = indexedSnapshot();
+        damage(node.disk, node.files().get(node.files().size() / 2), damage);
+
+        FiledStore restarted = restart(node.disk.killed(), snapshot);
+
+        assertThat(verify(restarted)).isBetween(revision / 4, revision * 3 / 4);
+        assertThat(restarted.warnings)
+                .isNotEmpty()
+                .allMatch(text -> text.contains("no key is affected"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1000, 2500, 2600})
+    void indexOutlivesTheFilesThatWereTrimmed(int oldest) throws IOException {
+        byte[] snapshot = indexedSnapshot();
+        write(200);
+        apply(new MvccCommand.TrimHistory(oldest));
+        node.finishJobs();
+
+        FiledStore loaded = new FiledStore(node.disk.killed()).load(snapshot);
+        assertThat(loaded.store.reader().oldestRetained()).isBetween(oldest - 200L, (long) oldest);
+        FiledStore restarted = restart(node.disk.killed(), snapshot);
+        assertThat(verify(restarted)).isEqualTo(oldest);
+        assertThat(restarted.warnings).isEmpty();
+    }
+
+    @Test
+    void indexOfAnotherStoreIsNotBelieved() throws IOException {
+        HistoryFilesTest other = new HistoryFilesTest();
+        other.random.setSeed(2);
+        other.indexedSnapshot();
+        byte[] snapshot = indexedSnapshot();
+        node.disk.put(mark(), other.node.disk.bytes(other.mark()));
+
+        assertThat(verify(restart(node.disk.killed(), snapshot))).isZero();
+    }
+
+    @Test
+    void tombstonesOfAnIndexGiveWayToASmallerHeap() throws IOException {
+        byte[] snapshot = indexedSnapshot();
+
+        FiledStore tight = new FiledStore(node.disk.killed(), new StoreHeap(0, 0, Long.MAX_VALUE));
+
+        assertThat(tight.load(snapshot).store.reader().oldestViewable()).isEqualTo(revision);
+        assertThat(verify(tight)).isLessThan(revision / 2);
+    }
+
     enum Damage {
         FLIPPED,
         MISSING,

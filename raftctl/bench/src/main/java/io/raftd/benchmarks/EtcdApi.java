@@ -51,8 +51,6 @@ abstract class EtcdApi implements Subject {
         return "http://127.0.0.1:" + port;
     }
 
-    
-
     @Override
     public String name() {
         return name;

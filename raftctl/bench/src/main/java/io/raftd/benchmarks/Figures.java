@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A table that collects each round's measurements. A cell shows their median, and as the spread half
- * the distance between the lowest and the highest.
+ * A table that collects each round's measurements. A cell shows their median, and as the spread
+ * half the distance between the lowest and the highest.
  */
 final class Figures {
     private final String heading;

@@ -71,7 +71,9 @@ final class LargeStores {
         return longest;
     }
 
-    /** Times a follower from its start until it has loaded its snapshot and says that it is ready. */
+    /**
+     * Times a follower from its start until it has loaded its snapshot and says that it is ready.
+     */
     private void restart(Raftd raftd, Cluster cluster) throws IOException {
         raftd.json(cluster.port(0), "snapshot take --all --timeout 10m");
         int follower = (cluster.leader() + 1) % Subject.NODES;

@@ -2,8 +2,10 @@ package io.raftd.benchmarks;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+
 import io.raftd.tls.TlsCredentials;
 import io.raftd.tls.TlsFiles;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,6 +11,7 @@ import io.raftd.protocol.wire.Request;
 import io.raftd.protocol.wire.StatusQuery;
 import io.raftd.shaded.protobuf.ByteString;
 import io.raftd.tls.TlsCredentials;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A system under measurement: how its nodes start, and how a client talks to one. Every system keeps
- * its default timeouts, and fsyncs each write before it answers.
+ * A system under measurement: how its nodes start, and how a client talks to one. Every system
+ * keeps its default timeouts, and fsyncs each write before it answers.
  */
 interface Subject {
     int NODES = 3;

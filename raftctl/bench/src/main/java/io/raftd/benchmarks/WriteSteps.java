@@ -2,6 +2,7 @@ package io.raftd.benchmarks;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+
 import java.nio.file.Path;
 import java.time.Duration;
 

@@ -1,5 +1,8 @@
 package io.raftd.kv.history;
 
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +48,32 @@ final class Chunk {
     /** Returns whether to end this chunk here. Small revisions are not divided. */
     boolean isFull(long chunkBytes, boolean betweenRevisions) {
         return heapBytes >= (betweenRevisions ? chunkBytes : 2 * chunkBytes);
+    }
+
+    void describeTo(DataOutput out) throws IOException {
+        out.writeLong(start);
+        out.writeLong(end);
+        out.writeLong(firstRevision);
+        out.writeInt(firstIndex);
+        out.writeLong(firstTimeMs);
+        out.writeLong(lastRevision);
+        out.writeLong(lastTimeMs);
+        out.writeInt(deletions);
+        out.writeInt(heapBytes);
+    }
+
+    static Chunk describedBy(DataInput in) throws IOException {
+        Chunk chunk = new Chunk();
+        chunk.start = in.readLong();
+        chunk.end = in.readLong();
+        chunk.firstRevision = in.readLong();
+        chunk.firstIndex = in.readInt();
+        chunk.firstTimeMs = in.readLong();
+        chunk.lastRevision = in.readLong();
+        chunk.lastTimeMs = in.readLong();
+        chunk.deletions = in.readInt();
+        chunk.heapBytes = in.readInt();
+        return chunk;
     }
 
     /** Reads the changes, and checks that they are the ones described. */

@@ -2,6 +2,7 @@ package io.raftd.kv.history;
 
 import io.raftd.node.port.HistoryFiles;
 
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -45,6 +46,15 @@ final class HeapFiles implements HistoryFiles, HistoryFiles.Input {
     /** Does nothing, because the heap does not outlive its store. */
     @Override
     public void mark(long index, long end) {}
+
+    /** Does nothing, like {@link #mark}. */
+    @Override
+    public void writeIndex(long snapshot, Content index) {}
+
+    @Override
+    public InputStream readIndex(long snapshot) {
+        return InputStream.nullInputStream();
+    }
 
     @Override
     public Extent rewind(long index) {

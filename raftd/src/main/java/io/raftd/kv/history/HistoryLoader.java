@@ -4,6 +4,7 @@ import io.raftd.files.FileProblem;
 import io.raftd.kv.tree.Cell;
 import io.raftd.kv.tree.KeyTree;
 import io.raftd.kv.tree.PackedCell;
+import io.raftd.kv.tree.TreeCursor;
 import io.raftd.node.port.HistoryFiles;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -69,11 +70,60 @@ public final class HistoryLoader {
     }
 
     /**
-     * Reads the files backwards from a snapshot's mark, as far as they are valid, and links the
-     * keys to their last changes.
+     * Continues the history that was marked for a snapshot, and links the keys to their last
+     * changes.
+     *
+     * @param digest the digest of the snapshot's store
      */
-    public History recover(long index, long oldest, long first, KeyTree keys, long revision) {
-        HistoryFiles.Extent stored = rewind(index);
+    public History recover(
+            long snapshot, long digest, long oldest, long first, KeyTree keys, long revision) {
+        HistoryFiles.Extent stored = rewind(snapshot);
+        HistoryIndex found = readIndex(snapshot, digest, keys, stored);
+        if (found == null) {
+            found = scan(stored, first, keys, revision);
+        }
+        long from = found.from();
+        found.tombstones().forgetThrough(from > first ? from - 1 : oldest - 1, 0);
+        ChangeLog log = new ChangeLog(space, found.chunks(), stored.end());
+        log.writer.deleteBefore(log.start());
+        History history = new History(log, found.tombstones());
+        history.resume(oldest, first, from, revision);
+        return history;
+    }
+
+    /** Returns the stored index, without the chunks that are gone or have no room, or null. */
+    private @Nullable HistoryIndex readIndex(
+            long snapshot, long digest, KeyTree keys, HistoryFiles.Extent stored) {
+        long spare = spareBytes.getAsLong();
+        HistoryIndex index;
+        try {
+            index = HistoryIndex.read(space.files(), snapshot, digest, keys, spare);
+        } catch (IOException e) {
+            space.warnings()
+                    .accept("cannot read the index of the history: " + FileProblem.reason(e)
+                            + "; this start takes longer; next: check the disk");
+            // Some keys may be linked, which would hide their changes from the scan.
+            for (TreeCursor at = keys.cursor(); at.isValid(); at.next()) {
+                at.cell().link(Cell.NOWHERE);
+            }
+            return null;
+        }
+        if (index == null) {
+            return null;
+        }
+        List<Chunk> chunks = index.chunks();
+        int gone = (int) Math.max(
+                Search.first(chunks, chunk -> chunk.start >= stored.first()),
+                chunks.size() - space.maxChunks(spare));
+        long from = gone == 0 ? 0 : chunks.get(gone - 1).lastRevision + 1;
+        return new HistoryIndex(
+                Math.max(index.from(), from),
+                chunks.subList(gone, chunks.size()),
+                index.tombstones());
+    }
+
+    /** Reads the files backwards from their end, as far as they are valid. */
+    private HistoryIndex scan(HistoryFiles.Extent stored, long first, KeyTree keys, long revision) {
         long end = stored.end();
         Recovery recovery = new Recovery(keys, revision);
         try (HistoryFiles.Input input = space.files().open()) {
@@ -94,13 +144,7 @@ public final class HistoryLoader {
                 space.warnings().accept(History.shortened(e, recovery.from));
             }
         }
-        recovery.tombstones.forgetThrough(
-                recovery.from > first ? recovery.from - 1 : oldest - 1, 0);
-        ChangeLog log = new ChangeLog(space, List.copyOf(recovery.chunks), end);
-        log.writer.deleteBefore(log.start());
-        History history = new History(log, recovery.tombstones);
-        history.resume(oldest, first, recovery.from, revision);
-        return history;
+        return new HistoryIndex(recovery.from, List.copyOf(recovery.chunks), recovery.tombstones);
     }
 
     private HistoryFiles.Extent rewind(long index) {
@@ -161,14 +205,13 @@ public final class HistoryLoader {
                 tombstones.add(change.key(), change.revision(), change.position());
                 return true;
             }
-            Cell cell = live == null ? null : live.unpack();
-            if (cell == null
+            if (live == null
                     || after == null
-                    || cell.modRevision() != after.modRevision()
-                    || !Arrays.equals(cell.value(), after.value())) {
+                    || live.modRevision() != after.modRevision()
+                    || !Arrays.equals(live.unpack().value(), after.value())) {
                 return false;
             }
-            keys.put(change.key(), cell.at(change.position()));
+            live.link(change.position());
             return true;
         }
     }

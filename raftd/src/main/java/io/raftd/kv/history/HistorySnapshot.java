@@ -3,6 +3,7 @@ package io.raftd.kv.history;
 import static java.util.Objects.requireNonNull;
 
 import io.raftd.files.FileProblem;
+import io.raftd.kv.tree.KeyTree;
 import io.raftd.node.port.HistoryFiles;
 import java.io.IOException;
 import java.util.List;
@@ -20,6 +21,10 @@ public final class HistorySnapshot implements AutoCloseable {
     private final long changes;
     private final long start;
     private final long end;
+    private final long readableFrom;
+
+    /** The chunks of a history that needs an index, otherwise none. */
+    private final List<Chunk> indexed;
 
     /** Receives changes in order. */
     public interface Visitor {
@@ -40,6 +45,9 @@ public final class HistorySnapshot implements AutoCloseable {
         changes = ledger == null ? 0 : ledger.changes();
         start = log.positionOf(oldest);
         end = log.end();
+        readableFrom = history.oldestReadable();
+        boolean needsIndex = !selfContained && end - start > log.space.shortBytes();
+        indexed = needsIndex ? List.copyOf(log.chunks()) : List.of();
         unwritten = selfContained ? log.unwritten() : List.of();
         release = selfContained ? history.holdLedger() : () -> {};
     }
@@ -101,16 +109,34 @@ public final class HistorySnapshot implements AutoCloseable {
         }
     }
 
-    /** Makes the files durable for the snapshot at an index. The snapshot is valid without them. */
-    public void mark(long index) {
+    /**
+     * Makes the files durable for the snapshot at an index, and describes a long history for the
+     * next start. The snapshot is valid without either.
+     *
+     * @param digest the digest of the store that has these keys and tombstones
+     */
+    public void mark(long index, long digest, KeyTree keys, Tombstones tombstones) {
         try {
             log.space.files().mark(index, end);
         } catch (IOException e) {
-            log.space
-                    .warnings()
-                    .accept("cannot fsync the history: " + FileProblem.reason(e)
-                            + "; it may be shorter after a restart; next: check the disk");
+            warn("cannot fsync the history", e, "it may be shorter after a restart");
+            return;
         }
+        if (!indexed.isEmpty()) {
+            HistoryIndex described = new HistoryIndex(readableFrom, indexed, tombstones);
+            try {
+                log.space.files().writeIndex(index, out -> described.write(digest, keys, out));
+            } catch (IOException e) {
+                warn("cannot write the index of the history", e, "a restart takes longer");
+            }
+        }
+    }
+
+    private void warn(String what, IOException cause, String effect) {
+        log.space
+                .warnings()
+                .accept(what + ": " + FileProblem.reason(cause) + "; " + effect
+                        + "; next: check the disk");
     }
 
     @Override

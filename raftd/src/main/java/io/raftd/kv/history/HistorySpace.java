@@ -33,6 +33,11 @@ public record HistorySpace(HistoryFiles files, long bufferBytes, Consumer<String
         return bufferBytes / 16;
     }
 
+    /** Returns the size up to which a start reads a history, which then needs no index. */
+    long shortBytes() {
+        return 16 * bufferBytes;
+    }
+
     /** Returns how many chunks the heap can describe, if it has that much to spare. */
     long maxChunks(long spareBytes) {
         return Math.max(2 * bufferBytes, spareBytes / 2) / Chunk.BYTES;

@@ -88,6 +88,11 @@ public final class KeySpace {
         return copy;
     }
 
+    /** Returns the tombstones, which a pinned copy has as they were then. */
+    public Tombstones tombstones() {
+        return tombstones;
+    }
+
     public void unpin() {
         table.tree().unpin();
         tombstones.tree().unpin();

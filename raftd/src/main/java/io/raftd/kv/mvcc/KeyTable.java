@@ -68,6 +68,13 @@ public final class KeyTable {
         update(key, old -> cell);
     }
 
+    /** See {@link KeyTree#append}. */
+    public void append(byte[] key, Cell cell) {
+        tree.append(key, cell);
+        account(key, cell, 1);
+        countLock(key, 1);
+    }
+
     void update(byte[] key, KeyTree.Update update) {
         long before = tree.size();
         tree.update(key, old -> {

@@ -107,6 +107,19 @@ public final class KeyTree {
         update(key, old -> cell);
     }
 
+    /**
+     * Adds a key that is greater than all others. This fills one page after the other, without a
+     * search or a split. The tree must never have been pinned.
+     */
+    public void append(byte[] key, Cell cell) {
+        TreeNode.Split overflow = root.append(key, cell);
+        if (overflow != null) {
+            TreeBranch parent = new TreeBranch(generations.current(), root);
+            parent.add(overflow);
+            root = parent;
+        }
+    }
+
     public void remove(byte[] key) {
         update(key, old -> null);
     }

@@ -80,6 +80,11 @@ public record PackedCell(byte[] bytes, int at, byte @Nullable [] largeValue) {
         return number(POSITION);
     }
 
+    /** Sets the position in place. The cell's tree must never have been pinned. */
+    public void link(long position) {
+        LONG.set(bytes, at + POSITION, position);
+    }
+
     public int valueLength() {
         return (int) INT.get(bytes, at + VALUE_LENGTH);
     }

@@ -1,6 +1,7 @@
 package io.raftd.kv.tree;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An inner node of a {@link KeyTree}. Its separators divide the children: {@code keys in child i -
@@ -105,6 +106,27 @@ final class TreeBranch extends TreeNode {
         Arrays.fill(separators, newCount, count, null);
         Arrays.fill(children, newCount, count, null);
         count = newCount;
+        index();
+    }
+
+    @Override
+    @Nullable
+    Split append(byte[] key, Cell cell) {
+        Split overflow = children[count - 1].append(key, cell);
+        if (overflow == null) {
+            size++;
+            newestCreation = Math.max(newestCreation, cell.createRevision());
+        } else if (fill() < BULK_FILL) {
+            add(overflow);
+        } else {
+            return new Split(overflow.separator(), new TreeBranch(generation, overflow.right()));
+        }
+        return null;
+    }
+
+    /** Adds a last child, whose keys are not counted yet. */
+    void add(Split child) {
+        append(child.separator(), child.right());
         index();
     }
 

@@ -149,6 +149,27 @@ final class TreeLeaf extends TreeNode {
         }
     }
 
+    @Override
+    @Nullable
+    Split append(byte[] key, Cell cell) {
+        if (fill() < BULK_FILL) {
+            insert(count(), key, cell, generation);
+            return null;
+        }
+        releaseBytes();
+        // The next page probably gets as large as this one.
+        TreeLeaf next = new TreeLeaf(generation);
+        next.bytes = new byte[used()];
+        next.slots = new long[count() + 1];
+        next.insert(0, key, cell, generation);
+        return new Split(separator(key), next);
+    }
+
+    /** Returns the shortest prefix of a greater key that sorts after this page. */
+    private byte[] separator(byte[] greater) {
+        return Arrays.copyOf(greater, Arrays.mismatch(key(count() - 1), greater) + 1);
+    }
+
     /** Overwrites record {@code i}, which has the given key. */
     void write(int i, byte[] key, Cell cell, long currentGeneration) {
         resize(i, KEY + key.length + PackedCell.length(cell));
@@ -194,7 +215,9 @@ final class TreeLeaf extends TreeNode {
         for (int j = i + 1; j <= count(); j++) {
             slots[j] += growth;
         }
-        releaseBytes();
+        if (growth < 0) {
+            releaseBytes();
+        }
     }
 
     /** Returns how many bytes may be unused. The size that a key is charged covers most of them. */
@@ -258,9 +281,7 @@ final class TreeLeaf extends TreeNode {
         size = middle;
         releaseBytes();
         index();
-        byte[] first = right.key(0);
-        // The shortest prefix of the right half's first key that sorts after the left half.
-        return new Split(Arrays.copyOf(first, Arrays.mismatch(key(middle - 1), first) + 1), right);
+        return new Split(separator(right.key(0)), right);
     }
 
     @Override

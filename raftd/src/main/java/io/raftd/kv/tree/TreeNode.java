@@ -1,7 +1,12 @@
 package io.raftd.kv.tree;
 
+import org.jspecify.annotations.Nullable;
+
 /** A node of a {@link KeyTree}. Only a node that is not shared may be changed. */
 abstract sealed class TreeNode permits TreeLeaf, TreeBranch {
+    /** How far {@link #append} fills a node, in percent. The largest record still fits then. */
+    static final int BULK_FILL = 70;
+
     /** See {@link Generations}. */
     final long generation;
 
@@ -24,6 +29,11 @@ abstract sealed class TreeNode permits TreeLeaf, TreeBranch {
     abstract long heapBytes();
 
     abstract TreeNode copy(long newGeneration);
+
+    /**
+     * Adds a key after all others. If this node is full, returns a new sibling that has the key.
+     */
+    abstract @Nullable Split append(byte[] key, Cell cell);
 
     /** Moves the upper half of this node into a new node. */
     abstract Split split(long newGeneration);

@@ -2,6 +2,8 @@ package io.raftd.node.port;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
 /**
@@ -24,15 +26,28 @@ public interface HistoryFiles {
     /** Makes the bytes before {@code end} durable, as the history of the snapshot at an index. */
     void mark(long index, long end) throws IOException;
 
+    /** Stores an index with the mark of a snapshot. If that fails, it leaves none. */
+    void writeIndex(long snapshot, Content index) throws IOException;
+
+    /** Something that can be written. */
+    interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    /** Returns the index that is stored with the mark of a snapshot. It is empty if none is. */
+    InputStream readIndex(long snapshot) throws IOException;
+
     /**
      * Deletes all that follows the history of the snapshot at an index, and returns where that is.
      * If there is no such mark, nothing is left. No write may be in progress.
      */
     Extent rewind(long index) throws IOException;
 
-    /** A history ends at {@code end}, and starts at or somewhere before {@code certain}. */
-    record Extent(long certain, long end) {
-        public static final Extent NONE = new Extent(0, 0);
+    /**
+     * A history ends at {@code end}, and starts somewhere from {@code first} to {@code certain}.
+     */
+    record Extent(long first, long certain, long end) {
+        public static final Extent NONE = new Extent(0, 0, 0);
     }
 
     /** Returns the free space of the disk. */

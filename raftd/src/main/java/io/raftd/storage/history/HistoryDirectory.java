@@ -5,7 +5,10 @@ import io.raftd.node.port.HistoryFiles;
 import io.raftd.storage.file.DataFiles;
 import io.raftd.storage.file.DirectoryLayout;
 import io.raftd.storage.file.DiskRoom;
+import io.raftd.storage.file.FileInput;
+import io.raftd.storage.file.FileOutput;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
@@ -23,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *   00000000000016777216.history    the bytes from that position on
- *   70030-20971877.mark             empty: the history of the snapshot at 70030 ends at 20971877
+ *   70030-20971877.mark             the history of the snapshot at 70030 ends at 20971877;
+ *                                   the file is empty, or holds the index of that history
  * </pre>
  *
  * Each call opens the files that it needs, so no thread keeps a deleted file's space in use.
@@ -228,6 +232,36 @@ public final class HistoryDirectory implements HistoryFiles {
         }
     }
 
+    @Override
+    public void writeIndex(long snapshot, Content index) throws IOException {
+        try (DataFiles files = directory.forAnotherThread()) {
+            String file = new Mark(snapshot, endOf(files, snapshot)).file();
+            try {
+                index.writeTo(new FileOutput((at, bytes) -> room.append(files, file, at, bytes)));
+                files.fsync(file);
+            } catch (IOException e) {
+                files.truncate(file, 0);
+                throw e;
+            }
+        }
+    }
+
+    @Override
+    public InputStream readIndex(long snapshot) throws IOException {
+        long end;
+        try (DataFiles files = directory.forAnotherThread()) {
+            end = endOf(files, snapshot);
+        }
+        String file = new Mark(snapshot, end).file();
+        return end == 0
+                ? InputStream.nullInputStream()
+                : new FileInput((position, into) -> {
+                    try (DataFiles files = directory.forAnotherThread()) {
+                        return files.read(file, position, into);
+                    }
+                });
+    }
+
     private void fsyncUnlessDeleted(DataFiles files, long start) throws IOException {
         try {
             files.fsync(file(start));
@@ -254,7 +288,8 @@ public final class HistoryDirectory implements HistoryFiles {
             written = end;
             durable = end;
             List<Long> left = starts(files);
-            return new Extent(left.isEmpty() ? end : Math.min(end, left.get(0) + fileBytes), end);
+            long first = left.isEmpty() ? end : left.get(0);
+            return new Extent(first, Math.min(end, first + fileBytes), end);
         }
     }
 

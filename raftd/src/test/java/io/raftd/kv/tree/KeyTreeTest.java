@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.raftd.fixture.Sample;
 import io.raftd.keys.KeyRange;
 import io.raftd.kv.command.Command;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the packed tree, and copies of it, with a sorted map. */
 class KeyTreeTest {
@@ -50,6 +54,11 @@ class KeyTreeTest {
         NavigableMap<byte[], Cell> model = new TreeMap<>(Arrays::compareUnsigned);
         List<Copy> copies = new ArrayList<>();
         for (int step = 1; step <= 45_000; step++) {
+            if (step % 7000 == 0) {
+                tree = new KeyTree();
+                model.forEach(tree::append);
+                compare(tree, model, ALL, step - 3000);
+            }
             byte[] key = key(random.nextInt(4000));
             boolean growing = step / 15_000 != 1;
             if (random.nextInt(100) < (growing ? 90 : 1)) {
@@ -75,6 +84,25 @@ class KeyTreeTest {
         List.copyOf(model.keySet()).forEach(tree::remove);
         assertThat(tree.size()).isZero();
         assertThat(tree.cursor().isValid()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2048})
+    void appendedKeysAreFoundAndRemovedAtEverySize(int valueBytes) {
+        List<byte[]> keys = new ArrayList<>();
+        KeyTree tree = new KeyTree();
+        for (int i = 0; i < 12_000; i++) {
+            byte[] key = ByteBuffer.allocate(4).putInt(2 * i).array();
+            tree.append(key, Cell.restored(key, new byte[valueBytes]));
+            keys.add(key);
+            assertThat(tree.find(key)).isNotNull();
+            assertThat(tree.find(keys.get(i / 2))).isNotNull();
+            assertThat(tree.find(ByteBuffer.allocate(4).putInt(i | 1).array())).isNull();
+            assertThat(tree.count(ALL.after(keys.get(i / 2)))).isEqualTo(i - i / 2);
+        }
+        Collections.shuffle(keys, new Random(1));
+        keys.forEach(tree::remove);
+        assertThat(tree.size()).isZero();
     }
 
     private static void compare(
