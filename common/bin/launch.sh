@@ -225,6 +225,9 @@ raftd_flags="-Xlog:all=off:stdout"
 # Reserve the whole heap at start, so that the young generation has its full size even on a small
 # machine. Untouched pages use no memory.
 raftd_flags="$raftd_flags $raftd_collector $heap -XX:InitialRAMPercentage=50 $generations"
+# Inline less than the JIT compiler would. That halves its work, which a new node pays for with half
+# of its rate, and costs a warm node little.
+raftd_flags="$raftd_flags -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000"
 # A node that runs out of memory must exit instead of continuing in an unknown state.
 raftd_flags="$raftd_flags -XX:+ExitOnOutOfMemoryError"
 # Do not create the memory-mapped statistics file in /tmp.
