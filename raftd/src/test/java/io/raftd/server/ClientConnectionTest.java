@@ -157,6 +157,22 @@ class ClientConnectionTest {
     }
 
     @Test
+    void clientThatHasCausedATurnsWorkWaitsForTheOtherSockets() {
+        byte[] quarter = new byte[ClientConnection.WORK_PER_TURN / 4];
+        int id = 0;
+        for (int turn = 0; turn < 3; turn++) {
+            for (int i = 0; i < 4; i++) {
+                assertThat(client.config().isAutoRead()).isTrue();
+                client.pipeline().fireChannelRead(frame(++id, put(id, "k"), quarter));
+            }
+            assertThat(client.config().isAutoRead()).isFalse();
+            client.pipeline().fireChannelReadComplete();
+            client.runPendingTasks();
+        }
+        assertThat(client.config().isAutoRead()).isTrue();
+    }
+
+    @Test
     void pausesReadingWhileChannelIsNotWritable() {
         setWritable(client, false);
         client.runPendingTasks();
