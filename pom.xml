@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.raftd</groupId>
   <artifactId>raftd-parent</artifactId>
-  <version>1.0.0</version>
+  <version>1.1.0</version>
   <packaging>pom</packaging>
   <name>raftd-parent</name>
   <description>A Raft node daemon and its command line</description>

@@ -160,8 +160,9 @@ class InstalledClusterIT {
 
         String advice = "raftctl member can-stop n1 && systemctl restart raftd"
                 + " && raftctl wait caught-up=n1";
+        String version = n1.run("raftd --version | cut -d ' ' -f 2");
         assertThat(n1.run("dpkg -i new.deb"))
-                .contains("n1 still runs 1.0.0; on one node at a time:  " + advice);
+                .contains("n1 still runs " + version + "; on one node at a time:  " + advice);
 
         assertThat(n1.run("readlink /proc/" + pid
                         + "/fd/* | grep -F '.jar' | sort -u | grep -c deleted"))
