@@ -240,6 +240,8 @@ raftd_flags="$raftd_flags -Dio.netty.jfr.enabled=false"
 raftd_flags="$raftd_flags -Dio.netty.allocator.maxOrder=8"
 # Name the allocator that raftd uses, so that Netty does not also set up its default allocator.
 raftd_flags="$raftd_flags -Dio.netty.allocator.type=pooled"
+# Netty would look for a network card to name its channels after, and warn on a host without one.
+raftd_flags="$raftd_flags -Dio.netty.machineId=02:00:00:00:00:00"
 # Netty's search for leaked buffers takes stack traces, which cost 2% of the CPU time under reads.
 raftd_flags="$raftd_flags -Dio.netty.leakDetection.level=disabled"
 
