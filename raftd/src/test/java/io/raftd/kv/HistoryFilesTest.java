@@ -38,6 +38,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -295,6 +296,20 @@ class HistoryFilesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"MISSING, false", "MISSING, true", "CUT, false", "CUT, true"})
+    void gapBehindAnIndexIsFoundByTheStart(Damage damage, boolean atTheEnd) throws IOException {
+        byte[] snapshot = indexedSnapshot();
+        int last = node.files().size() - 1;
+        damage(node.disk, node.files().get(atTheEnd ? last : last / 2), damage);
+
+        FiledStore restarted = restart(node.disk.killed(), snapshot);
+
+        long announced = restarted.store.reader().oldestRetained();
+        assertThat(verify(restarted)).isEqualTo(announced).isGreaterThan(revision / 4);
+        assertThat(restarted.warnings).hasSize(1);
+    }
+
+    @ParameterizedTest
     @EnumSource(Damage.class)
     void damageBehindAnIndexIsFoundByTheFirstReader(Damage damage) throws IOException {
         byte[] snapshot = indexedSnapshot();
@@ -335,13 +350,26 @@ class HistoryFilesTest {
     }
 
     @Test
-    void tombstonesOfAnIndexGiveWayToASmallerHeap() throws IOException {
-        byte[] snapshot = indexedSnapshot();
+    void indexKeepsAsManyOldRevisionsInASmallerHeapAsAScan() throws IOException {
+        indexedSnapshot();
+        for (int i = 100; i < 300; i++) {
+            put("gone" + i, 1);
+            delete("gone" + i);
+        }
+        long lastDeletion = revision;
+        put("k1", 1);
+        byte[] snapshot = node.snapshot();
+        StoreHeap small = new StoreHeap(0, 4000, Long.MAX_VALUE);
+        CrashableFiles withoutIndex = node.disk.killed();
+        withoutIndex.put(mark(), new byte[0]);
 
-        FiledStore tight = new FiledStore(node.disk.killed(), new StoreHeap(0, 0, Long.MAX_VALUE));
+        FiledStore indexed = new FiledStore(node.disk.killed(), small).load(snapshot);
+        FiledStore scanned = new FiledStore(withoutIndex, small).load(snapshot);
 
-        assertThat(tight.load(snapshot).store.reader().oldestViewable()).isEqualTo(revision);
-        assertThat(verify(tight)).isLessThan(revision / 2);
+        assertThat(indexed.store.reader().oldestViewable())
+                .isEqualTo(scanned.store.reader().oldestViewable())
+                .isBetween(lastDeletion - 400, lastDeletion);
+        assertThat(verify(indexed)).isEqualTo(verify(scanned));
     }
 
     enum Damage {

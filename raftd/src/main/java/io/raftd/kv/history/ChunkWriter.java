@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * chunks wait for the next {@link #check}.
  */
 final class ChunkWriter {
-    /** The most that a history takes on any disk, because a start reads all of it. */
+    /** The most that a history takes on any disk, because a start may have to read all of it. */
     private static final long MAX_BYTES = 8L << 30;
 
     private final HistorySpace space;

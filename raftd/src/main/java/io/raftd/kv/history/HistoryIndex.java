@@ -67,9 +67,10 @@ record HistoryIndex(long from, List<Chunk> chunks, Tombstones tombstones) {
 
     /**
      * Reads the index of a snapshot, and links the keys to their last changes. Returns null, and
-     * changes nothing, unless there is a whole index for a store with this digest.
+     * changes nothing, unless there is a whole index for a store with this digest, whose tombstones
+     * fit.
      *
-     * @param spareBytes the heap for the tombstones, which are all forgotten if they exceed it
+     * @param spareBytes the heap for the tombstones, of which only a scan can keep the newest
      */
     static @Nullable HistoryIndex read(
             HistoryFiles files, long snapshot, long digest, KeyTree keys, long spareBytes)
@@ -89,11 +90,11 @@ record HistoryIndex(long from, List<Chunk> chunks, Tombstones tombstones) {
             for (int left = in.readInt(); left > 0; left--) {
                 chunks.add(Chunk.describedBy(in));
             }
-            long newest = chunks.get(chunks.size() - 1).lastRevision;
+
             for (long left = in.readLong(); left > 0; left--) {
                 tombstones.add(in.readNBytes(in.readShort()), in.readLong(), in.readLong());
                 if (tombstones.bytes() > spareBytes) {
-                    tombstones.forgetThrough(newest, 0);
+                    return null;
                 }
             }
             for (TreeCursor at = keys.cursor(); at.isValid(); at.next()) {

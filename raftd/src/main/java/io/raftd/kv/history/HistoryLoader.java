@@ -78,7 +78,7 @@ public final class HistoryLoader {
     public History recover(
             long snapshot, long digest, long oldest, long first, KeyTree keys, long revision) {
         HistoryFiles.Extent stored = rewind(snapshot);
-        HistoryIndex found = readIndex(snapshot, digest, keys, stored);
+        HistoryIndex found = stored.complete() ? readIndex(snapshot, digest, keys, stored) : null;
         if (found == null) {
             found = scan(stored, first, keys, revision);
         }

@@ -45,9 +45,11 @@ public interface HistoryFiles {
 
     /**
      * A history ends at {@code end}, and starts somewhere from {@code first} to {@code certain}.
+     *
+     * @param complete whether no file in between is missing or too short
      */
-    record Extent(long first, long certain, long end) {
-        public static final Extent NONE = new Extent(0, 0, 0);
+    record Extent(long first, long certain, long end, boolean complete) {
+        public static final Extent NONE = new Extent(0, 0, 0, true);
     }
 
     /** Returns the free space of the disk. */

@@ -289,7 +289,11 @@ public final class HistoryDirectory implements HistoryFiles {
             durable = end;
             List<Long> left = starts(files);
             long first = left.isEmpty() ? end : left.get(0);
-            return new Extent(first, Math.min(end, first + fileBytes), end);
+            long bytes = 0;
+            for (long start : left) {
+                bytes += Math.min(files.size(file(start)), end - start);
+            }
+            return new Extent(first, Math.min(end, first + fileBytes), end, bytes == end - first);
         }
     }
 
